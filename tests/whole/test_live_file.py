@@ -25,13 +25,13 @@ from secretariat.store.copying import copy_database
 from secretariat.store.engine import check_file, is_sound
 from secretariat.store.restoring import restore_backup
 from secretariat.store.store import Store
+from secretariat.ui.mailing.desk_compose import read_file
 from tests.helpers.beside import is_guarded, look_from_outside
 
 ROOT = Path(__file__).resolve().parents[2]
 
 # Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
 OPENERS = {
-    "association/reads.py": "a text of the program",
     "association/phrases.py": "the texts of the program",
     "base/apart.py": "the lines between two processes",
     "base/catalogues.py": "the catalogues of the program",
@@ -59,7 +59,6 @@ OPENERS = {
     "ui/home/help.py": "the help of the program, and the licences",
     "ui/home/safer_place.py": "the drafts of the seat",
     "ui/icons.py": "the icons of the program",
-    "ui/mailing/desk_compose.py": "a file that goes with a message",
     "ui/mailing/desk_sending.py": "letters that were just written",
     "ui/mailing/message.py": "a file that went with a message",
     "ui/meetings/meeting_actions.py": "a new copy of a document",
@@ -142,6 +141,7 @@ GESTURES: dict[str, Callable[[Path], object]] = {
     "checked": is_sound,
     "chosen as a list to import": read_table,
     "chosen as an attachment or an image": lambda file: read_chosen(file, 1),
+    "joined to a message": read_file,
     "its journal chosen": lambda file: read_chosen(Path(f"{file}-shm"), 1),
     "chosen as the name of a document": refuse_database,
     "written over by a document": _write_over,

@@ -11,13 +11,14 @@ from pathlib import Path
 
 import pypdfium2
 
+from secretariat.base.databases import read_chosen
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.documents.letter_parts import Letter
 from secretariat.documents.merging import pdfium, shown
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rows import Addressee, Enclosure, File
-from secretariat.store.attachments import refuse_useless
+from secretariat.store.attachments import LARGEST, refuse_useless
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,7 +99,7 @@ def enclosures(text: Correspondence) -> tuple[Enclosure, ...]:
 def read_file(path: Path) -> File:
     """A file to go with every message. Raises ``Refusal``."""
     try:
-        content = path.read_bytes()
+        content = read_chosen(path, LARGEST)
     except OSError as error:
         raise Refusal(N_("“{name}” cannot be read: {reason}"), name=path.name, reason=error.strerror) from error
     refuse_useless(content, path.name)
