@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from secretariat.base.errors import Refusal
 from secretariat.base.progress import Progress
 from secretariat.interchange.imap import Mailbox
-from secretariat.interchange.reports import may_be_report, read_answer
+from secretariat.interchange.reports import may_be_report, read_answers
 from secretariat.interchange.smtp import LineFault
 from secretariat.mailing.accounts import Account, unreadable
 from secretariat.mailing.rows import MessageRow
@@ -90,11 +90,12 @@ class MailReader:
         numbers = box.numbers(outbox.unread_from(mailbox), self._app.clock.now() - _FIRST)
         for start in range(0, len(numbers), _AT_ONCE):
             block = numbers[start : start + _AT_ONCE]
-            for number, head in box.heads(block):
+            heads = dict(box.heads(block))
+            for (number, head), answer in zip(heads.items(), read_answers([*heads.values()]), strict=True):
                 if may_be_report(head):
                     if (row := outbox.take_report(box.text(number))) is not None:
                         found.messages.append(row)
-                elif left_by(read_answer(head).subject):
+                elif left_by(answer.subject):
                     with suppress(Refusal):  # of somebody who is no reader
                         if ended := self._app.newsletter.take_answer(box.text(number), by_itself=True):
                             found.ended.append(ended)

@@ -1,18 +1,28 @@
-"""What comes back for a message: the report of a server that could not deliver it (RFC 3464), or somebody's answer."""
+"""What comes back for a message: the report of a server that could not deliver it (RFC 3464), or somebody's answer.
+
+Anybody can write to the association: messages are read in the process apart (decision 024).
+"""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from email import message_from_bytes, message_from_string
 from email.errors import MessageError
 from email.header import decode_header, make_header
 from email.message import Message
+from email.parser import BytesHeaderParser
 from email.utils import parseaddr, parsedate_to_datetime
+from io import BytesIO
 
+from secretariat.base.apart import Perished, ask
 from secretariat.base.text import squeeze
 
+_SECONDS = 20
+_MOST_QUOTED = 500  # all are looked up by one statement
 _NUMBER = re.compile(r"<[^<>\s]+@[^<>\s]+>")
 _DAEMON = re.compile(r"mailer-daemon|postmaster", re.IGNORECASE)
 _HEAD = re.compile(
@@ -40,9 +50,26 @@ class Answer:
     on: date | None
 
 
-def read_answer(content: bytes) -> Answer:
-    """What a message says above its text."""
-    message = message_from_bytes(content)
+def read_answers(messages: Sequence[bytes]) -> list[Answer]:
+    """What each message says above its text, in their order; an empty answer for one that cannot be read."""
+    found: list[Answer] = []
+    while left := messages[len(found) :]:
+        try:
+            told = ask(f"{__name__}:heads", b"".join(left), sizes=[*map(len, left)], seconds=_SECONDS)
+            for sender, subject, on in told:
+                found.append(Answer(sender=sender, subject=subject, on=date.fromisoformat(on) if on else None))
+        except Perished:
+            found.append(Answer(sender="", subject="", on=None))
+    return found[: len(messages)]
+
+
+def heads(content: bytes, *, sizes: list[int]) -> Iterator[tuple[str, str, date | None]]:
+    """In the process apart: sender, subject and day of messages of so many bytes each, which follow one another."""
+    stream = BytesIO(content)
+    return (_head(BytesHeaderParser().parsebytes(stream.read(size))) for size in sizes)
+
+
+def _head(message: Message) -> tuple[str, str, date | None]:
     subject = str(message["Subject"] or "")
     try:
         subject = str(make_header(decode_header(subject)))
@@ -52,7 +79,7 @@ def read_answer(content: bytes) -> Answer:
         on = parsedate_to_datetime(str(message["Date"])).date()
     except ValueError:
         on = None
-    return Answer(sender=parseaddr(str(message["From"]))[1], subject=subject, on=on)
+    return parseaddr(str(message["From"]))[1], subject, on
 
 
 def may_be_report(head: bytes) -> bool:
@@ -62,17 +89,26 @@ def may_be_report(head: bytes) -> bool:
 
 def read_report(content: bytes) -> Report | None:
     """The report that a message is; nothing for any other message, and for one that only tells of a delay."""
+    with suppress(Perished):
+        for numbers, reply in list(ask(f"{__name__}:failure", content, seconds=_SECONDS)):
+            return Report(numbers=tuple(numbers), reply=reply)
+    return None
+
+
+def failure(content: bytes) -> Iterator[tuple[tuple[str, ...], str]]:
+    """In the process apart: the numbers that a failure report quotes, and the reply; nothing of another message."""
     message = message_from_bytes(content)
     fields = [part for part in message.walk() if part.get_content_type() == "message/delivery-status"]
     if not fields and not _DAEMON.search(str(message["From"])):
-        return None
+        return
     quoted = tuple(dict.fromkeys(number for part in message.walk() for number in _quoted(part, message)))
     said = "\n".join(map(str, fields)) if fields else "\n".join(map(_text, message.walk()))
     if fields:
         has_failed = re.search(r"^Action:\s*failed", said, re.IGNORECASE | re.MULTILINE) is not None
     else:
         has_failed = _REPLY.search(said) is not None and _DELAY.search(said) is None
-    return Report(numbers=quoted, reply=_reply(said)) if quoted and has_failed else None
+    if quoted and has_failed:
+        yield quoted[:_MOST_QUOTED], _reply(said)
 
 
 def _quoted(part: Message, report: Message) -> list[str]:

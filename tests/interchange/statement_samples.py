@@ -146,6 +146,12 @@ PREMISE 3 CHEQUES
 """,
 }
 
+HELLOASSO = (
+    "Référence commande;Date de la commande;Statut de la commande;Nom payeur;Email payeur;Tarif;Montant tarif\n"
+    "1;01/02/2026 14:25;Validé;Aubert;claire@abeille.example;Cotisation;60,00\n"
+    "2;02/02/2026 09:00;Annulé;Odin;hugo@ecume.example;Cotisation;60,00\n"
+)
+
 CFONB = """\
 0199999....00001EUR2.00012345678..310826..................................................0000000125000{................
 0499999....00001EUR2.0001234567805010926..010926VIR.SEPA.RECU.ACME.NUMERIQUE.....0000001..0000000004800{COT-2026-0042...

@@ -58,10 +58,12 @@ def test_a_workbook_that_kills_its_reader_is_told_damaged(tmp_path: Path) -> Non
 READING = re.compile(
     r"read_table\(|read_vcards\(|csv\.reader|calamine|zipfile|tarfile|defusedxml|ElementTree|lxml|Image\.open"
     r"|ImageReader\(|PdfDocument\(|PdfReader|loadFromData|addApplicationFont|QImageReader|TTFont\(|pickle|marshal\."
+    r"|message_from_|BytesParser|HTMLParser"
 )
 APART = {
     "documents/pictures.py", "interchange/delimited.py", "interchange/sheet_marks.py", "interchange/statements/camt.py",
     "interchange/spreadsheetml.py", "interchange/tables.py", "interchange/vcards.py", "interchange/workbooks.py",
+    "interchange/announcements.py", "interchange/reports.py",
 }  # fmt: skip
 OWN = {
     "documents/fonts.py": "the program's own fonts",

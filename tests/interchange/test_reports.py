@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
-from secretariat.interchange.reports import may_be_report, read_report
+from secretariat.interchange.reports import may_be_report, read_answers, read_report
 from secretariat.mailing.rules import Trouble
 from secretariat.mailing.rules.replies import trouble_of
 from tests.helpers import reports
@@ -57,3 +59,20 @@ def test_a_report_that_was_cut_off_in_the_middle_is_still_one() -> None:
     report = read_report(content[: content.index(b"Last-Attempt")])
     assert report is not None
     assert report.numbers == (NUMBER,)
+
+
+def test_a_message_made_to_break_its_reader_is_no_report() -> None:
+    """IMPORT-05: anybody can write to the association, and the mailbox would never be read past this message."""
+    nested = b"From: mailer-daemon@x.example\n" + b"Content-Type: message/rfc822\n\n" * 5_000
+    assert read_report(nested) is None
+
+
+def test_a_message_made_to_hold_its_reader_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("secretariat.interchange.reports._SECONDS", 1)
+    assert read_report(b"From: mailer-daemon@x.example\n\n<" + b"@" * 2_000_000) is None
+
+
+def test_a_head_that_cannot_be_read_hides_none_of_the_others() -> None:
+    nested = b"From: " + b"(" * 5_000 + b"\nSubject: deux\n"
+    found = read_answers([b"Subject: un\n", nested, b"Subject: trois\nDate: 1 Jun 2027 10:00 +0200\n"])
+    assert (len(found), found[0].subject, found[2].subject, found[2].on) == (3, "un", "trois", date(2027, 6, 1))

@@ -12,7 +12,7 @@ from secretariat.interchange.shapes import UnreadableFile
 from secretariat.interchange.statements.cells import amount_of, day_of, mark_of, order_of
 from secretariat.interchange.statements.reading import parts
 from secretariat.interchange.statements.shapes import StatementFile
-from tests.interchange.statement_samples import CFONB, CFONB_FRANCS, LINES, LISTS, OFX, camt
+from tests.interchange.statement_samples import CFONB, CFONB_FRANCS, HELLOASSO, LINES, LISTS, OFX, camt
 
 
 def read(text: str | bytes, **answers: str) -> tuple[dict[str, Any], list[Any]]:
@@ -148,11 +148,7 @@ def test_what_a_list_does_not_tell_is_asked_once_each() -> None:
 
 
 def test_payments_of_helloasso_are_money_that_came_in() -> None:
-    about, lines = read(
-        "Référence commande;Date de la commande;Statut de la commande;Nom payeur;Email payeur;Tarif;Montant tarif\n"
-        "1;01/02/2026 14:25;Validé;Aubert;claire@abeille.example;Cotisation;60,00\n"
-        "2;02/02/2026 09:00;Annulé;Odin;hugo@ecume.example;Cotisation;60,00\n"
-    )
+    about, lines = read(HELLOASSO)
     assert (about["is_online"], about["sections"][0]["pending"]) == (True, 1)
     assert [(line[2], line[4], line[6]) for line in lines] == [(6000, "Aubert", "claire@abeille.example")]
 

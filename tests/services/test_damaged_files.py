@@ -1,22 +1,24 @@
 """Every reader is given valid files with damage: each is read or refused in one sentence, and nothing comes in by half.
 
-``SECRETARIAT_DAMAGED=2000`` tries that many for each; ``-s`` shows what became of them.
+``SECRETARIAT_PROOFS=full`` tries 2 000 for each; ``-s`` shows what became of them.
 """
 
 from __future__ import annotations
 
 import io
 import itertools
-import os
 import re
 import time
 import zipfile
 from collections import Counter
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import date
+from email.message import Message
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
+from urllib.response import addinfourl
 
 import pypdfium2
 import pytest
@@ -24,19 +26,22 @@ from PIL import Image
 from sqlalchemy import func, select
 
 from secretariat.application import Application
-from secretariat.base.apart import kept
 from secretariat.base.errors import SecretariatError
 from secretariat.documents.merging import put_behind
+from secretariat.interchange import announcements
 from secretariat.interchange.writers import write_table
 from secretariat.meetings.voting.commands import ImportVotes
 from secretariat.members.records import Membership
+from secretariat.newsletter.service.letters import UnknownReader
+from tests.helpers import reports
+from tests.helpers.proofs import rounds
 from tests.interchange.shapes import HTML, SPREADSHEETML, XLS
-from tests.interchange.statement_samples import CFONB, OFX, camt
+from tests.interchange.statement_samples import CFONB, HELLOASSO, OFX, camt
 from tests.interchange.statement_samples import LISTS as LISTS_OF_BANKS
 from tests.services.import_files import found
 from tests.services.test_voting_import import file_of, online
 
-COUNT = int(os.environ.get("SECRETARIAT_DAMAGED", "12"))
+COUNT = rounds(12, 2_000)
 pytestmark = pytest.mark.timeout(120 + COUNT)
 LONGEST = 60
 CSV = (
@@ -170,7 +175,9 @@ def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Pat
     tried(kind, LISTS[kind](), read)
 
 
-STATEMENTS = {"banque": LISTS_OF_BANKS["Crédit agricole"], "cfonb": CFONB, "ofx": OFX, "camt": camt()}
+STATEMENTS = {
+    "banque": LISTS_OF_BANKS["Crédit agricole"], "cfonb": CFONB, "ofx": OFX, "camt": camt(), "helloasso": HELLOASSO,
+}  # fmt: skip
 
 
 @pytest.mark.parametrize("kind", STATEMENTS)
@@ -186,8 +193,7 @@ def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: s
             app.undo()
         assert not app.bank.lines()
 
-    with kept():
-        tried(kind, STATEMENTS[kind].encode(), read)
+    tried(kind, STATEMENTS[kind].encode(), read)
 
 
 def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application) -> None:
@@ -228,3 +234,30 @@ def test_a_damaged_pdf_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
         put_behind(letters, [(0, 3)], [[("Comptes", data)]])
 
     tried("pdf", made.getvalue(), read)
+
+
+MESSAGES = {
+    "report": reports.arrived(reports.POSTFIX, "<1@asso.example>"),
+    "answer": b"From: =?utf-8?q?L=C3=A9a?= <lea@x.example>\r\nDate: Tue, 1 Jun 2027 10:00:00 +0200\r\n"
+    b"Subject: =?utf-8?q?Ne_plus_recevoir_la_lettre?=\r\n\r\nMerci.\r\n",
+}
+
+
+@pytest.mark.parametrize("kind", MESSAGES)
+def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) -> None:
+    found(app)
+
+    def read(data: bytes) -> None:
+        with suppress(UnknownReader):
+            assert app.outbox.take_report(data) is None
+            assert app.newsletter.take_answer(data) is None
+
+    tried(kind, MESSAGES[kind], read)
+
+
+def test_a_damaged_page_gives_words_or_none(monkeypatch: pytest.MonkeyPatch) -> None:
+    def read(data: bytes) -> None:
+        monkeypatch.setattr(announcements, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
+        "".join(announcements.page_behind("marches.example")).encode()
+
+    tried("page", HTML.encode(), read)

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.base.errors import NotFound
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import N_, _
-from secretariat.interchange.reports import read_answer
+from secretariat.interchange.reports import read_answers
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import File, addressee
 from secretariat.mailing.service.written import WritingActions
@@ -66,7 +66,7 @@ class NewsletterLettersActions(WritingActions):
 
         It is nobody's to undo where the program found it ``by_itself``. Raises :class:`UnknownReader`.
         """
-        answer = read_answer(content)
+        (answer,) = read_answers([content])
         purpose = left_by(answer.subject)
         if purpose is None:
             return None
