@@ -369,3 +369,12 @@ def test_what_goes_along_is_named_anew_for_another_text(desk: WritingPage) -> No
     for name in ("Appel de cotisation", "Relance"):
         desk.options.show_enclosures([Enclosure(key="letter", label=name)], ["letter"])
         assert desk.options._boxes["letter"].text() == name
+
+
+def test_a_letter_can_be_read_before_it_leaves(desk: WritingPage, hands: Hands) -> None:
+    """PAPERS-10: the page takes the width that there is, and is not fitted into the height of the window."""
+    hands.press("Return")  # on paper
+    hands.wait(600)
+    pages = desk.message.pages
+    assert pages.isVisible()
+    assert pages._sheet.shown.width() >= min(794, pages.width() - 60) > 500
