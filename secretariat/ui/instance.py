@@ -148,8 +148,10 @@ def ask_to_quit(limit_ms: int = CLOSING_MS) -> bool:
     until = time.monotonic() + limit_ms / 1000
     process = _process_of(instance_lock())
     _ask({"ask": "quit"}, limit_ms)
-    if not later.claim(_left(until)):
-        return False
+    # The next start may take its place before we do.
+    while not later.claim(_STEP_MS) and process in (0, _process_of(instance_lock())):
+        if not _left(until):
+            return False
     del application
     return _has_ended(process, _left(until))
 

@@ -175,7 +175,7 @@ def test_a_window_that_is_closing_lets_the_next_start_take_its_place(
     first = start("open", files[0])
     qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]), timeout=LIMIT_MS)
     leaving, second = start("--quit"), start("open", files[1])
-    assert leaving.wait(LIMIT_MS / 1000) in (0, 1)
+    assert leaving.wait(LIMIT_MS / 1000) == 0
     assert first.wait(LIMIT_MS / 1000) == 0
     if second.poll() is None:
         qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]), timeout=LIMIT_MS)
