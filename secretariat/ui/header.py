@@ -12,7 +12,8 @@ from secretariat.ui.icons import set_icon
 from secretariat.ui.pages import TABS
 from secretariat.ui.theme import set_prop
 from secretariat.ui.waiting import HEADER_HEIGHT, draw_mark
-from secretariat.ui.widgets.basics import Avatar, ElidedLabel, Pill, column, fill, icon_button, label, row, spaced
+from secretariat.ui.widgets.basics import Avatar, Pill, column, fill, icon_button, label, row, spaced
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.fields import SearchField
 
 

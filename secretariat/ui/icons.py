@@ -13,6 +13,7 @@ from secretariat.base.resources import resource
 from secretariat.ui import theme
 
 _STROKES = {16: "1.6", 18: "1.55"}
+_NO_GAPS = (0, 0)
 _KIND_COLOURS = {
     "primary": "on_accent",
     "danger": "bad",
@@ -23,8 +24,6 @@ _KIND_COLOURS = {
     "tab": "text2",
 }
 
-_pixmaps: dict[tuple[str, str, int, float], QPixmap] = {}
-
 
 @cache
 def svg(name: str) -> str:
@@ -34,22 +33,18 @@ def svg(name: str) -> str:
 
 def icon_pixmap(name: str, token: str, size: int = 16, ratio: float = 1.0) -> QPixmap:
     """One pictogram in the colour ``token``, ``size`` logical pixels wide, for a screen of that ``ratio``."""
-    colour = theme.current().hex(token)
-    key = (name, colour, size, ratio)
-    found = _pixmaps.get(key)
-    if found is None:
-        found = _pixmaps[key] = _render(name, colour, size, ratio)
-    return found
+    return _render(name, theme.current().hex(token), size, ratio, _NO_GAPS)
 
 
-def icon(name: str, token: str = "text2", size: int = 16, on_token: str | None = None) -> QIcon:
-    """A pictogram as icon at 1, 1.5 and 2 times; faint when inactive, ``on_token`` when checked."""
-    made = QIcon()
-    for ratio in (1.0, 1.5, 2.0):
-        made.addPixmap(icon_pixmap(name, token, size, ratio), QIcon.Mode.Normal, QIcon.State.Off)
-        made.addPixmap(icon_pixmap(name, "text3", size, ratio), QIcon.Mode.Disabled, QIcon.State.Off)
-        made.addPixmap(icon_pixmap(name, on_token or token, size, ratio), QIcon.Mode.Normal, QIcon.State.On)
-    return made
+def icon(
+    name: str, token: str = "text2", size: int = 16, on_token: str | None = None, gaps: tuple[int, int] = _NO_GAPS
+) -> QIcon:
+    """A pictogram as icon at 1, 1.5 and 2 times; faint when inactive, ``on_token`` when checked.
+
+    ``gaps`` are logical pixels left empty at its left and at its right.
+    """
+    colour = theme.current().hex
+    return _icon(name, colour(token), colour("text3"), colour(on_token or token), size, gaps)
 
 
 def set_icon(button: QAbstractButton, name: str, token: str = "", size: int = 16, on_token: str = "") -> None:
@@ -71,44 +66,31 @@ def refresh_icon(widget: QWidget) -> None:
     # Styles put four pixels between pictogram and words; the design wants eight.
     gap = 4 if widget.text() else 0
     at_right = widget.layoutDirection() == Qt.LayoutDirection.RightToLeft
-    plain = icon(name, token, size, widget.property("icon_on") or None)
-    widget.setIcon(_spaced(plain, size, gap, at_right) if gap else plain)
+    widget.setIcon(icon(name, token, size, widget.property("icon_on") or None, (gap, 0) if at_right else (0, gap)))
     widget.setIconSize(QSize(size + gap, size))
 
 
-def forget_icons() -> None:
-    """Drop every rendered pictogram."""
-    _pixmaps.clear()
-
-
-def _spaced(plain: QIcon, size: int, gap: int, at_right: bool) -> QIcon:
+@cache
+def _icon(name: str, usual: str, faint: str, checked: str, size: int, gaps: tuple[int, int]) -> QIcon:
     made = QIcon()
     for ratio in (1.0, 1.5, 2.0):
-        for mode, state in (
-            (QIcon.Mode.Normal, QIcon.State.Off),
-            (QIcon.Mode.Disabled, QIcon.State.Off),
-            (QIcon.Mode.Normal, QIcon.State.On),
-        ):
-            wide = QPixmap(round((size + gap) * ratio), round(size * ratio))
-            wide.fill(Qt.GlobalColor.transparent)
-            wide.setDevicePixelRatio(ratio)
-            painter = QPainter(wide)
-            painter.drawPixmap(gap if at_right else 0, 0, plain.pixmap(QSize(size, size), ratio, mode, state))
-            painter.end()
-            made.addPixmap(wide, mode, state)
+        made.addPixmap(_render(name, usual, size, ratio, gaps), QIcon.Mode.Normal, QIcon.State.Off)
+        made.addPixmap(_render(name, faint, size, ratio, gaps), QIcon.Mode.Disabled, QIcon.State.Off)
+        made.addPixmap(_render(name, checked, size, ratio, gaps), QIcon.Mode.Normal, QIcon.State.On)
     return made
 
 
-def _render(name: str, colour: str, size: int, ratio: float) -> QPixmap:
+@cache
+def _render(name: str, colour: str, size: int, ratio: float, gaps: tuple[int, int]) -> QPixmap:
     drawing = svg(name).replace("#000000", colour).replace(
         'stroke-width="1.5"', f'stroke-width="{_STROKES.get(size, "1.5")}"'
     )
     renderer = QSvgRenderer(QByteArray(drawing.encode()))
     pixels = round(size * ratio)
-    pixmap = QPixmap(pixels, pixels)
+    pixmap = QPixmap(round((size + sum(gaps)) * ratio), pixels)
     pixmap.fill(Qt.GlobalColor.transparent)
     painter = QPainter(pixmap)
-    renderer.render(painter, QRectF(0, 0, pixels, pixels))
+    renderer.render(painter, QRectF(gaps[0] * ratio, 0, pixels, pixels))
     painter.end()
     pixmap.setDevicePixelRatio(ratio)
     return pixmap

@@ -141,16 +141,16 @@ class Overlay(QObject):
 
     def _needed(self, host: QWidget) -> list[QRect]:
         """Where the page has what may be needed next."""
-        found = []
-        for each in host.findChildren(QWidget):
-            if isinstance(each, _NEEDED) and each.isVisibleTo(host) and not self._is_mine(each):
-                seen = each.visibleRegion().boundingRect()
-                if not seen.isEmpty():
-                    found.append(seen.translated(each.mapTo(host, QPoint())))
+        found, below = [], host.children()
+        while below:  # not through the pages that are hidden: this is asked five times a second
+            each = below.pop()
+            if not isinstance(each, QWidget) or each.isHidden() or each in self._stands:
+                continue
+            if not isinstance(each, _NEEDED):
+                below += each.children()
+            elif not (seen := each.visibleRegion().boundingRect()).isEmpty():
+                found.append(seen.translated(each.mapTo(host, QPoint())))
         return found
-
-    def _is_mine(self, widget: QWidget) -> bool:
-        return self.notice.isAncestorOf(widget) or self.jobs.isAncestorOf(widget)
 
 
 def _stands_before(dialog: QWidget, window: QWidget) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 
 from PySide6.QtCore import QObject, QStandardPaths, Qt, Signal
@@ -22,6 +23,7 @@ def load_first_font() -> None:
     _load(resource("fonts", "inter", "Inter-Regular.ttf"))
 
 
+@cache
 def load_fonts() -> None:
     """Give Qt every bundled font file, once per process; a missing folder leaves the fallbacks."""
     for file in sorted(resource("fonts").rglob("*.ttf")):
@@ -158,7 +160,6 @@ class Theme(QObject):
         sheet = style_sheet(self, self._signs())
         if sheet != app.styleSheet():  # Qt walks every widget there is, whatever changed
             app.setStyleSheet(sheet)
-        icons.forget_icons()
         draw.forget_pixmaps()
         for widget in app.allWidgets():
             icons.refresh_icon(widget)

@@ -19,7 +19,7 @@ def install_translator() -> None:
     _installed.clear()
     QLocale.setDefault(QLocale(QLocale.Language.French, QLocale.Country.France) if language() == "fr"
                        else QLocale(QLocale.Language.English))
-    translator = QTranslator(app)
+    translator = QTranslator()
     folder = QLibraryInfo.path(QLibraryInfo.LibraryPath.TranslationsPath)
     if translator.load(f"qtbase_{language()}", folder):
         QCoreApplication.installTranslator(translator)

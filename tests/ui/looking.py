@@ -19,7 +19,7 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.ui.mailing.desk_options import DeskOptions
-from secretariat.ui.widgets.basics import ElidedLabel
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.split import PanelSplit
 
 

@@ -19,7 +19,6 @@ from secretariat.dues.rows import CampaignSheet
 from secretariat.ui import theme
 from secretariat.ui.draw import BarPart
 from secretariat.ui.widgets.basics import (
-    ElidedLabel,
     Picture,
     boxed,
     button,
@@ -32,6 +31,7 @@ from secretariat.ui.widgets.basics import (
     spaced,
 )
 from secretariat.ui.widgets.charts import FigureCard, Legend, MiniBars, Sparkline, StackBar
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Panel, SectionTitle
 
 

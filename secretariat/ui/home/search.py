@@ -39,7 +39,8 @@ from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.pages import tab_of
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basics import ElidedLabel, Picture, clear, column, label, row, spaced
+from secretariat.ui.widgets.basics import Picture, clear, column, label, row, spaced
+from secretariat.ui.widgets.elided import ElidedLabel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

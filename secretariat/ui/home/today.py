@@ -9,21 +9,9 @@ from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.base.i18n import N_, _
 from secretariat.directory.agenda import Desk, TodayLine, Urgency
-from secretariat.ui.widgets.basics import (
-    ElidedLabel,
-    Pill,
-    Tile,
-    button,
-    clear,
-    column,
-    fill,
-    label,
-    line,
-    row,
-    show_added,
-    spaced,
-)
+from secretariat.ui.widgets.basics import Pill, Tile, button, clear, column, fill, label, line, row, show_added, spaced
 from secretariat.ui.widgets.chips import Segment
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import EmptyState, Panel
 
 _GROUPS = ((Urgency.URGENT, N_("Urgent")), (Urgency.TODAY, N_("Today")), (Urgency.WEEK, N_("This week")))

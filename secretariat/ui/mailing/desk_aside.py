@@ -11,7 +11,8 @@ from PySide6.QtWidgets import QWidget
 from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.phrases import capitalised
 from secretariat.ui.mailing.desk_readers import LeftOut
-from secretariat.ui.widgets.basics import ElidedLabel, boxed, button, clear, column, label, row, set_shown
+from secretariat.ui.widgets.basics import boxed, button, clear, column, label, row, set_shown
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Panel
 
 _FEW, _MOST_REASONS = 3, 4

@@ -9,19 +9,9 @@ from PySide6.QtWidgets import QFrame
 
 from secretariat.base.i18n import _
 from secretariat.ui.draw import BarPart
-from secretariat.ui.widgets.basics import (
-    ElidedLabel,
-    KeyCap,
-    Pill,
-    boxed,
-    button,
-    column,
-    line,
-    row,
-    set_shown,
-    shortcut_hint,
-)
+from secretariat.ui.widgets.basics import KeyCap, Pill, boxed, button, column, line, row, set_shown, shortcut_hint
 from secretariat.ui.widgets.charts import Legend
+from secretariat.ui.widgets.elided import ElidedLabel
 
 HEIGHT, FOOT_HEIGHT = 56, 63
 _SIGNS = {"ok": "done", "warn": "act"}

@@ -12,18 +12,9 @@ from secretariat.ui.dues.payer import PayerEdit
 from secretariat.ui.mailing.desk_aside import Aside, reason_text
 from secretariat.ui.mailing.desk_readers import HERE, LeftOut, Reader, Readers, Ways
 from secretariat.ui.mailing.desk_table import ReadersTable, columns
-from secretariat.ui.widgets.basics import (
-    ElidedLabel,
-    boxed,
-    button,
-    column,
-    icon_button,
-    label,
-    line,
-    row,
-    stacked,
-)
+from secretariat.ui.widgets.basics import boxed, button, column, icon_button, label, line, row, stacked
 from secretariat.ui.widgets.chips import ChipBar
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.fields import SearchField
 
 WIDTH, WIDTH_WITH_DETAIL, NARROW_WIDTH = 392, 408, 300

@@ -16,7 +16,6 @@ from secretariat.ui.mailing.desk_compose import Joined
 from secretariat.ui.mailing.desk_letter import LetterText
 from secretariat.ui.widgets.basics import (
     Avatar,
-    ElidedLabel,
     Picture,
     boxed,
     clear,
@@ -27,6 +26,7 @@ from secretariat.ui.widgets.basics import (
     row,
     set_shown,
 )
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Card, Panel, ScrollColumn
 from secretariat.ui.widgets.tags import FlowLayout
 

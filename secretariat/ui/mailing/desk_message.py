@@ -16,7 +16,6 @@ from secretariat.ui.mailing.desk_compose import Composed, Joined, Wanted, compos
 from secretariat.ui.mailing.desk_mail import MailView
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import (
-    ElidedLabel,
     boxed,
     button,
     clear,
@@ -29,6 +28,7 @@ from secretariat.ui.widgets.basics import (
     stacked,
 )
 from secretariat.ui.widgets.chips import Segment
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import EmptyState, centred

@@ -20,19 +20,9 @@ from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
 from secretariat.ui.mailing import words
 from secretariat.ui.mailing.actions import MailingActions, correct, correcting
-from secretariat.ui.widgets.basics import (
-    ElidedLabel,
-    Picture,
-    Pill,
-    boxed,
-    button,
-    clear,
-    column,
-    label,
-    row,
-    set_shown,
-)
+from secretariat.ui.widgets.basics import Picture, Pill, boxed, button, clear, column, label, row, set_shown
 from secretariat.ui.widgets.draft_pill import DraftPill
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.form import Form, judged
 from secretariat.ui.widgets.panels import Section
 from secretariat.ui.widgets.plain import PlainMenu

@@ -24,18 +24,8 @@ from secretariat.ui.draw import PillSpec
 from secretariat.ui.mailing import words as mailing_words
 from secretariat.ui.members import words
 from secretariat.ui.members.setting import Setting, first_setting
-from secretariat.ui.widgets.basics import (
-    Avatar,
-    ElidedLabel,
-    Picture,
-    boxed,
-    button,
-    clear,
-    column,
-    icon_button,
-    label,
-    row,
-)
+from secretariat.ui.widgets.basics import Avatar, Picture, boxed, button, clear, column, icon_button, label, row
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.lines import Entry, EntryList, Fact, PillFlow
 from secretariat.ui.widgets.panels import Inspector, Panel, Section, SectionTitle
 from secretariat.ui.widgets.steps import Happening, Timeline

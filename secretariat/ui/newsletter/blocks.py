@@ -13,18 +13,8 @@ from secretariat.newsletter.rows import BlockRow
 from secretariat.newsletter.rules import STANDING
 from secretariat.ui.pause import pause
 from secretariat.ui.sight import keep_in_sight
-from secretariat.ui.widgets.basics import (
-    ElidedLabel,
-    Picture,
-    boxed,
-    button,
-    column,
-    icon_button,
-    label,
-    line,
-    row,
-    set_shown,
-)
+from secretariat.ui.widgets.basics import Picture, boxed, button, column, icon_button, label, line, row, set_shown
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
 
 _PAUSE_MS = 300

@@ -11,7 +11,8 @@ from secretariat.base.formats import time_text
 from secretariat.base.i18n import _
 from secretariat.newsletter.phrases import day_text
 from secretariat.newsletter.rows import DateLine, Newcomer
-from secretariat.ui.widgets.basics import ElidedLabel, clear, column, label, spaced
+from secretariat.ui.widgets.basics import clear, column, label, spaced
+from secretariat.ui.widgets.elided import ElidedLabel
 
 _DAY_WIDTH, _LINE = 76, 20
 

@@ -14,7 +14,6 @@ from secretariat.base.i18n import _
 from secretariat.meetings.rules import MeetingState
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.widgets.basics import (
-    ElidedLabel,
     KeyCap,
     Picture,
     Pill,
@@ -28,6 +27,7 @@ from secretariat.ui.widgets.basics import (
     row,
     shortcut_hint,
 )
+from secretariat.ui.widgets.elided import ElidedLabel
 
 HEIGHT = 56
 TICK_MS = 5_000

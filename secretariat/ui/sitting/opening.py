@@ -38,7 +38,8 @@ class OpeningCard(Card):
         self._live: LiveSitting | None = None
         self.title = label(_("Open the sitting"), "title")
         self.said = label("", "muted", wrap=True)
-        self.chair = PersonPicker(_("Three letters, then Enter"), _("Answers"))
+        self.chair = PersonPicker(_("Three letters, then Enter"), _("Answers"), parent=self)
+        self.chair.hide()  # its field and its answers stand in the grid
         self.chair.field.setAccessibleName(_("Chair of the sitting"))
         self.chair.most_lines = 3
         self.secretary, self.tellers = QLineEdit(), QLineEdit()
