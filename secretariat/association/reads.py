@@ -18,6 +18,9 @@ from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.store.attachments import attachment, content_of
+from secretariat.store.statements import Query, built_once
+
+_TIME_ZONE = select(Association.time_zone)
 
 
 class NoAssociation(NotFound):
@@ -26,7 +29,8 @@ class NoAssociation(NotFound):
 
 def association_row(session: Session) -> Association:
     """The one row; raises ``NoAssociation``."""
-    row = session.get(Association, 1)
+    # A session forgets a record that nobody holds, and nearly every reading asks for this one several times.
+    row = session.info["association"] = session.get(Association, 1)
     if row is None:
         raise NoAssociation(N_("This file holds no association yet. Create one first."))
     return row
@@ -42,7 +46,7 @@ def association_sheet(session: Session) -> AssociationSheet:
 
 def time_zone(session: Session) -> str:
     """The association's time zone; Paris before there is an association."""
-    return session.scalar(select(Association.time_zone)) or "Europe/Paris"
+    return session.scalar(_TIME_ZONE) or "Europe/Paris"
 
 
 def territory(session: Session) -> Territory:
@@ -64,11 +68,7 @@ def logo(session: Session) -> bytes | None:
 
 def statute_rows(session: Session) -> tuple[StatuteRow, ...]:
     """Every dated rule, by kind of meeting, name and date."""
-    table = StatuteParameter.__table__
-    query = select(*(table.c[each.name] for each in fields(StatuteRow))).order_by(
-        table.c.meeting_kind, table.c.name, table.c.effective_on
-    )
-    return tuple(StatuteRow(**row._mapping) for row in session.execute(query))
+    return tuple(StatuteRow(**row._mapping) for row in session.execute(_statutes()))
 
 
 def statutes_on(session: Session, kind: MeetingKind, on: date) -> Statutes:
@@ -78,14 +78,9 @@ def statutes_on(session: Session, kind: MeetingKind, on: date) -> Statutes:
 
 def signatories(session: Session) -> tuple[SignatoryRow, ...]:
     """Who signs, in order, with the images of their signatures."""
-    query = (
-        select(Signatory, attachment.c.content)
-        .join(attachment, attachment.c.digest == Signatory.signature_digest, isouter=True)
-        .order_by(Signatory.position, Signatory.id)
-    )
     return tuple(
         made_from(SignatoryRow, row, signature=None if content is None else bytes(content))
-        for row, content in session.execute(query)
+        for row, content in session.execute(_signatories())
     )
 
 
@@ -113,3 +108,20 @@ def changed_wordings(session: Session) -> frozenset[str]:
 def subject(session: Session, name: str) -> str:
     """The subject of a letter: the association's own, otherwise the bundled one."""
     return session.scalar(select(Wording.subject).where(Wording.name == name)) or delivered_subject(name)
+
+
+@built_once
+def _statutes() -> Query:
+    table = StatuteParameter.__table__
+    return select(*(table.c[each.name] for each in fields(StatuteRow))).order_by(
+        table.c.meeting_kind, table.c.name, table.c.effective_on
+    )
+
+
+@built_once
+def _signatories() -> Query:
+    return (
+        select(Signatory, attachment.c.content)
+        .join(attachment, attachment.c.digest == Signatory.signature_digest, isouter=True)
+        .order_by(Signatory.position, Signatory.id)
+    )

@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Select, bindparam, distinct, exists, func, select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
 from secretariat.base.text import fold
@@ -21,15 +21,17 @@ from secretariat.members.reads.readers import DUES_TO, readers
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import Channel, Role
 from secretariat.store.pieces import joined
+from secretariat.store.statements import alias, built_once
 
 TEXT, PAGE = "text/plain", "text/html"
 _SHOWN = 50
 _PASSING = frozenset({Trouble.FULL, Trouble.OTHER})
 
 
+@built_once
 def _stands() -> ColumnElement[bool]:
     """Neither taken back by a person nor sent again since."""
-    later = aliased(Message)
+    later = alias(Message, "later")
     is_here = (Message.state != MessageState.WITHDRAWN) | Message.reply.in_(tuple(Moot))
     return is_here & ~exists().where(later.replaces_id == Message.id)
 
@@ -70,7 +72,7 @@ def _written_to(session: Session, words: Iterable[str]) -> frozenset[int]:
 
 def _goes_to(word: str) -> ColumnElement[bool]:
     """Whether a word is in the name of a reader, of somebody who belongs to it, or in the address."""
-    person = aliased(Party)
+    person = alias(Party, "person")
     people = select(Contact.organisation_id).join(person, person.id == Contact.person_id)
     by_name = Party.sort_key.contains(word, autoescape=True) | Message.name.icontains(word, autoescape=True)
     by_person = Message.party_id.in_(people.where(person.sort_key.contains(word, autoescape=True)))

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import hashlib
+import os
 import re
 import sqlite3
 from contextlib import suppress
+from functools import lru_cache
 from pathlib import Path
 
 from secretariat.base.databases import read_chosen
@@ -27,6 +29,20 @@ def identity_of(file: Path) -> str:
 
     Raises ``sqlite3.Error`` for a file that cannot be read.
     """
+    return _identity(file, _state(file), _state(f"{file}-wal"))
+
+
+def _state(file: Path | str) -> tuple[int, ...]:
+    """What changes whenever a file is written or replaced; nothing of one that is missing."""
+    try:
+        found = os.stat(file)
+    except OSError:
+        return ()
+    return (found.st_ino, found.st_size, found.st_mtime_ns) if found.st_size else ()
+
+
+@lru_cache(1)  # one backup asks six times, and each new connection reads the description of all tables
+def _identity(file: Path, *_states: tuple[int, ...]) -> str:
     with raw_connection(file) as connection:
         return hashlib.sha256(repr(connection.execute(_FIRST).fetchone()).encode()).hexdigest()[:16]
 

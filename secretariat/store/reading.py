@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import event
 
+from secretariat.base.errors import Cancelled
 from secretariat.base.progress import Progress
 
 if TYPE_CHECKING:
@@ -36,8 +37,8 @@ class Readings:
     def go_on(self) -> None:
         """End the reading of this thread, with :class:`Cancelled`, when nobody waits for its answer any more."""
         progress = getattr(self._here, "progress", None)
-        if progress is not None:
-            progress.update(0, 0)
+        if progress is not None and progress.is_cancelled:
+            raise Cancelled
 
     def _note(self, _connection: object, _cursor: object, statement: str, *_more: object) -> None:
         tables = getattr(self._here, "tables", None)

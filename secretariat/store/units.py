@@ -21,6 +21,7 @@ from secretariat.store.journal import Image, counter, journal_change, journal_en
 
 R = TypeVar("R", bound=Record)
 _BLOCK = 5_000
+_ENTRY, _CHANGE = insert(journal_entry), insert(journal_change)
 
 
 class ReadUnit:
@@ -214,18 +215,19 @@ class WriteUnit(ReadUnit):
     def write_journal(self) -> int:
         """Write the entry and its images; the entry's id. Called once, before the commit."""
         result = self.session.execute(
-            insert(journal_entry).values(
-                at=self.now,
-                actor=self.actor,
-                seat=self.seat,
-                kind=self.kind,
-                message=self.message,
-                message_values=json.dumps(self.values, ensure_ascii=False),
-                is_undoable=self.is_undoable,
-                counter=json.dumps(self.counter, ensure_ascii=False) if self.counter else None,
-                undoes=self.undoes,
-                operation=self.operation,
-            )
+            _ENTRY,
+            {
+                "at": self.now,
+                "actor": self.actor,
+                "seat": self.seat,
+                "kind": self.kind,
+                "message": self.message,
+                "message_values": json.dumps(self.values, ensure_ascii=False),
+                "is_undoable": self.is_undoable,
+                "counter": json.dumps(self.counter, ensure_ascii=False) if self.counter else None,
+                "undoes": self.undoes,
+                "operation": self.operation,
+            },
         )
         entry_id = int(result.inserted_primary_key[0])  # type: ignore[attr-defined]
         rows = [
@@ -241,7 +243,7 @@ class WriteUnit(ReadUnit):
             for image in self.images
         ]
         if rows:
-            self.session.execute(insert(journal_change), rows)
+            self.session.execute(_CHANGE, rows)
         return entry_id
 
     @property

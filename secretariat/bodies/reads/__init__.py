@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
 from secretariat.base.text import search_key
@@ -15,6 +15,7 @@ from secretariat.bodies.rules import PROTOCOL_ORDER, last_day, overlap, sits
 from secretariat.bodies.rules.titles import printed_title
 from secretariat.members.records import Contact, Party
 from secretariat.members.rules import PartyKind
+from secretariat.store.statements import Query, alias, built_once, record_with
 
 
 def body_rows(session: Session, on: date) -> tuple[BodyRow, ...]:
@@ -31,19 +32,7 @@ def body_rows(session: Session, on: date) -> tuple[BodyRow, ...]:
 
 def mandate_rows(session: Session, on: date, body_id: int | None = None) -> tuple[MandateRow, ...]:
     """Mandates of one body or of all: those that run first, by protocol, then by name."""
-    person, organisation, before, former = aliased(Party), aliased(Party), aliased(Mandate), aliased(Party)
-    query = (
-        select(
-            Mandate, Body.name, Body.kind, person.name, person.sort_key, person.civility, organisation.name, former.name
-        )
-        .join(Body, Body.id == Mandate.body_id)
-        .join(person, person.id == Mandate.person_id)
-        .outerjoin(organisation, organisation.id == Mandate.organisation_id)
-        .outerjoin(before, before.id == Mandate.replaces_id)
-        .outerjoin(former, former.id == before.person_id)
-    )
-    if body_id is not None:
-        query = query.where(Mandate.body_id == body_id)
+    query = _mandates(body_id)
     rows = [
         made_from(
             MandateRow,
@@ -91,7 +80,7 @@ def is_replaced(session: Session, mandate_id: int) -> bool:
 
 
 def body_by_name(session: Session, name: str) -> Body | None:
-    return session.scalar(select(Body).where(Body.name == name))
+    return record_with(session, Body.name, name)
 
 
 def has_mandates(session: Session, body_id: int) -> bool:
@@ -100,7 +89,7 @@ def has_mandates(session: Session, body_id: int) -> bool:
 
 def person_choices(session: Session) -> tuple[PersonChoice, ...]:
     """Every person: once for each organisation represented, or alone."""
-    person, organisation = aliased(Party), aliased(Party)
+    person, organisation = alias(Party, "person"), alias(Party, "organisation")
     query = (
         select(person.id, person.name, organisation.id, organisation.name)
         .outerjoin(Contact, (Contact.person_id == person.id) & Contact.until.is_(None))
@@ -118,3 +107,20 @@ def person_choices(session: Session) -> tuple[PersonChoice, ...]:
         )
         for person_id, name, organisation_id, organisation_name in session.execute(query)
     )
+
+
+@built_once
+def _mandates(body_id: int | None) -> Query:
+    person, organisation = alias(Party, "person"), alias(Party, "organisation")
+    before, former = alias(Mandate, "before"), alias(Party, "former")
+    query = (
+        select(
+            Mandate, Body.name, Body.kind, person.name, person.sort_key, person.civility, organisation.name, former.name
+        )
+        .join(Body, Body.id == Mandate.body_id)
+        .join(person, person.id == Mandate.person_id)
+        .outerjoin(organisation, organisation.id == Mandate.organisation_id)
+        .outerjoin(before, before.id == Mandate.replaces_id)
+        .outerjoin(former, former.id == before.person_id)
+    )
+    return query if body_id is None else query.where(Mandate.body_id == body_id)

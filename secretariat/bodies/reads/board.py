@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from secretariat.association.reads import statute_rows
 from secretariat.association.rules import MeetingKind, Statutes, resolve
@@ -16,6 +16,7 @@ from secretariat.bodies.rows import BodySheet, MandateRow
 from secretariat.bodies.rules import SEATED, BodyKind
 from secretariat.dues.reads import standings
 from secretariat.members.records import Party
+from secretariat.store.statements import alias
 
 KIND_OF = {BodyKind.BOARD: MeetingKind.BOARD, BodyKind.BUREAU: MeetingKind.BUREAU}
 
@@ -67,7 +68,7 @@ def board_sheets(session: Session, on: date, assembly_on: date | None) -> tuple[
 
 def _groups(session: Session) -> dict[int, tuple[int, str]]:
     """The group of each organisation that has one; the group itself belongs to it."""
-    parent = aliased(Party)
+    parent = alias(Party, "parent")
     query = select(Party.id, parent.id, parent.name).join(parent, parent.id == Party.parent_id)
     found: dict[int, tuple[int, str]] = {}
     for party_id, group_id, name in session.execute(query):

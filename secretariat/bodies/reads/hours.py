@@ -6,7 +6,7 @@ from collections import Counter
 from datetime import date
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
 from secretariat.base.text import search_key
@@ -14,11 +14,12 @@ from secretariat.bodies.records import Body, HoursGiven
 from secretariat.bodies.rows import HoursRow, HoursSum
 from secretariat.events.records import Event
 from secretariat.members.records import Party
+from secretariat.store.statements import alias
 
 
 def hours_rows(session: Session, year: int) -> tuple[HoursRow, ...]:
     """The entries of a calendar year, latest first."""
-    person, organisation = aliased(Party), aliased(Party)
+    person, organisation = alias(Party, "person"), alias(Party, "organisation")
     query = (
         select(HoursGiven, person.name, organisation.name, Body.name, Event.title)
         .join(person, person.id == HoursGiven.person_id)

@@ -17,6 +17,7 @@ from secretariat.bodies.rows import DeclarationRow, MandateRow, OfficerRow, Offi
 from secretariat.bodies.rules import PROTOCOL_ORDER, SEATED, BodyKind, Function, SignaturePower
 from secretariat.bodies.rules.terms import declaration_deadline
 from secretariat.members.records import Party
+from secretariat.store.statements import record_with
 
 # What was typed about the years before is history: it was declared then, or never will be.
 _MONTHS = 12
@@ -77,7 +78,7 @@ def declarations(session: Session, territory: Territory, on: date) -> tuple[Decl
 
 
 def declaration_record(session: Session, changed_on: date) -> Declaration | None:
-    return session.scalar(select(Declaration).where(Declaration.changed_on == changed_on))
+    return record_with(session, Declaration.changed_on, changed_on)
 
 
 def _seated(session: Session, on: date) -> list[MandateRow]:

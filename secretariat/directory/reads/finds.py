@@ -7,7 +7,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, and_, func, or_, select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from secretariat.association.reads import time_zone
 from secretariat.base.formats import short_date
@@ -23,6 +23,7 @@ from secretariat.members.reads import present_memberships
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.extra import FORMERLY, former_names
+from secretariat.store.statements import alias
 
 EACH = 8
 
@@ -105,7 +106,7 @@ def _members(session: Session, wanted: tuple[str, ...]) -> list[SearchRow]:
 
 
 def _persons(session: Session, wanted: tuple[str, ...]) -> list[SearchRow]:
-    organisation = aliased(Party)
+    organisation = alias(Party, "organisation")
     by_words = and_(*(or_(_holds(Party.folded_name, word), _holds(Party.email, word)) for word in wanted))
     query = (
         select(Party.id, Party.name, organisation.id, organisation.name, Contact.function)

@@ -7,8 +7,8 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, exists, func, select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy import ColumnElement, Subquery, exists, func, select
+from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
 from secretariat.base.text import bare_folded, fold
@@ -22,6 +22,7 @@ from secretariat.dues.rules.scales import bracket_text
 from secretariat.mailing.records import Mailing, Message
 from secretariat.members.records import Category, Membership, Party
 from secretariat.members.rules import ENDED
+from secretariat.store.statements import alias, built_once
 
 
 def debts(session: Session, on: date, *which: ColumnElement[bool]) -> tuple[DueRow, ...]:
@@ -55,22 +56,7 @@ def dues_where(
 ) -> tuple[DueRow, ...]:
     """The dues that fulfil the conditions as they stand on a day, in an order; only what is owed then when asked so."""
     ledger = Ledger(on, *which)
-    reminded = (
-        select(Message.party_id, func.max(Message.sent_on).label("reminded_on"))
-        .join(Mailing, Mailing.id == Message.mailing_id)
-        .where(Mailing.kind.in_((REMINDER, NOTICE)))
-        .group_by(Message.party_id)
-        .subquery()
-    )
-    kept = (
-        select(Allocation.due_id, func.max(Payment.deposit_from).label("until"))
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .where(is_kept())
-        .group_by(Allocation.due_id)
-        .subquery()
-    )
-    other = aliased(Membership)
-    stays = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
+    reminded, kept, stays = _beside_dues()
     query = (
         ledger.dues(
             Due.id,
@@ -179,3 +165,25 @@ def _changes(session: Session, on: date, which: Sequence[ColumnElement[bool]]) -
     for line in session.scalars(query.order_by(DueLine.id)):
         found[line.due_id] = (*found.get(line.due_id, ()), made_from(DueChange, line))
     return found
+
+
+@built_once
+def _beside_dues() -> tuple[Subquery, Subquery, ColumnElement[bool]]:
+    """When each party was last reminded, until when a due's cheques are kept, whether its debtor is a member."""
+    reminded = (
+        select(Message.party_id, func.max(Message.sent_on).label("reminded_on"))
+        .join(Mailing, Mailing.id == Message.mailing_id)
+        .where(Mailing.kind.in_((REMINDER, NOTICE)))
+        .group_by(Message.party_id)
+        .subquery()
+    )
+    kept = (
+        select(Allocation.due_id, func.max(Payment.deposit_from).label("until"))
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .where(is_kept())
+        .group_by(Allocation.due_id)
+        .subquery()
+    )
+    other = alias(Membership, "other")
+    stays = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
+    return reminded, kept, stays

@@ -7,7 +7,7 @@ from dataclasses import fields
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, case, exists, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, case, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.dues.reads.ledger import Ledger, plans, stands
@@ -16,6 +16,7 @@ from secretariat.dues.rules import Charge, StandingResult, standing_of
 from secretariat.dues.rules.instalments import next_term
 from secretariat.members.records import Category, Membership
 from secretariat.members.rules import ENDED
+from secretariat.store.statements import Query, built_once
 
 _OF_CHARGE = [each.name for each in fields(Charge)]
 
@@ -44,21 +45,7 @@ def standings(session: Session, on: date, party_ids: Collection[int] | None = No
 
 def exempt_category_ids(session: Session, on: date) -> frozenset[int]:
     """The categories that owe nothing on a day: honorary, or at zero throughout the scale in force."""
-    in_force = (
-        select(Scale.id)
-        .where(Scale.effective_on <= on)
-        .order_by(Scale.effective_on.desc(), Scale.id.desc())
-        .limit(1)
-        .scalar_subquery()
-    )
-    free = (
-        select(ScaleLine.category_id)
-        .where(ScaleLine.scale_id == in_force)
-        .group_by(ScaleLine.category_id)
-        .having(func.max(ScaleLine.amount) == 0)
-    )
-    query = select(Category.id).where(or_(Category.is_honorary, Category.id.in_(free)))
-    return frozenset(session.scalars(query))
+    return frozenset(session.scalars(_exempt_categories(on)))
 
 
 def is_uncalled(campaign_id: int) -> ColumnElement[bool]:
@@ -70,20 +57,7 @@ def is_uncalled(campaign_id: int) -> ColumnElement[bool]:
 
 def _deciding_dues(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, tuple[Any, ...]]:
     """By party, the values of the dues called until the day that still owe something then, or whose year runs."""
-    which = () if party_ids is None else (Due.party_id.in_(party_ids),)
-    ledger = Ledger(on, *which)
-    query = (
-        ledger.dues(
-            Due.party_id, Due.id, Campaign.year, ledger.amount, Due.called_on, Due.due_on, Due.starts_on, Due.ends_on,
-            ledger.paid, exists(select(Instalment.id)),
-        )
-        .where(
-            stands(on),
-            Due.called_on <= on,
-            or_(ledger.amount > ledger.paid, and_(Due.starts_on <= on, Due.ends_on >= on)),
-        )
-        .order_by(Due.due_on, Due.id)
-    )  # fmt: skip
+    query = _all_deciding(on) if party_ids is None else _deciding(on, Due.party_id.in_(party_ids))
     rows = session.execute(query).all()
     agreed = plans(session, on) if rows and rows[0][-1] else {}
     found: dict[int, tuple[Any, ...]] = {}
@@ -121,3 +95,40 @@ def _parties(session: Session, party_ids: Collection[int] | None, exempt: frozen
         found = {party_id: bool(free) for party_id, free in session.execute(query)}
         return [(party_id, found.get(party_id, False)) for party_id in party_ids]
     return [(party_id, bool(free)) for party_id, free in session.execute(query)]
+
+
+@built_once
+def _exempt_categories(on: date) -> Query:
+    in_force = (
+        select(Scale.id)
+        .where(Scale.effective_on <= on)
+        .order_by(Scale.effective_on.desc(), Scale.id.desc())
+        .limit(1)
+        .scalar_subquery()
+    )
+    free = (
+        select(ScaleLine.category_id)
+        .where(ScaleLine.scale_id == in_force)
+        .group_by(ScaleLine.category_id)
+        .having(func.max(ScaleLine.amount) == 0)
+    )
+    return select(Category.id).where(or_(Category.is_honorary, Category.id.in_(free)))
+
+
+def _deciding(on: date, *which: ColumnElement[bool]) -> Select[Any]:
+    ledger = Ledger(on, *which)
+    return (
+        ledger.dues(
+            Due.party_id, Due.id, Campaign.year, ledger.amount, Due.called_on, Due.due_on, Due.starts_on, Due.ends_on,
+            ledger.paid, exists(select(Instalment.id)),
+        )
+        .where(
+            stands(on),
+            Due.called_on <= on,
+            or_(ledger.amount > ledger.paid, and_(Due.starts_on <= on, Due.ends_on >= on)),
+        )
+        .order_by(Due.due_on, Due.id)
+    )  # fmt: skip
+
+
+_all_deciding = built_once(_deciding)

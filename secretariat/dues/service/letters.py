@@ -30,6 +30,7 @@ from secretariat.mailing.reads import already
 from secretariat.mailing.rows import Addressee, MessageRow, addressee
 from secretariat.mailing.rules import NEVER_ARRIVED
 from secretariat.mailing.service.written import WritingActions
+from secretariat.store.statements import record_with
 from secretariat.store.store import Store
 from secretariat.store.units import ReadUnit
 
@@ -50,7 +51,7 @@ class DuesLettersService(WritingActions):
         """The calls for the dues of a year, with what is still owed of earlier ones. Raises ``NotFound``."""
         with self._store.read() as unit:
             session, on = unit.session, self._today(unit)
-            campaign = session.scalar(select(Campaign).where(Campaign.year == year))
+            campaign = record_with(session, Campaign.year, year)
             if campaign is None:
                 raise NotFound(N_("The dues of {year} were not called yet: call them first."), year=str(year))
             called = {due.party_id: due for due in reads.dues_rows(session, year, on) if not due.is_cancelled}

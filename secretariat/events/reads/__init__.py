@@ -22,6 +22,7 @@ from secretariat.events.rows import EventRow, EventSheet, PersonChoice, Registra
 from secretariat.events.rules import EXPECTED, NOT_COUNTED, EventState, RegistrationState, instant, status_at
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import Gender, PartyKind, State, gender_of
+from secretariat.store.statements import Query, built_once
 
 _ORGANISATION = aliased(Party)
 _NAMED = (Party.id, Party.name, Party.email)
@@ -243,7 +244,8 @@ def _choices(session: Session, query: Select[Any]) -> tuple[PersonChoice, ...]:
     )
 
 
-def _events() -> Select[Any]:
+@built_once
+def _events() -> Query:
     columns: list[Any] = [Event, *(_number(states).label(name) for name, states in _COUNTED.items())]
     return select(*columns).outerjoin(Registration, Registration.event_id == Event.id).group_by(Event.id)
 

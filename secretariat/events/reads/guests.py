@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from secretariat.association.reads import association_sheet
 from secretariat.base.addresses import PostalAddress, country_of
@@ -18,12 +18,13 @@ from secretariat.members.records import Party
 from secretariat.members.rows import Reader
 from secretariat.members.rules import Channel
 from secretariat.members.rules.names import split_full_name
+from secretariat.store.statements import alias
 
 
 def guests(session: Session, event_id: int, on: date) -> dict[int, Reader]:
     """The readers of the registrations of an event, by registration; who is no party of the file reads e-mails only."""
     mailboxes, home = Mailboxes(session, on), country_of(association_sheet(session).address)
-    organisation = aliased(Party)
+    organisation = alias(Party, "organisation")
     query = (
         select(Registration, Party, organisation)
         .outerjoin(Party, Party.id == Registration.person_id)

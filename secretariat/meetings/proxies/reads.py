@@ -14,18 +14,17 @@ from secretariat.meetings.proxies.records import Proxy, ProxyHanding
 from secretariat.meetings.proxies.rules import Handing, Pouvoir
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import proxies_day
+from secretariat.store.statements import records_with
 
 
 def proxy_records(session: Session, meeting_id: int) -> list[Proxy]:
     """In the order they came."""
-    query = select(Proxy).where(Proxy.meeting_id == meeting_id).order_by(Proxy.received_at, Proxy.id)
-    return list(session.scalars(query))
+    return records_with(session, Proxy.meeting_id, meeting_id, Proxy.received_at)
 
 
 def handing_records(session: Session, proxy_id: int) -> list[ProxyHanding]:
     """Each time a pouvoir was handed to a holder, in the order of time."""
-    query = select(ProxyHanding).where(ProxyHanding.proxy_id == proxy_id)
-    return list(session.scalars(query.order_by(ProxyHanding.at, ProxyHanding.id)))
+    return records_with(session, ProxyHanding.proxy_id, proxy_id, ProxyHanding.at)
 
 
 def pouvoirs(session: Session, meeting_id: int, time_zone: str) -> tuple[Pouvoir, ...]:

@@ -34,31 +34,18 @@ from secretariat.meetings.records import (
 from secretariat.meetings.rows import AgendaRow, DocumentRow, Leaving, MeetingRow, MeetingSheet, MinutesRow
 from secretariat.meetings.rules import MeetingState, Reason, convocation_gaps, presence_counts, sending_limit
 from secretariat.members.rules import Channel
+from secretariat.store.statements import Query, built_once, record_with, records_with
 
 _HELD = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED})
 
 
 def meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
     """Every meeting: those to come first, the nearest first, then the past ones, the latest first."""
-    counts = select(AgendaItem.meeting_id, func.count().label("n")).group_by(AgendaItem.meeting_id).subquery()
     titles: dict[int, list[str]] = {}
     for meeting_id, title in session.execute(select(AgendaItem.meeting_id, AgendaItem.title)):
         titles.setdefault(meeting_id, []).append(title)
     rules = association_reads.statute_rows(session)
     territory = association_reads.association_sheet(session).territory
-    held = select(Meeting.id).where(Meeting.state != MeetingState.CANCELLED)
-    waiting = (
-        convocations(None, Mailing.about_id.label("meeting_id"), func.count(func.distinct(Message.party_id)).label("n"))
-        .where(Message.sent_on.is_(None), Mailing.about_id.in_(held))
-        .group_by(Mailing.about_id)
-        .subquery()
-    )
-    query = (
-        select(Meeting, Body.name, func.coalesce(counts.c.n, 0), func.coalesce(waiting.c.n, 0))
-        .join(Body, Body.id == Meeting.body_id)
-        .outerjoin(counts, counts.c.meeting_id == Meeting.id)
-        .outerjoin(waiting, waiting.c.meeting_id == Meeting.id)
-    )
     rows = [
         made_from(
             MeetingRow,
@@ -75,7 +62,7 @@ def meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
                 meeting.reference, meeting.title, body, meeting.room, meeting.city, *titles.get(meeting.id, ())
             ),
         )
-        for meeting, body, count, to_send in session.execute(query)
+        for meeting, body, count, to_send in session.execute(_meetings())
     ]
     coming = sorted((row for row in rows if not row.is_past), key=lambda row: (row.held_on, row.starts, row.id))
     past = sorted((row for row in rows if row.is_past), key=lambda row: (row.held_on, row.starts, row.id), reverse=True)
@@ -90,8 +77,7 @@ def _last_sending(meeting: Meeting, rules: Sequence[StatuteRow], territory: Terr
 
 
 def agenda_records(session: Session, meeting_id: int) -> list[AgendaItem]:
-    query = select(AgendaItem).where(AgendaItem.meeting_id == meeting_id).order_by(AgendaItem.position, AgendaItem.id)
-    return list(session.scalars(query))
+    return records_with(session, AgendaItem.meeting_id, meeting_id, AgendaItem.position)
 
 
 def agenda_rows(session: Session, meeting: Meeting, last_sending_on: date) -> tuple[AgendaRow, ...]:
@@ -122,8 +108,7 @@ def announced_items(session: Session, meeting: Meeting) -> frozenset[int]:
 
 
 def document_records(session: Session, meeting_id: int) -> list[MeetingDocument]:
-    query = select(MeetingDocument).where(MeetingDocument.meeting_id == meeting_id)
-    return list(session.scalars(query.order_by(MeetingDocument.position, MeetingDocument.id)))
+    return records_with(session, MeetingDocument.meeting_id, meeting_id, MeetingDocument.position)
 
 
 def document_rows(session: Session, meeting_id: int) -> tuple[DocumentRow, ...]:
@@ -134,7 +119,7 @@ def document_rows(session: Session, meeting_id: int) -> tuple[DocumentRow, ...]:
 
 
 def minutes_record(session: Session, meeting_id: int) -> Minutes | None:
-    return session.scalar(select(Minutes).where(Minutes.meeting_id == meeting_id))
+    return record_with(session, Minutes.meeting_id, meeting_id)
 
 
 def minutes_row(session: Session, meeting_id: int) -> MinutesRow:
@@ -158,25 +143,21 @@ def meeting_sheet(session: Session, meeting: Meeting, today: date) -> MeetingShe
     """Everything about one meeting but its roll (:func:`secretariat.meetings.reads.electors.roll_sheet`)."""
     association = association_reads.association_sheet(session)
     statutes = statutes_of(session, meeting)
-    made = session.execute(
-        convocations(
-            meeting.id, Message.party_id, Message.mailing_id, Message.channel, Message.state, Message.sent_on,
-            Mailing.is_erratum,
-        )
-    ).all()  # fmt: skip
+    made = session.execute(_convocations(meeting.id)).all()
     is_off = meeting.state is MeetingState.CANCELLED
     to_send_count = 0 if is_off else len({row.party_id for row in made if row.sent_on is None})
     missing = unconvened(session, meeting, today)
     leaves_on = today if to_send_count or missing else meeting.convened_on or today
     sending = sending_limit(meeting.held_on, statutes, association.territory, leaves_on)
     agenda = agenda_rows(session, meeting, sending.last_on)
-    newcomers = set(session.scalars(joined_after(sending.last_on)))
-    attended = session.execute(select(Attendance.presence, Attendance.votes).where(Attendance.meeting_id == meeting.id))
+    newcomers = set(session.scalars(joined_after(sending.last_on)) if made else ())
+    attended = session.execute(_presences(meeting.id))
+    body, frozen_at = session.execute(_body_and_roll(meeting.id, meeting.body_id)).one()
     return made_from(
         MeetingSheet,
         meeting,
         today=today,
-        body=session.scalar(select(Body.name).where(Body.id == meeting.body_id)) or "",
+        body=body or "",
         statutes=statutes,
         agenda=agenda,
         documents=document_rows(session, meeting.id),
@@ -190,7 +171,7 @@ def meeting_sheet(session: Session, meeting: Meeting, today: date) -> MeetingShe
         ),
         unconvened=missing,
         sending=sending,
-        roll_frozen_at=session.scalar(select(Roll.frozen_at).where(Roll.meeting_id == meeting.id)),
+        roll_frozen_at=frozen_at,
         presences=presence_counts(((row.presence, row.votes) for row in attended), statutes.quorum_base),
         gaps=gaps_of(session, meeting, len(agenda)),
     )
@@ -234,7 +215,7 @@ def stamp_of(sheet: MeetingSheet) -> str:
 
 
 def roll_record(session: Session, meeting_id: int) -> Roll | None:
-    return session.scalar(select(Roll).where(Roll.meeting_id == meeting_id))
+    return record_with(session, Roll.meeting_id, meeting_id)
 
 
 def attendance_record(session: Session, meeting_id: int, party_id: int) -> Attendance | None:
@@ -244,7 +225,7 @@ def attendance_record(session: Session, meeting_id: int, party_id: int) -> Atten
 
 
 def attendance_records(session: Session, meeting_id: int) -> list[Attendance]:
-    return list(session.scalars(select(Attendance).where(Attendance.meeting_id == meeting_id).order_by(Attendance.id)))
+    return records_with(session, Attendance.meeting_id, meeting_id)
 
 
 def body_of_kind(session: Session, kind: BodyKind) -> Body | None:
@@ -252,10 +233,49 @@ def body_of_kind(session: Session, kind: BodyKind) -> Body | None:
 
 
 def meeting_by_reference(session: Session, reference: str) -> Meeting | None:
-    return session.scalar(select(Meeting).where(Meeting.reference == reference))
+    return record_with(session, Meeting.reference, reference)
 
 
 def has_papers(session: Session, meeting_id: int) -> bool:
     """Whether something was issued, frozen or written for a meeting, so that it is not simply removed."""
     kinds = (select(kind.id).where(kind.meeting_id == meeting_id) for kind in (Roll, Minutes, Attendance))
     return any(session.scalar(each.limit(1)) is not None for each in (written(meeting_id, Message.id), *kinds))
+
+
+@built_once
+def _meetings() -> Query:
+    counts = select(AgendaItem.meeting_id, func.count().label("n")).group_by(AgendaItem.meeting_id).subquery()
+    held = select(Meeting.id).where(Meeting.state != MeetingState.CANCELLED)
+    waiting = (
+        convocations(None, Mailing.about_id.label("meeting_id"), func.count(func.distinct(Message.party_id)).label("n"))
+        .where(Message.sent_on.is_(None), Mailing.about_id.in_(held))
+        .group_by(Mailing.about_id)
+        .subquery()
+    )
+    return (
+        select(Meeting, Body.name, func.coalesce(counts.c.n, 0), func.coalesce(waiting.c.n, 0))
+        .join(Body, Body.id == Meeting.body_id)
+        .outerjoin(counts, counts.c.meeting_id == Meeting.id)
+        .outerjoin(waiting, waiting.c.meeting_id == Meeting.id)
+    )
+
+
+@built_once
+def _convocations(meeting_id: int) -> Query:
+    return convocations(
+        meeting_id, Message.party_id, Message.mailing_id, Message.channel, Message.state, Message.sent_on,
+        Mailing.is_erratum,
+    )  # fmt: skip
+
+
+@built_once
+def _presences(meeting_id: int) -> Query:
+    return select(Attendance.presence, Attendance.votes).where(Attendance.meeting_id == meeting_id)
+
+
+@built_once
+def _body_and_roll(meeting_id: int, body_id: int) -> Query:
+    return select(
+        select(Body.name).where(Body.id == body_id).scalar_subquery(),
+        select(Roll.frozen_at).where(Roll.meeting_id == meeting_id).scalar_subquery(),
+    )

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from sqlalchemy import Select, exists, func, or_, select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy import ColumnElement, Select, exists, func, select
+from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
 from secretariat.mailing.records import Mailing, Message
@@ -13,6 +13,7 @@ from secretariat.mailing.rules import MessageState
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rows import IssuedRow
 from secretariat.members.records import Membership, Party
+from secretariat.store.statements import Query, alias, built_once
 
 CONVOCATION = "convocation"
 """The kind of mailing that convenes."""
@@ -28,20 +29,28 @@ def written(meeting_id: int | None, *columns: Any) -> Select[Any]:
 
 def convocations(meeting_id: int | None, *columns: Any) -> Select[Any]:
     """Those that stand: neither taken back, nor still here when another one was written to the same member."""
-    later, its = aliased(Message), aliased(Mailing)
+    return written(meeting_id, *columns).where(_stands())
+
+
+@built_once
+def _stands() -> ColumnElement[bool]:
+    later, its = alias(Message, "later"), alias(Mailing, "its")
     is_followed = exists().where(
         later.party_id == Message.party_id, later.id > Message.id, later.state != MessageState.WITHDRAWN,
         its.id == later.mailing_id, its.kind == Mailing.kind, its.about_table == Mailing.about_table,
         its.about_id == Mailing.about_id,
     )  # fmt: skip
-    return written(meeting_id, *columns).where(
-        Message.state != MessageState.WITHDRAWN, or_(Message.sent_on.is_not(None), ~is_followed)
-    )
+    return (Message.state != MessageState.WITHDRAWN) & (Message.sent_on.is_not(None) | ~is_followed)
 
 
 def waiting_records(session: Session, meeting_id: int) -> list[Message]:
     """The convocations of a meeting of which nobody said yet that they left."""
-    return list(session.scalars(convocations(meeting_id, Message).where(Message.sent_on.is_(None))))
+    return list(session.scalars(_waiting(meeting_id)))
+
+
+@built_once
+def _waiting(meeting_id: int) -> Query:
+    return convocations(meeting_id, Message).where(Message.sent_on.is_(None))
 
 
 def issued_rows(session: Session, meeting_id: int) -> tuple[IssuedRow, ...]:

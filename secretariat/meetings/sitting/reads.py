@@ -23,16 +23,16 @@ from secretariat.meetings.sitting.records import Movement, OfficersChange, Sitti
 from secretariat.meetings.sitting.rows import MovementRow, NoteRow, PauseRow, SittingSheet
 from secretariat.meetings.sitting.rules import Elector, Moment, MovementKind, Officers, officers_at
 from secretariat.members.records import Party
+from secretariat.store.statements import Query, built_once, record_with, records_with
 
 
 def sitting_record(session: Session, meeting_id: int) -> Sitting | None:
-    return session.scalar(select(Sitting).where(Sitting.meeting_id == meeting_id))
+    return record_with(session, Sitting.meeting_id, meeting_id)
 
 
 def officers_changes(session: Session, meeting_id: int) -> list[OfficersChange]:
     """Each time another took the chair or the minutes, in the order of time."""
-    query = select(OfficersChange).where(OfficersChange.meeting_id == meeting_id)
-    return list(session.scalars(query.order_by(OfficersChange.at, OfficersChange.id)))
+    return records_with(session, OfficersChange.meeting_id, meeting_id, OfficersChange.at)
 
 
 def officers_of(session: Session, sitting: Sitting) -> tuple[Officers, ...]:
@@ -71,15 +71,11 @@ def sitting_sheet(session: Session, meeting: Meeting, *, now: datetime, today: d
         pouvoirs=proxy_reads.pouvoirs(session, meeting.id, meeting.time_zone),
         pauses=tuple(
             made_from(PauseRow, row)
-            for row in session.scalars(
-                select(SittingPause).where(SittingPause.meeting_id == meeting.id).order_by(SittingPause.from_at)
-            )
+            for row in records_with(session, SittingPause.meeting_id, meeting.id, SittingPause.from_at)
         ),
         notes=tuple(
             made_from(NoteRow, row)
-            for row in session.scalars(
-                select(SittingNote).where(SittingNote.meeting_id == meeting.id).order_by(SittingNote.at, SittingNote.id)
-            )
+            for row in records_with(session, SittingNote.meeting_id, meeting.id, SittingNote.at)
         ),
         president_id=president_of(session, meeting, sitting),
         proxies_due_at=proxy_reads.due_at(meeting, statutes),
@@ -126,18 +122,8 @@ def movement_rows(session: Session, meeting_id: int, electors: tuple[Elector, ..
     names = {elector.party_id: elector.name for elector in electors}
     given = {
         (giver_id, received_at): names.get(holder_id or 0, "")
-        for giver_id, received_at, holder_id in session.execute(
-            select(Proxy.giver_id, Proxy.received_at, Proxy.holder_id).where(
-                Proxy.meeting_id == meeting_id, Proxy.is_given_in_session, Proxy.withdrawn_at.is_(None)
-            )
-        )
+        for giver_id, received_at, holder_id in session.execute(_given_in_session(meeting_id))
     }
-    query = (
-        select(Movement.id, Movement.party_id, Movement.person, Movement.kind, Movement.mode, Movement.at, Party.name)
-        .join(Party, Party.id == Movement.party_id)
-        .where(Movement.meeting_id == meeting_id)
-        .order_by(Movement.at, Movement.rank, Movement.id)
-    )
     return tuple(
         MovementRow(
             id=row.id,
@@ -149,7 +135,7 @@ def movement_rows(session: Session, meeting_id: int, electors: tuple[Elector, ..
             at=row.at,
             holder=given.get((row.party_id, row.at), "") if row.kind is MovementKind.LEFT else "",
         )
-        for row in session.execute(query)
+        for row in session.execute(_movements(meeting_id))
     )
 
 
@@ -171,3 +157,20 @@ def president_of(session: Session, meeting: Meeting, sitting: Sitting | None) ->
         if row.is_sitting and row.function in (Function.PRESIDENT, Function.CO_PRESIDENT):
             return (row.organisation_id or row.person_id) if meeting.kind in ASSEMBLIES else row.person_id
     return None
+
+
+@built_once
+def _movements(meeting_id: int) -> Query:
+    return (
+        select(Movement.id, Movement.party_id, Movement.person, Movement.kind, Movement.mode, Movement.at, Party.name)
+        .join(Party, Party.id == Movement.party_id)
+        .where(Movement.meeting_id == meeting_id)
+        .order_by(Movement.at, Movement.rank, Movement.id)
+    )
+
+
+@built_once
+def _given_in_session(meeting_id: int) -> Query:
+    return select(Proxy.giver_id, Proxy.received_at, Proxy.holder_id).where(
+        Proxy.meeting_id == meeting_id, Proxy.is_given_in_session, Proxy.withdrawn_at.is_(None)
+    )

@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import BigInteger, Select, cast, func, select
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy.orm import Session
 
 from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
@@ -44,6 +44,7 @@ from secretariat.members.rows import (
 )
 from secretariat.members.rules import Role, State
 from secretariat.members.rules.facts import PERSON_FACTS
+from secretariat.store.statements import alias
 
 _SIMILAR_FROM = 88
 _SIMILAR_ELSEWHERE_FROM = 95
@@ -116,7 +117,7 @@ def member_count(session: Session, on: date) -> int:
 
 def member(session: Session, party_id: int, on: date) -> MemberDetail:
     """Everything of one member; roles as they are on a day. Raises ``NotFound``."""
-    parent = aliased(Party)
+    parent = alias(Party, "parent")
     found = session.execute(
         select(Party, parent.name).join(parent, parent.id == Party.parent_id, isouter=True).where(Party.id == party_id)
     ).first()
@@ -209,7 +210,7 @@ def contacts(
 
     At most 30 000 ids; none of the two means everybody.
     """
-    person = aliased(Party)
+    person = alias(Party, "person")
     query = select(Contact, person).join(person, person.id == Contact.person_id)
     held = select(ContactRole.contact_id, ContactRole.role).where(
         ContactRole.until.is_(None) | (ContactRole.until >= on),

@@ -19,6 +19,7 @@ from secretariat.members.records import Contact, ContactRole, Membership, Party,
 from secretariat.members.rows import Reader
 from secretariat.members.rules import AddressKind, Channel, PartyKind, Role
 from secretariat.members.rules.facts import SAID_FACTS
+from secretariat.store.statements import Query, built_once
 
 DUES_TO = (Role.INVOICING, Role.REPRESENTATIVE, Role.ALTERNATE)
 """Whom an organisation's dues are asked from: the first role that somebody holds."""
@@ -120,22 +121,7 @@ def contacts(
     session: Session, on: date, organisation_ids: Collection[int] | None = None
 ) -> dict[int, tuple[ContactInfo, ...]]:
     """The contacts of every organisation (or of these) that have a role on a day, in their order."""
-    query = (
-        select(
-            Contact.organisation_id, ContactRole.role, Party.name, Party.civility, Party.first_name, Party.last_name,
-            Contact.function,
-        )
-        .join(Party, Party.id == Contact.person_id)
-        .join(ContactRole, ContactRole.contact_id == Contact.id)
-        .where(
-            *(
-                or_(column.is_(None), column <= on)
-                for column in (Contact.since, ContactRole.since)
-            ),
-            *(or_(column.is_(None), column >= on) for column in (Contact.until, ContactRole.until)),
-        )
-        .order_by(Contact.organisation_id, Contact.position, Contact.id)
-    )  # fmt: skip
+    query = _contacts(on)
     if organisation_ids is not None:
         query = query.where(Contact.organisation_id.in_(organisation_ids))
     found: dict[int, list[ContactInfo]] = {}
@@ -181,3 +167,23 @@ def _address(party: Party, postal: PartyAddress | None, person: str) -> PostalAd
         name=(postal.name if postal else "") or (party.name if is_organisation else person or party.name),
         attention=(postal.attention if postal else "") or (person if is_organisation else ""),
     )
+
+
+@built_once
+def _contacts(on: date) -> Query:
+    return (
+        select(
+            Contact.organisation_id, ContactRole.role, Party.name, Party.civility, Party.first_name, Party.last_name,
+            Contact.function,
+        )
+        .join(Party, Party.id == Contact.person_id)
+        .join(ContactRole, ContactRole.contact_id == Contact.id)
+        .where(
+            *(
+                or_(column.is_(None), column <= on)
+                for column in (Contact.since, ContactRole.since)
+            ),
+            *(or_(column.is_(None), column >= on) for column in (Contact.until, ContactRole.until)),
+        )
+        .order_by(Contact.organisation_id, Contact.position, Contact.id)
+    )  # fmt: skip

@@ -25,13 +25,14 @@ from secretariat.newsletter.records import Issue, IssueBlock, Tender
 from secretariat.newsletter.rows import BlockRow, IssueSheet, Newcomer, TenderRow
 from secretariat.newsletter.rules import AHEAD, STANDING, BlockKind, IssueState, monday, standing_id
 from secretariat.store.journal import journal_change, journal_entry
+from secretariat.store.statements import record_with
 
 _WORKING = timedelta(minutes=5)
 
 
 def issue_of(session: Session, week: date) -> Issue | None:
     """What was written to the file of the letter of a week, if anything was."""
-    return session.scalar(select(Issue).where(Issue.week == week))
+    return record_with(session, Issue.week, week)
 
 
 def latest_issue(session: Session, week: date) -> Issue | None:

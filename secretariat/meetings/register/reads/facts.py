@@ -25,6 +25,7 @@ from secretariat.meetings.voting.records import (
 )
 from secretariat.store.base import Record
 from secretariat.store.journal import plain
+from secretariat.store.statements import record_with
 
 # Each table of a meeting with the one through which it belongs to it (None: it names the meeting itself).
 OF_MEETING: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
@@ -86,7 +87,7 @@ def _with_last_holder(pouvoirs: list[dict[str, Any]], handings: list[dict[str, A
 
 
 def _minutes(session: Session, meeting_id: int) -> dict[str, Any] | None:
-    record = session.scalar(select(Minutes).where(Minutes.meeting_id == meeting_id))
+    record = record_with(session, Minutes.meeting_id, meeting_id)
     return None if record is None else _values(record, leave=_MOVING)
 
 

@@ -36,6 +36,7 @@ from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally, decide, fraction_of
 from secretariat.meetings.voting.rules.words import Choice, CountedAs
 from secretariat.members.records import Party
+from secretariat.store.statements import records_with
 
 
 def majority_rule(statutes: Statutes) -> MajorityRule:
@@ -94,8 +95,7 @@ def voted_in_advance(session: Session, meeting_id: int) -> frozenset[int]:
 
 
 def resolution_records(session: Session, meeting_id: int) -> list[Resolution]:
-    query = select(Resolution).where(Resolution.meeting_id == meeting_id).order_by(Resolution.number, Resolution.id)
-    return list(session.scalars(query))
+    return records_with(session, Resolution.meeting_id, meeting_id, Resolution.number)
 
 
 def resolution_rows(session: Session, meeting_id: int) -> tuple[ResolutionRow, ...]:
@@ -173,8 +173,7 @@ def ballot_marks(
 
 
 def count_records(session: Session, resolution_id: int) -> list[VoteCount]:
-    query = select(VoteCount).where(VoteCount.resolution_id == resolution_id)
-    return list(session.scalars(query.order_by(VoteCount.college, VoteCount.counted_as, VoteCount.id)))
+    return records_with(session, VoteCount.resolution_id, resolution_id, VoteCount.college, VoteCount.counted_as)
 
 
 def counts(session: Session, resolution_id: int) -> tuple[Counted, ...]:

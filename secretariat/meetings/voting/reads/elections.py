@@ -28,6 +28,7 @@ from secretariat.meetings.voting.rules.round_figures import RoundFigures
 from secretariat.meetings.voting.rules.words import ElectionKind, RoundState
 from secretariat.members.records import Membership, Party
 from secretariat.members.rules import State
+from secretariat.store.statements import records_with
 
 _GAP_DAYS = 62
 """Two mandates follow one another when the next one starts within two months: assemblies are not held to the day."""
@@ -68,8 +69,8 @@ def needs_next(election: Election, candidates: Sequence[Candidate], rounds: Sequ
 
 
 def candidate_records(session: Session, election_id: int) -> list[Candidate]:
-    query = select(Candidate).where(Candidate.election_id == election_id)
-    return list(session.scalars(query.order_by(Candidate.list_name, Candidate.position, Candidate.name, Candidate.id)))
+    order = Candidate.list_name, Candidate.position, Candidate.name
+    return records_with(session, Candidate.election_id, election_id, *order)
 
 
 def candidate_rows(
@@ -85,8 +86,7 @@ def candidate_rows(
 
 
 def round_records(session: Session, election_id: int) -> list[ElectionRound]:
-    query = select(ElectionRound).where(ElectionRound.election_id == election_id)
-    return list(session.scalars(query.order_by(ElectionRound.number)))
+    return records_with(session, ElectionRound.election_id, election_id, ElectionRound.number)
 
 
 def round_rows(session: Session, election_id: int) -> tuple[RoundRow, ...]:
@@ -109,8 +109,7 @@ def round_rows(session: Session, election_id: int) -> tuple[RoundRow, ...]:
 
 
 def votes_records(session: Session, round_id: int) -> list[CandidateVotes]:
-    query = select(CandidateVotes).where(CandidateVotes.round_id == round_id)
-    return list(session.scalars(query.order_by(CandidateVotes.candidate_id)))
+    return records_with(session, CandidateVotes.round_id, round_id, CandidateVotes.candidate_id)
 
 
 def open_round_record(session: Session, meeting_id: int) -> ElectionRound | None:

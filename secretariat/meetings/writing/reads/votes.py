@@ -46,6 +46,7 @@ from secretariat.meetings.writing.rules.facts import (
     RoundFact,
 )
 from secretariat.meetings.writing.rules.people import Named
+from secretariat.store.statements import records_with
 
 _MOST_NAMES = 20
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
@@ -69,7 +70,7 @@ class Votes:
         meeting_id = meeting.id
         resolutions = resolution_records(session, meeting_id)
         self._elections = list(
-            session.scalars(select(Election).where(Election.meeting_id == meeting_id).order_by(Election.id))
+            records_with(session, Election.meeting_id, meeting_id)
         )
         rounds = list(
             session.scalars(
