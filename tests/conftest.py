@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
+import gc
+import itertools
 import os
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from hypothesis import settings
 
-from secretariat.base import apart
+from secretariat.base import apart, leftovers
+from secretariat.base.catalogues import compile_beside, compiled_name
+from secretariat.base.resources import resource
 from tests.helpers import postgresql
-from tests.helpers.remembered import remember_new_files
+from tests.helpers.memory import memory_folder
+from tests.helpers.remembered import made_once, remember_new_files
 from tests.helpers.statements import share_compiled_statements
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
@@ -23,6 +29,42 @@ settings.register_profile("patient", deadline=None)
 settings.load_profile("patient")
 share_compiled_statements()
 remember_new_files()
+if memory := memory_folder():  # no test cuts the power: none need wait for a disk
+    os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(memory))
+gc.set_threshold(50_000)
+_seats = itertools.count()
+
+
+def pytest_sessionstart() -> None:
+    """A catalogue that was changed is compiled here, and not by each of the programs that the tests start."""
+    for po in resource("locale").glob("*.po"):
+        if not po.with_name(compiled_name(po.stem, po.read_bytes())).exists():
+            compile_beside(po)
+
+
+def pytest_collection_finish() -> None:
+    """Modules and tests stay until the end: Python's collector need not walk them again and again."""
+    gc.freeze()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _seats_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Nothing is written among the settings and backups of whoever runs the tests, nor read there."""
+    folder = tmp_path_factory.mktemp("seats")
+    os.environ["SECRETARIAT_HOME"] = str(folder / "shared")
+    return folder
+
+
+@pytest.fixture(autouse=True)
+def _own_seat(_seats_folder: Path) -> Iterator[None]:
+    """No test meets the settings or backups of another."""
+    home = _seats_folder / str(next(_seats))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("SECRETARIAT_HOME", str(home))
+        yield
+    while leftovers._notes:  # one open file for each seat, and a process may have a thousand
+        os.close(leftovers._notes.popitem()[1])
+    shutil.rmtree(home, ignore_errors=True)
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -37,16 +79,10 @@ def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The demonstration association, built once."""
     from secretariat.__main__ import main
 
-    folder = tmp_path_factory.mktemp("demonstration")
-    file = folder / "demo.secretariat"
-    patch = pytest.MonkeyPatch()
-    patch.setenv("SECRETARIAT_HOME", str(folder / "home"))
-    patch.setenv("QT_QPA_PLATFORM", "offscreen")
-    try:
+    def build(file: Path) -> None:
         assert main(["demo", str(file), "--no-window"]) == 0
-    finally:
-        patch.undo()
-    return file
+
+    return made_once(tmp_path_factory, "demonstration", build)
 
 
 @pytest.fixture(scope="session")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ctypes
 import os
 import sys
 import time
@@ -72,7 +73,11 @@ def test_a_refusal_comes_back_with_its_sentence() -> None:
         next(answers)
 
 
-@pytest.mark.parametrize("work", ["failed", "vanished", "greedy"])
+_IS_WINE = sys.platform == "win32" and hasattr(ctypes.windll.ntdll, "wine_get_version")
+_GREEDY = pytest.param("greedy", marks=pytest.mark.skipif(_IS_WINE, reason="Wine enforces no limit of memory"))
+
+
+@pytest.mark.parametrize("work", ["failed", "vanished", _GREEDY])
 def test_what_breaks_there_is_told_here_without_a_word_of_the_file(work: str) -> None:
     """IMPORT-05."""
     with pytest.raises(Perished) as told:

@@ -124,7 +124,7 @@ def ink_box(picture: Image.Image, left: float, top: float, right: float, bottom:
 def fonts(data: bytes) -> Iterator[tuple[str, bool]]:
     """Every font that any page or part of page names: ``(base name, is it embedded)``."""
     reader = pypdf.PdfReader(io.BytesIO(data))
-    for number in range(1, int(reader.trailer["/Size"])):
+    for number in (*reader.xref[0], *reader.xref_objStm):
         thing = reader.get_object(number)
         if isinstance(thing, dict) and thing.get("/Type") == "/Font":
             descriptor = thing.get("/FontDescriptor")

@@ -10,16 +10,18 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 import psycopg
 
-# A server in memory is three times as quick, where there is room for what the tests leave in its logs.
-MEMORY, _ROOM = Path("/dev/shm"), 4 << 30
+from tests.helpers.memory import memory_folder
+
 # A test's server may lose everything at a power cut: it need not wait for the disk.
 _SETTINGS = {
     "listen_addresses": "",
     "max_connections": "50",
+    "shared_buffers": "16MB",  # each database that is dropped is looked for in all of them
     **dict.fromkeys(("fsync", "synchronous_commit", "full_page_writes", "jit", "autovacuum"), "off"),
 }
 
@@ -38,8 +40,7 @@ def running(found: Path) -> Iterator[str]:
     Not below pytest's own folder: run as root the server is another user, and whoever starts a second pytest closes
     that folder to all others, under the running server's feet.
     """
-    has_room = MEMORY.is_dir() and os.access(MEMORY, os.W_OK) and shutil.disk_usage(MEMORY).free > _ROOM
-    folder = Path(tempfile.mkdtemp(prefix="secretariat-pg-", dir=MEMORY if has_room else None))
+    folder = Path(tempfile.mkdtemp(prefix="secretariat-pg-", dir=memory_folder()))
     as_user = ["setpriv", "--pdeathsig", "QUIT"] if shutil.which("setpriv") else []
     if os.geteuid() == 0:  # PostgreSQL refuses to be started by root
         shutil.chown(folder, "postgres")
@@ -61,6 +62,19 @@ def running(found: Path) -> Iterator[str]:
             server.wait()
     finally:
         shutil.rmtree(folder, ignore_errors=True)
+
+
+def copy_database(server: psycopg.Connection, source: str, target: str) -> None:
+    """Put a copy of the database ``source``, which nobody uses, in the place of ``target``."""
+    by_files = "STRATEGY FILE_COPY" if server.info.server_version >= 15_00_00 else ""  # the only way before
+    server.execute(f"DROP DATABASE IF EXISTS {target} WITH (FORCE)")
+    server.execute(f"CREATE DATABASE {target} TEMPLATE {source} {by_files}")
+
+
+@cache
+def administration(folder: str) -> psycopg.Connection:
+    """The one connection that makes and drops the databases of the server whose socket is in ``folder``."""
+    return psycopg.connect(host=folder, user="postgres", dbname="postgres", autocommit=True)
 
 
 def _wait_for(address: str, server: subprocess.Popen[bytes], log: Path) -> None:

@@ -4,17 +4,21 @@ from __future__ import annotations
 
 import copy
 import itertools
+import os
 import sqlite3
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from functools import wraps
+from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
 
-from sqlalchemy import Engine, NullPool, create_engine, inspect, text
-from sqlalchemy.exc import OperationalError
+import pytest
+from psycopg import OperationalError
+from sqlalchemy import Engine, inspect
 
 from secretariat.base.clock import FixedClock
 from secretariat.store import migrate
+from tests.helpers.postgresql import administration, copy_database
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -50,6 +54,22 @@ def remembered(prepare: Callable[P, R]) -> Callable[P, R]:
         return copy.deepcopy(returned)
 
     return put_in_place
+
+
+def made_once(folders: pytest.TempPathFactory, name: str, make: Callable[[Path], None]) -> Path:
+    """A file that ``make`` writes once for all the processes of a run, and for the runs that they start."""
+    own = folders.getbasetemp()
+    shared = os.environ.setdefault("SECRETARIAT_MADE", str(own.parent if "PYTEST_XDIST_WORKER" in os.environ else own))
+    folder = Path(shared, f"made-{name}")
+    folder.mkdir(exist_ok=True)
+    file, whole = folder / "demo.secretariat", folder / "whole"
+    with closing(sqlite3.connect(folder / "lock", timeout=600)) as lock:
+        lock.execute("BEGIN EXCLUSIVE")
+        if not whole.exists():
+            file.unlink(missing_ok=True)
+            make(file)
+            whole.touch()
+    return file
 
 
 def remember_new_files() -> None:
@@ -97,7 +117,4 @@ def _copy_file(source: sqlite3.Connection, target: sqlite3.Connection) -> None:
 
 def _copy_database(engine: Engine, source: str, target: str) -> None:
     engine.dispose()
-    server = create_engine(engine.url.set(database="postgres"), isolation_level="AUTOCOMMIT", poolclass=NullPool)
-    with server.connect() as connection:
-        connection.execute(text(f"DROP DATABASE IF EXISTS {target} WITH (FORCE)"))
-        connection.execute(text(f"CREATE DATABASE {target} TEMPLATE {source}"))
+    copy_database(administration(str(engine.url.query["host"])), source, target)

@@ -14,7 +14,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.store.store import Store
-from tests.helpers.postgresql import MEMORY
+from tests.helpers.postgresql import administration, copy_database
 
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
 _names = itertools.count(1)
@@ -36,15 +36,11 @@ def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
         shutil.copy(request.getfixturevalue("empty_file"), file)
         yield str(file)
         return
-    import psycopg
-
     pattern: str = request.getfixturevalue("server")
-    name = f"t{next(_names)}"
-    with psycopg.connect(pattern.format(name="postgres"), autocommit=True) as connection:
-        connection.execute(f"CREATE DATABASE {name} TEMPLATE empty")
-        yield pattern.format(name=name)
-        if str(MEMORY) in pattern:  # on a disk it would last longer than the test, and frees nothing that is scarce
-            connection.execute(f"DROP DATABASE {name} WITH (FORCE)")
+    name, server = f"t{next(_names)}", administration(pattern.partition("host=")[2])
+    copy_database(server, "empty", name)
+    yield pattern.format(name=name)
+    server.execute(f"DROP DATABASE {name} WITH (FORCE)")
 
 
 @pytest.fixture

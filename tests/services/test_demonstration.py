@@ -24,10 +24,9 @@ from secretariat.newsletter.rules import IssueState
 from secretariat.store.store import Store
 
 
-@pytest.mark.parametrize("profile", ["metropole", "caledonie"])
-def test_nobody_holds_more_proxies_than_the_statutes_allow(tmp_path: Path, clock: FixedClock, profile: str) -> None:
-    app = Application(Store.create(tmp_path / "demo.secretariat", clock=clock, actor="A", seat="s"))
-    app.build_demonstration(profile=profile)
+@pytest.mark.parametrize("profile", ["shown", "caledonian"])
+def test_nobody_holds_more_proxies_than_the_statutes_allow(request: pytest.FixtureRequest, profile: str) -> None:
+    app = request.getfixturevalue(profile)
     held = [row for row in app.meetings.meetings() if app.meetings.sheet(row.id).presences[Presence.REPRESENTED]]
     assert held
     for meeting in held:
@@ -38,6 +37,13 @@ def test_nobody_holds_more_proxies_than_the_statutes_allow(tmp_path: Path, clock
         assert set(given) <= there
         assert sheet.minutes.chaired_by in there
     assert app.association.sheet().name.split()[0].lower() in app.association.sheet().email
+
+
+@pytest.fixture
+def caledonian(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+    app = Application(Store.create(tmp_path / "demo.secretariat", clock=clock, actor="A", seat="s"))
+    app.build_demonstration(profile="caledonie")
+    yield app
     app.close()
 
 

@@ -19,6 +19,7 @@ from secretariat.members.commands import AddMember, EditMember, NewContact
 from secretariat.members.records import Category
 from secretariat.members.rules import Channel, PartyKind, Role
 from tests.helpers.reading import pages_of, said
+from tests.helpers.remembered import remembered
 
 CALLS = ("Madame, cher adhérent,", "Monsieur, cher adhérent,", "Madame, chère adhérente,", "Madame, Monsieur, cher")
 WOMAN, MAN, NOBODY, PERSON = "Abeille Data", "Écume & Fils", "Orme Conseil", "Inès Hamon"
@@ -27,10 +28,15 @@ WOMAN, MAN, NOBODY, PERSON = "Abeille Data", "Écume & Fils", "Orme Conseil", "I
 @pytest.fixture(params=["EUR", "XPF"])
 def members(app: Application, request: pytest.FixtureRequest) -> dict[str, int]:
     """A company of a woman, one of a man, one where nobody is known, and a person, by name."""
+    return _members(app, request.param)
+
+
+@remembered
+def _members(app: Application, currency: str) -> dict[str, int]:
     app.association.create_association(
         CreateAssociation(
             name="Association Arvenne Numérique", street="8, place des Ateliers", postcode="63000", city="Clairvent",
-            email="bonjour@arvenne.example", phone="04 73 00 00 00", currency=request.param,
+            email="bonjour@arvenne.example", phone="04 73 00 00 00", currency=currency,
         )
     )  # fmt: skip
     app.association.save_signatory(SaveSignatory(name="Hélène Fournier", title="La présidente"))

@@ -6,11 +6,13 @@ import gc
 import logging
 import os
 import sys
+import threading
 from collections.abc import Iterator
 
 import pytest
-from PySide6.QtCore import QCoreApplication, QEvent, QStandardPaths, QThread
+from PySide6.QtCore import QCoreApplication, QEvent, QStandardPaths
 from PySide6.QtWidgets import QApplication, QDialog, QMainWindow, QMenu, QWidget
+from sqlalchemy import Engine, event
 
 from secretariat.base.collector import keep_collector_still
 from secretariat.ui import theme
@@ -45,6 +47,7 @@ def runner(qapp: QApplication) -> Iterator[JobRunner]:
     made = JobRunner()
     yield made
     made.close()
+    made.deleteLater()
 
 
 @pytest.fixture
@@ -80,15 +83,23 @@ def keyboard_kept(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 def still_collector() -> Iterator[None]:
     """As in the program, Python's collector runs between events only: here, after each test."""
     keep_collector_still()
+    gc.freeze()  # what is there by now is not walked again
     yield
+    gc.collect()  # no widget is left to be freed in another thread
     gc.enable()
+
+
+@pytest.fixture(autouse=True, scope="module")
+def watched_sql() -> Iterator[None]:
+    """Every engine tells its statements while the tests of a screen run."""
+    event.listen(Engine, "before_cursor_execute", _note_statement)
+    yield
+    event.remove(Engine, "before_cursor_execute", _note_statement)
 
 
 @pytest.fixture(autouse=True)
 def guards(look: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture) -> Iterator[None]:
     """No SQL in the GUI thread, no job or dialog left, no unexpected warning, the light theme again."""
-    global _tests
-    _watch_sql()
     _statements.clear()
     caplog.set_level(logging.WARNING)
     runners = set(_runners())
@@ -98,9 +109,11 @@ def guards(look: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptur
     titles = [dialog.windowTitle() for dialog in dialogs]
     for dialog in dialogs:
         dialog.close()
+    for widget in QApplication.topLevelWidgets():  # every later test would walk it
+        if widget.parentWidget() is None:
+            widget.deleteLater()
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
-    _tests += 1
-    gc.collect(2 if _tests % 50 == 0 else 1)
+    gc.collect(1)
     if theme.current() is not look:
         look.apply()
     elif look.is_dark or look.size != 100:
@@ -114,9 +127,7 @@ def guards(look: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptur
         assert not said, f"unexpected warnings: {said}"
 
 
-_tests = 0
 _statements: list[str] = []
-_is_watching = False
 _made_runners: list[JobRunner] = []
 _plain_init = JobRunner.__init__
 
@@ -134,24 +145,9 @@ def _runners() -> list[JobRunner]:
     return list(_made_runners)
 
 
-def _watch_sql() -> None:
-    """Listen to every engine from now on."""
-    global _is_watching
-    if _is_watching:
-        return
-    try:
-        from sqlalchemy import event
-        from sqlalchemy.engine import Engine
-    except ImportError:
-        return
-    event.listen(Engine, "before_cursor_execute", _note_statement)
-    _is_watching = True
-
-
 def _note_statement(_connection: object, _cursor: object, statement: str, *_rest: object) -> None:
     """Note SQL that a screen asks for in the GUI thread; what a test prepares itself is its own business."""
-    app = QCoreApplication.instance()
-    if app is None or QThread.currentThread() is not app.thread():
+    if threading.get_ident() != threading.main_thread().ident:
         return
     frame = sys._getframe()
     while frame is not None:

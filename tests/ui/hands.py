@@ -93,17 +93,18 @@ class Hands:
         """Let time pass: every clock that falls due rings, in order, and every job comes to its end."""
         self._work()
         while True:
-            due = min(((self._left(timer), timer) for timer in self._clocks()), key=lambda each: each[0], default=None)
+            clocks = self._clocks()
+            due = min(((self._left(timer), timer) for timer in clocks), key=lambda each: each[0], default=None)
             if due is None or due[0] > ms:
                 break
             left, timer = max(0, due[0]), due[1]
             ms -= left
-            self._pass(left)
+            self._pass(left, clocks)
             number = timer.timerId()
             self._gone[number] = self._gone.get(number, 0) - timer.interval()
             QCoreApplication.sendEvent(timer, QTimerEvent(number))
             self._work()
-        self._pass(ms)
+        self._pass(ms, clocks)
 
     @contextmanager
     def slow_computer(self) -> Iterator[None]:
@@ -169,6 +170,7 @@ class Hands:
 
     def _clocks(self) -> list[QTimer]:
         roots: list[QObject] = [*QApplication.topLevelWidgets(), *self._runners()]
+        roots = [each for each in roots if each.parent() is None]  # the others are found below these
         app = QCoreApplication.instance()
         if app is not None:
             roots.append(app)
@@ -178,6 +180,6 @@ class Hands:
     def _left(self, timer: QTimer) -> int:
         return timer.remainingTime() - self._gone.get(timer.timerId(), 0)
 
-    def _pass(self, ms: int) -> None:
-        running = {timer.timerId() for timer in self._clocks()}
+    def _pass(self, ms: int, clocks: list[QTimer]) -> None:
+        running = {timer.timerId() for timer in clocks}
         self._gone = {number: self._gone.get(number, 0) + ms for number in running}

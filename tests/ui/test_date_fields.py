@@ -48,7 +48,8 @@ MEANING = {
 def _calls(name: str) -> Iterator[tuple[str, ast.Call, Tense | None]]:
     """Each call of a reader of days: its place, and the tense that it names."""
     for file in sorted(_SOURCES.rglob("*.py")):
-        for node in ast.walk(ast.parse(file.read_text(encoding="utf-8"))):
+        source = file.read_text(encoding="utf-8")
+        for node in ast.walk(ast.parse(source if name in source else "")):
             if isinstance(node, ast.Call) and ast.unparse(node.func).rpartition(".")[2] == name:
                 tenses = [
                     Tense[part.attr]

@@ -62,14 +62,14 @@ def _section(settings: SettingsDialog, window: MainWindow, key: str) -> Any:
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (1366, 688), (900, 500)])
-@pytest.mark.parametrize("key", [spec.key for spec in SECTIONS])
-def test_every_section_is_whole_and_named(opened: MainWindow, key: str, size: tuple[int, int]) -> None:
+def test_every_section_is_whole_and_named(opened: MainWindow, size: tuple[int, int]) -> None:
     opened.resize(*size)
-    dialog = open_settings(opened, opened.context, key)
-    settle(opened)
-    assert_accessible(dialog)
-    assert_no_cut_text(dialog)
-    dialog.close()
+    for section in SECTIONS:
+        dialog = open_settings(opened, opened.context, section.key)
+        settle(opened)
+        assert_accessible(dialog)
+        assert_no_cut_text(dialog)
+        dialog.close()
 
 
 def test_without_an_association_only_the_seat_is_set(window: MainWindow) -> None:

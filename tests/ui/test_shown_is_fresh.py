@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import date, time
 from decimal import Decimal
 from itertools import cycle
@@ -122,8 +123,17 @@ def _rest(window: MainWindow, qtbot: QtBot) -> None:
     settle(window)
 
 
+@pytest.fixture
+def beside(opened: MainWindow) -> Iterator[Application]:
+    """A command, or a colleague."""
+    with elsewhere(an_app(opened)) as other:
+        yield other
+
+
 @pytest.mark.parametrize("name", SCREENS)
-def test_a_screen_shows_what_it_would_show_if_it_were_read_now(opened: MainWindow, name: str, qtbot: QtBot) -> None:
+def test_a_screen_shows_what_it_would_show_if_it_were_read_now(
+    opened: MainWindow, beside: Application, name: str, qtbot: QtBot
+) -> None:
     screen, app = show(opened, name), an_app(opened)
     seen = {tuple(shown(screen))}
     for at, change in enumerate((*ACTIONS, opened.undo)):
@@ -132,8 +142,7 @@ def test_a_screen_shows_what_it_would_show_if_it_were_read_now(opened: MainWindo
         elif at % 2:
             change(app)
         else:
-            with elsewhere(app) as other:  # a command, or a colleague
-                change(other)
+            change(beside)
             opened._look_around()
         _rest(opened, qtbot)
         found = shown(screen)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -12,24 +13,29 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
-from secretariat.base.i18n import set_language
+from secretariat.base.i18n import language, set_language
 from secretariat.base.settings import Settings
+from secretariat.directory.agenda import TodaySheet
 from secretariat.members.commands import SaveCollege
 from secretariat.ui.app import make_window
+from secretariat.ui.home.page import Gathering
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.printing import PrintPreview
+from tests.helpers.remembered import made_once
 
 
 @pytest.fixture(scope="session")
 def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A small demonstration, built once; tests copy it."""
-    file = tmp_path_factory.mktemp("demonstration") / "demo.secretariat"
-    app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
-    try:
-        app.build_demonstration(members=40)
-    finally:
-        app.store.close()
-    return file
+
+    def build(file: Path) -> None:
+        app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
+        try:
+            app.build_demonstration(members=40)
+        finally:
+            app.store.close()
+
+    return made_once(tmp_path_factory, "small", build)
 
 
 def another_association(demonstration: Path, file: Path) -> Path:
@@ -65,10 +71,34 @@ def opened(window: MainWindow, demonstration: Path, home: Path, qtbot: QtBot) ->
     """The window on the demonstration, its first page read."""
     file = home / "demo.secretariat"
     shutil.copy(demonstration, file)
-    window.open_target(str(file))
-    settle(window)
+    with _first_page_remembered(demonstration):
+        window.open_target(str(file))
+        settle(window)
     assert window.context.app is not None
     return window
+
+
+_first_pages: dict[object, tuple[TodaySheet, set[str]]] = {}
+
+
+@contextmanager
+def _first_page_remembered(original: Path) -> Iterator[None]:
+    """What the first page finds in an untouched copy of a file is read once a minute, not for each of its copies."""
+    read = Gathering.sheet
+
+    def sheet(gathering: Gathering) -> TodaySheet:
+        app = gathering._app
+        key = original, language(), app.clock.now().replace(second=0, microsecond=0)
+        tables = app.store.readings._here.tables
+        if key not in _first_pages:
+            _first_pages[key] = read(gathering), set(tables)
+        gathering.copies = app.copies.standing()
+        tables |= _first_pages[key][1]
+        return _first_pages[key][0]
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Gathering, "sheet", sheet)
+        yield
 
 
 def make_test_window(settings: Settings) -> MainWindow:
@@ -81,11 +111,13 @@ def make_test_window(settings: Settings) -> MainWindow:
 
 def settle(window: MainWindow) -> None:
     """Let every job and what follows it come to its end."""
-    for _round in range(12):
+    for turn in range(24):
         QCoreApplication.processEvents()
         window.context.runner.wait_idle()  # what ends may begin something else
         QCoreApplication.processEvents()
-    assert not window.context.runner.pending()
+        if turn >= 11 and not window.context.runner.pending():  # a clock may have rung in the last turn
+            return
+    raise AssertionError("jobs ask for each other without end")
 
 
 def until(window: MainWindow, is_true: Callable[[], bool], qtbot: QtBot) -> None:
