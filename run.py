@@ -42,6 +42,7 @@ def main(words: list[str]) -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # what was started ends too
     os.chdir(ROOT)
     os.environ["PYTHONPATH"] = str(ROOT)  # this program, and nobody else's libraries
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # what is loaded is compiled once
     if words:
         prepare("[dev]")
         need_qt("offscreen")
@@ -69,7 +70,8 @@ def prepare(extra: str) -> None:
                     "Python est installé sans ses environnements", "python{}.{}-venv".format(*sys.version_info)
                 )
             step(sys.executable, "-m", "venv", "--clear", str(VENV))
-        step(str(PYTHON), "-m", "pip", "install", "--disable-pip-version-check", "--editable", f".{extra}")
+        quickly = ("--disable-pip-version-check", "--no-compile")  # most of what the libraries hold is never loaded
+        step(str(PYTHON), "-m", "pip", "install", *quickly, "--editable", f".{extra}")
         READY.write_text(stamp + extra, "utf-8")
 
 

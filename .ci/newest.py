@@ -86,9 +86,9 @@ def passes(libraries: Iterable[str], folder: Path) -> bool:
     over = tempfile.mkdtemp(dir=folder)
     wanted = " ".join(libraries).split()
     if wanted:
-        pip("install", "--no-deps", "--target", over, *wanted)
+        pip("install", "--no-deps", "--no-compile", "--target", over, *wanted)
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join((over, str(ROOT)))}
-    ran = subprocess.run([sys.executable, "-m", "pytest", "-x", *TESTS], cwd=ROOT, env=environment)
+    ran = subprocess.run([sys.executable, "-m", "pytest", "-x", "-n0", *TESTS], cwd=ROOT, env=environment)
     return ran.returncode == 0
 
 

@@ -65,7 +65,6 @@ class Bench:
     def process(self, *words: object) -> Run:
         """Carry out a program from its start to its end, our modules compiled as once installed; what it wrote."""
         environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"} | {
-            "PYTHONPYCACHEPREFIX": str(self.folder / "compiled"),
             "SECRETARIAT_HOME": str(self.folder / "home"),
             "SECRETARIAT_LANGUAGE": "fr",
             "PYTHONPATH": os.pathsep.join(filter(None, (str(ROOT), os.environ.get("PYTHONPATH", "")))),
