@@ -42,6 +42,8 @@ def make_font(pixels: int, weight: int = 400) -> QFont:
     font.setFamilies([FAMILY, *FALLBACKS])
     font.setPixelSize(pixels)
     font.setWeight(QFont.Weight(weight))
+    # Words are as wide on every system: left to itself, Windows fits each letter to whole pixels.
+    font.setHintingPreference(QFont.HintingPreference.PreferVerticalHinting)
     return font
 
 
