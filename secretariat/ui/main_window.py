@@ -148,9 +148,8 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges):
 
     def show_opened(self, app: Application, name: str, year: str, *, is_demonstration: bool) -> None:
         """An association was opened: show it."""
-        from secretariat.ui.act import act
         from secretariat.ui.drafts import drafts_file
-        from secretariat.ui.pages import load_ahead, load_behind_pages
+        from secretariat.ui.pages import load_ahead
 
         self._keep_typed()
         if self.context.app is not None:
@@ -170,8 +169,7 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges):
         self.menus.enable(has_association=True)
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
-        self.context.runner.after_reading(lambda: act(self.context, lambda _p: load_behind_pages(app), lane="files"))
-        self.context.runner.after_reading(lambda: load_ahead(self))
+        self.context.runner.after_reading(lambda: load_ahead(self, self.context, app))
         self.context.runner.after_reading(self.context.postman.begin)
 
     def show_banner(self, banner: QWidget) -> None:

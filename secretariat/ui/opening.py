@@ -19,6 +19,7 @@ from secretariat.base.servers import keep_password
 from secretariat.base.writing import writing_fault
 from secretariat.ui.act import act
 from secretariat.ui.opened import Opened
+from secretariat.ui.pages import load_behind_first_page
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -33,6 +34,7 @@ _RARE_LISTS = frozenset((".tsv", ".tab", ".xml", ".xlsm"))
 
 def read_header(app: Application) -> Opened:
     """Read the header's words (database lane)."""
+    load_behind_first_page()
     sheet = app.association.sheet()
     period = app.association.period()
     return Opened(

@@ -37,7 +37,8 @@ class Tab:
 
 
 # Without Qt, whose types may not be met for the first time in another thread.
-_BEHIND_PAGES = ("secretariat.documents.listing", "secretariat.documents.merging", "email_validator")
+_BEHIND_FIRST_PAGE = ("secretariat.directory.agenda.lines", "secretariat.newsletter.phrases")
+_BEHIND_PAGES = ("secretariat.documents.listing", "secretariat.documents.merging", "email_validator", "pypdfium2")
 TABS = (
     Tab(key="home", place=Home, label=N_("Home"), icon="home", page="home.page:HomePage"),
     Tab(key="members", place=Members, label=N_("Members"), icon="people", page="members.page:MembersPage"),
@@ -54,15 +55,30 @@ FRAMED = (
 """Pages with a frame of their own, that no tab leads to."""
 
 
-def load_ahead(window: QWidget, tabs: Sequence[Tab] = (*TABS, *FRAMED)) -> None:
-    """Load the pages one at a time between events, so that their first visit has only to build them."""
-    if tabs:
+def load_behind_first_page() -> None:
+    """Load what the first page asks for; called away from the window, which answers meanwhile."""
+    for name in _BEHIND_FIRST_PAGE:
+        import_module(name)
+
+
+def load_ahead(window: QWidget, context: UiContext, app: Application) -> None:
+    """Load all that the pages need, so that their first visit has only to build them.
+
+    The services come first, away from the window: it would stand still while it waits for a module that is half loaded.
+    """
+    from secretariat.ui.act import act
+
+    act(context, lambda _progress: _load_behind_pages(app), lane="files", owner=window,
+        on_done=lambda _nothing: _load_pages(window, (*TABS, *FRAMED))).stay_aside()
+
+
+def _load_pages(window: QWidget, tabs: Sequence[Tab]) -> None:
+    if tabs:  # one at a time, between events
         tabs[0].load()
-        QTimer.singleShot(0, window, lambda: load_ahead(window, tabs[1:]))
+        QTimer.singleShot(1, window, lambda: _load_pages(window, tabs[1:]))
 
 
-def load_behind_pages(app: Application) -> None:
-    """Load what the pages ask, away from the window, so that none waits for it when it is first gone to."""
+def _load_behind_pages(app: Application) -> None:
     app.load()
     for name in _BEHIND_PAGES:
         import_module(name)
