@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import genericpath
 import os
 import shutil
 import sqlite3
@@ -128,6 +129,8 @@ def test_a_share_that_does_not_answer_is_no_surprise(
         raise OSError(number, "out of reach")
 
     monkeypatch.setattr(os, "stat", refuse)
+    for name in ("exists", "isfile"):  # those of Windows ask the system by themselves
+        monkeypatch.setattr(os.path, name, getattr(genericpath, name))
     assert Settings(last_file=str(empty_file)).first_target() == ""
     with pytest.raises(SecretariatError):
         Store.open(empty_file)
