@@ -78,6 +78,8 @@ def test_a_cheque_is_known_by_its_number(app: Application) -> None:
     members = called(app)
     app.dues.record_payment(payment(members["Nacelle"], cheque_number="4471208"))
     app.dues.record_payment(payment(members["Nacelle"], cheque_number="4471209"))
+    with pytest.raises(SamePayment):  # the form proposes what is still owed
+        app.dues.record_payment(payment(members["Nacelle"], 90, cheque_number="4471208"))
     with pytest.raises(SamePayment):
         app.dues.record_payment(
             RecordPayment(

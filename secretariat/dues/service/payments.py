@@ -9,7 +9,7 @@ from decimal import Decimal
 from itertools import chain
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from secretariat.association.actions import Actions, reading
 from secretariat.base.dates import add_months
@@ -288,10 +288,10 @@ def _check(command: RecordPayment, currency: Currency, day: date) -> None:
 
 
 def _refuse_same(unit: WriteUnit, command: RecordPayment, name: str, currency: Currency) -> None:
-    same = (Payment.paid_on == command.paid_on) & (Payment.amount == command.amount)
+    same: ColumnElement[bool] = (Payment.paid_on == command.paid_on) & (Payment.amount == command.amount)
     if command.cheque_number:
-        # Two cheques of one day are two payments; one cheque is one, whatever the day that was typed.
-        same = (Payment.cheque_number == command.cheque_number) & (Payment.amount == command.amount)
+        # Two cheques of one day are two payments; one cheque is one, whatever the day and the amount that were typed.
+        same = Payment.cheque_number == command.cheque_number
     by_same = Payment.party_id == command.party_id if command.party_id else Payment.payer == command.payer
     found = unit.session.scalars(select(Payment).where(by_same, Payment.cancelled_on.is_(None), same)).first()
     if found is not None:

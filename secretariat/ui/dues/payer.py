@@ -114,10 +114,18 @@ class PayerEdit(QLineEdit):
             self._choose(self._found[index.row()])
 
     def focusOutEvent(self, event: Any) -> None:
+        self._take_only()
+        super().focusOutEvent(event)
+
+    def keyPressEvent(self, event: Any) -> None:
+        super().keyPressEvent(event)
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self._take_only()
+
+    def _take_only(self) -> None:
         only = self._only_found()
         if self._chosen is None and only is not None:
             self._choose(only)
-        super().focusOutEvent(event)
 
     def _only_found(self) -> PayerRow | None:
         """The one member whom the words typed name, when there is just one; a name that is only near is chosen."""
