@@ -23,6 +23,9 @@ def finding_text(found: AccountFinding) -> str:
     if finding.kind is FindingKind.SUM:
         return _("The file from {first} to {last} is off by {amount}: lines are missing.", first=first, last=last,
                  amount=shown)  # fmt: skip
+    if finding.kind is FindingKind.DIFFERENT:
+        return _("Two files disagree from {first} to {last}: a movement may be there twice. Undo the wrong import.",
+                 first=first, last=last)  # fmt: skip
     if finding.first_on == finding.last_on:
         said = _("Something is missing before {day}", day=first)
     else:

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.bank.records import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.bank.rows import AccountFinding, AccountRow, LineRow, StatementRow
-from secretariat.bank.rules import findings
+from secretariat.bank.rules import contradictions, findings
 from secretariat.base.fields import made_from
 
 
@@ -57,7 +57,8 @@ def missing(session: Session) -> Iterator[AccountFinding]:
         if not account.is_online:
             by_day = select(BankLine.booked_on, func.sum(BankLine.amount)).where(BankLine.account_id == account.id)
             sums = {row[0]: row[1] for row in session.execute(by_day.group_by(BankLine.booked_on))}
-            for finding in findings(statements(session, account.id), sums):
+            told = statements(session, account.id)
+            for finding in (*findings(told, sums), *contradictions(told, sums)):
                 yield AccountFinding(account=account, finding=finding)
 
 

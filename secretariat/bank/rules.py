@@ -30,6 +30,8 @@ class FindingKind(enum.StrEnum):
     """Days, or at least money, between two statements that no file told."""
     SUM = "sum"
     """A file whose own lines do not lead from its first balance to its last one."""
+    DIFFERENT = "different"
+    """Files that tell the same days otherwise, one cut off or reworded: some movement stands there twice."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,6 +98,16 @@ def findings(statements: Sequence[Told], sums: Mapping[date, Decimal]) -> Iterat
             yield _gap(reached, each.first_on)
         before = each if opening is not None else before
         reached = max(reached or each.last_on, each.last_on)
+
+
+def contradictions(statements: Sequence[Told], sums: Mapping[date, Decimal]) -> Iterator[Finding]:
+    """Periods that several files tell, and whose lines add up to the total of none of them."""
+    for first, last in sorted({(each.first_on, each.last_on) for each in statements}):
+        same = [each for each in statements if each.first_on <= last and each.last_on >= first]
+        if first < last and len(same) > 1 and all(first <= each.first_on and each.last_on <= last for each in same):
+            total = sum(amount for day, amount in sums.items() if first <= day <= last)
+            if all(each.total != total for each in same):
+                yield Finding(kind=FindingKind.DIFFERENT, first_on=first, last_on=last)
 
 
 def _gap(after: date, before: date, amount: Decimal | None = None) -> Finding:

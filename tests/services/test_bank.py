@@ -199,3 +199,18 @@ def test_two_forms_of_helloasso_with_the_same_price_are_told_apart(bank: Applica
     assert take(bank, dinner + others).added_count == 3
     again = "9;02/02/2026 14:25;Validé;Aubert;claire2@abeille.example;60,00\n"
     assert take(bank, dinner + again).added_count == 0, "the same payment in another export"
+
+
+WHOLE = "Date;Libellé;Montant\n16/03/2026;FRAIS;-5,00\n17/03/2026;VIR ORME;900,00\n18/03/2026;VIR SORBIER;1200,00\n"
+
+
+@pytest.mark.parametrize("before", [WHOLE[:-6], WHOLE.replace("VIR", "VIR SEPA")], ids=["cut off", "reworded"])
+def test_two_files_that_tell_the_same_days_otherwise_are_named(bank: Application, before: str) -> None:
+    take(bank, before)
+    assert [each.finding.kind for each in take(bank, WHOLE).findings] == ["different"]
+
+
+def test_a_total_is_no_movement_and_a_fuller_file_contradicts_nothing(bank: Application) -> None:
+    take(bank, WHOLE)
+    taken = take(bank, WHOLE + "18/03/2026;TOTAL ENERGIES;-60,00\n18/03/2026;Total des mouvements;2040,00\n")
+    assert (taken.added_count, len(taken.findings)) == (1, 0)

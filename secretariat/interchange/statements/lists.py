@@ -21,8 +21,9 @@ _BALANCES = r"(?:ancien |nouveau |opening |closing )?(?:solde|saldo|balance)"
 _IS_BALANCE = re.compile(
     _BALANCES + r"(?: (?:initial|final|precedent|anterieur|anterior|crediteur|debiteur|au|le|du|brought|carried|forward"
     r"|b/f|c/f|en (?:debut|fin) de periode))*[\d/ .:-]*"
+    r"|tota(?:l|ux) des (?:mouvements|operations|debits|credits)"
 )
-_MAY_BE_BALANCE = re.compile("sold|sald|balance", re.IGNORECASE)
+_MAY_BE_BALANCE = re.compile("sold|sald|balance|tota", re.IGNORECASE)
 _OPENING = re.compile(r"\b(?:debut|initial|ouverture|opening|precedent|ancien|anterieur|anterior|inicial|iniziale)")
 
 
