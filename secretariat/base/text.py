@@ -31,7 +31,7 @@ _LEGAL_FORMS = frozenset((
     "sasu", "sca", "scea", "sci", "scic", "scm", "scop", "scp", "scs", "selarl", "selas", "sem", "snc", "spl",
 ))  # fmt: skip
 
-_SOCIETIES = frozenset(("societe", "ste", "etablissements", "ets"))
+_SOCIETIES = frozenset(("societe", "ste", "etablissements", "ets", "et"))  # « et » is often written « & »
 _SAINT = re.compile(r"\b(?:sain|s)t(e?)\b")
 
 # Words that never give a letter to an avatar.

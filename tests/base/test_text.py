@@ -168,3 +168,7 @@ def test_figures_typed_in_groups_are_one_number() -> None:
 @given(st.text(max_size=30))
 def test_a_bare_name_is_bare_for_good(text: str) -> None:
     assert bare(bare(text)) == bare(text)
+
+
+def test_et_finds_the_sign_that_stands_for_it() -> None:
+    assert is_found("aubier et fils", search_key("Aubier & Fils"))

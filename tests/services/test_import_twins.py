@@ -285,3 +285,10 @@ def test_a_name_whose_words_are_cut_short_is_doubted(app: Application, tmp_path:
     report = app.imports.prepare(source, choices={2: Choice.MERGE})
     assert [line.status for line in report.lines] == [LineStatus.DOUBTFUL, LineStatus.NEW, LineStatus.NEW]
     assert report.lines[0].differences == [], "the whole name stays"
+
+
+def test_a_list_without_postcodes_finds_twins_by_their_town(app: Application, tmp_path: Path) -> None:
+    _import(found(app), tmp_path / "a.csv", (("Société", "CP", "Ville"), ("Abeille & Fils", "86000", "Poitiers")))
+    second = csv_file(tmp_path / "b.csv", (("Société", "Ville"), ("ABEILLE ET FILS", "Poitiers")))
+    (line,) = app.imports.import_file(second, dry_run=True).lines
+    assert line.twin is not None

@@ -198,11 +198,12 @@ def _find_similar(
         if index not in found.doubts:
             draft = drafts[index]
             name = draft.folded_name
-            blocks[draft.values.get("postcode", ""), _FIGURES.sub("", name)].append((name, index))
+            town = draft.values.get("postcode") or bare(draft.values.get("city", ""))
+            blocks[town, _FIGURES.sub("", name)].append((name, index))
     for place, row in enumerate(known):
-        key = (row.postcode, _FIGURES.sub("", row.folded_name))
-        if key in blocks:
-            blocks[key].append((fold(row.name), -1 - place))
+        for town in {row.postcode, bare(row.city) or row.postcode}:  # many lists have no postcodes
+            if (key := (town, _FIGURES.sub("", row.folded_name))) in blocks:
+                blocks[key].append((fold(row.name), -1 - place))
     several = [block for block in blocks.values() if len(block) > 1]
     progress.update(0, len(several), _("Looking for duplicates"))
     if not several:
@@ -225,7 +226,8 @@ _Entry = tuple[str, str, int]
 
 
 def _entry(name: str, owner: int) -> _Entry:
-    parts = [word for word in name.translate(_PUNCTUATION).split() if word not in _LEGAL_FORMS]
+    words = name.replace(" et ", " & ").translate(_PUNCTUATION).split()
+    parts = [word for word in words if word not in _LEGAL_FORMS]
     return " ".join(sorted(parts)), " ".join(parts), owner
 
 
