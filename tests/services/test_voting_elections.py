@@ -361,3 +361,19 @@ def test_an_election_follows_the_statutes_of_the_meeting(app: Application) -> No
         SaveElection(meeting_id=1, body_id=1, seats=1, rounds=4)
     with pytest.raises(Invalid):
         SaveCandidate(election_id=1)
+
+
+def test_who_is_elected_again_some_weeks_early_ends_the_former_mandate(app: Application, clock: FixedClock) -> None:
+    room = board_in_session(app, clock)
+    election = add_election(room)
+    (hugo,) = stand(room, election, "Hugo")
+    body, day = app.voting.election(election).body_id, app.today
+    app.bodies.save_mandate(SaveMandate(
+        body_id=body, person_id=room.people["Hugo"], starts_on=date(2025, 1, 1), planned_end_on=day + timedelta(days=20)
+    ))  # fmt: skip
+    round_ = app.voting.open_round(election)
+    count(room, round_, {hugo: 17})
+    app.voting.close_round(round_)
+    app.voting.close_election(election)
+    periods = {(row.starts_on, row.ended_on) for row in app.bodies.mandates(body)}
+    assert periods == {(date(2025, 1, 1), day), (day, None)}

@@ -19,6 +19,8 @@ from secretariat.meetings.voting.records import Candidate, Election
 from secretariat.meetings.voting.rules.elections import keeps_seat
 from secretariat.store.units import WriteUnit
 
+_OUTGOING_MONTHS = 6  # a mandate that ends so soon ends nearer to this yearly assembly than to the next
+
 
 class PersonNeeded(Refusal):
     """A seat is held by a person."""
@@ -44,6 +46,7 @@ def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple
         end = add_months(meeting.held_on, body.term_months)
     made = []
     for candidate in filter(keeps_seat, election_reads.candidate_records(unit.session, election.id)):
+        _end_outgoing(unit, meeting, candidate, body)
         _refuse_seat(unit, meeting, election, candidate, body)
         mandate = Mandate(
             body_id=body.id,
@@ -58,6 +61,15 @@ def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple
         made.append(candidate.mandate_id)
     election.is_closed = True
     return tuple(made)
+
+
+def _end_outgoing(unit: WriteUnit, meeting: Meeting, candidate: Candidate, body: Body) -> None:
+    """Assemblies do not fall on the same day each year: who is elected again ends the former mandate at this one."""
+    day = meeting.held_on
+    for mandate in bodies_reads.mandates_of_body(unit.session, body.id):
+        is_running = mandate.person_id == candidate.person_id and mandate.ended_on is None and mandate.starts_on < day
+        if is_running and mandate.planned_end_on and day < mandate.planned_end_on <= add_months(day, _OUTGOING_MONTHS):
+            mandate.ended_on = day
 
 
 def _refuse_seat(unit: WriteUnit, meeting: Meeting, election: Election, candidate: Candidate, body: Body) -> None:
