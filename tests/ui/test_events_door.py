@@ -288,3 +288,19 @@ def test_the_door_names_who_is_registered_under_a_near_name(screen: Screen, hand
     door = screen.page.panel.door
     hands.type("yasmine tumi", into=door.field)
     assert door.empty.text().endswith("Noms proches\u00a0: Yasmine Toumi")
+
+
+def test_a_name_that_is_typed_over_the_people_is_not_taken_for_the_chosen_one(
+    screen: Screen, app: Application, hands: Hands
+) -> None:
+    door = screen.page.panel.door
+    event_id = door.desk.sheet.row.id
+    app.events.register(Register(event_id=event_id, name="Zoé Ozanne"))
+    hands.wait()
+    door.people.select_id(next(row.id for row in door.model.rows if "Toumi" in row.name))
+    door.window().activateWindow()
+    door.people.setFocus()
+    hands.wait()
+    hands.type("oza")
+    hands.press("Return")
+    assert [row.name for row in app.events.registrations(event_id) if row.state == "present"] == ["Zoé Ozanne"]

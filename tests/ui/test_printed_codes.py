@@ -17,6 +17,7 @@ from secretariat.base.clock import FixedClock
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.events.rules import RegistrationState
 from secretariat.meetings.rules import Presence
+from secretariat.members.commands import AddContact, NewContact
 from secretariat.ui.context import UiContext
 from secretariat.ui.events.page import EventsPage
 from secretariat.ui.jobs import JobRunner
@@ -185,3 +186,42 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     scan(good, arrivals.arrival.field)
     assert sitting.live.is_there(abeille)
     assert not sitting.live.is_there(tramontane)
+
+
+def test_the_number_on_the_card_of_a_contact_names_him_at_an_event_and_on_the_attendance_list(
+    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample
+) -> None:
+    abeille, paul = sample.members["Abeille"], NewContact(first_name="Paul", last_name="Martin")
+    app.members.add_contact(AddContact(organisation_id=abeille, contact=paul))
+    number = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
+    assert app.sitting.bearer_of(sample.meeting_id, number) == (abeille, "Paul Martin")
+    event_id = app.events.create_event(
+        CreateEvent(title="Accueil", starts_on=app.today, starts=time(17), ends_on=app.today, ends=time(19))
+    )
+    for name in ("Claire Aubert", "Paul Martin"):
+        app.events.register(Register(event_id=event_id, organisation_id=abeille, name=name))
+    events = shown(EventsPage)
+    events.show_record(event_id)
+    hands.wait()
+    hands.type(number, into=events.panel.door.field)
+    hands.press("Return")
+    present = [row.name for row in app.events.registrations(event_id) if row.state is RegistrationState.PRESENT]
+    assert present == ["Paul Martin"]
+
+
+def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
+    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample
+) -> None:
+    page = shown(MeetingsPage)
+    hands.wait()
+    page.show_record(sample.meeting_id)
+    page.go("attend")
+    view = page.attendance
+    for name in ("perdue", "doyenne", "abeille", "dupont", "roux"):
+        view.search.clear()
+        hands.wait(300)
+        view.table.select_id(view.model.shown_rows()[0].id)
+        view.table.setFocus()
+        hands.type(name)
+        assert view.search.text() == name
+        assert not any(row.presence for row in app.meetings.attendance(sample.meeting_id)), name

@@ -83,6 +83,7 @@ def holding(made: Held, runner: JobRunner, look: Theme, said: list[str]) -> Iter
     unsubscribe = app.changes.subscribe(context.feed.post)
 
     def wait() -> None:
+        made.page.spelling.end()  # a pause after each key
         quiet = 0
         for _round in range(80):
             runner.wait_idle()

@@ -48,9 +48,7 @@ class PrintedCode:
 
     @property
     def member_numbers(self) -> tuple[str, ...]:
-        """The member numbers that may be meant, the likeliest first: a number may itself end like that of a contact."""
-        member, _dash, rank = self.number.rpartition("-")
-        return (self.number, member) if member and len(rank) == 2 and rank.isdecimal() else (self.number,)
+        return member_numbers(self.number)
 
     @property
     def refusal(self) -> CodeRefused | None:
@@ -121,6 +119,17 @@ def proxy_code(key: str, meeting: str, number: str) -> str:
     return _signed(key, _PROXY, meeting, number)
 
 
+def member_numbers(number: str) -> tuple[str, ...]:
+    """The member numbers that may be meant, the likeliest first: a number may itself end like that of a contact."""
+    member, _dash, rank = number.rpartition("-")
+    return (number, member) if member and len(rank) == 2 and rank.isdecimal() else (number,)
+
+
+def is_card_number(text: str) -> bool:
+    """Whether a text is a number as cards show it, for the day when the scanner fails: ``0042``, ``42-02``."""
+    return member_numbers(text.strip())[-1].isdecimal()
+
+
 def is_code(text: str) -> bool:
     """Whether a text is the code of a card or of a pouvoir, genuine or not."""
     return any(_BEGINNING.match(spelled) for spelled in _spellings(text.strip()))
@@ -160,5 +169,6 @@ _FROM_FRENCH = str.maketrans(_FRENCH_KEYS, _SAME_KEYS)
 def _spellings(text: str) -> Iterator[str]:
     """What the scanner may have read when the computer received a text."""
     for typed in (text, text.translate(_FROM_FRENCH)):
-        yield typed
-        yield typed.upper()
+        start = max((each.start() for each in _BEGINNING.finditer(typed)), default=0)  # what was left in the field
+        yield typed[start:]
+        yield typed[start:].upper()

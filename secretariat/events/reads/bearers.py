@@ -11,6 +11,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association import reads as association_reads
+from secretariat.association.rules.codes import is_card_number, member_numbers
 from secretariat.base.errors import NotFound
 from secretariat.base.i18n import N_
 from secretariat.base.text import bare, is_found, is_same_name, search_key
@@ -32,19 +33,16 @@ def bearer(session: Session, event: EventRow, text: str, today: date) -> Bearer 
     Raises ``CodeRefused`` for a card that is not valid on the day of the event, ``NotFound`` for an unknown number.
     """
     code = association_reads.code_reader(session, min(today, event.ends_on)).accept(text)
-    if code is None and not text.strip().isdecimal():
+    if code is None and not is_card_number(text):
         return None
-    numbers = (text.strip(),) if code is None else code.member_numbers
+    numbers = member_numbers(text.strip() if code is None else code.number)
     party_id = member_reads.party_numbered(session, *numbers)
     if party_id is None:
         raise NotFound(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
     party = session.get_one(Party, party_id)
     people = _people(session, party)
-    holder = None
-    if code is not None and len(numbers) > 1 and member_reads.party_numbered(session, numbers[0]) is None:
-        rank = int(numbers[0].rpartition("-")[2])
-        person_id = next((c.person_id for at, c in member_reads.ranked_contacts(session, party_id) if at == rank), 0)
-        holder = next((each for each in people if each.person_id == person_id), None)
+    contact = member_reads.contact_numbered(session, party_id, numbers[0])
+    holder = next((each for each in people if contact and each.person_id == contact.person_id), None)
     rows = [
         row
         for row in reads.registration_rows(session, event.id)

@@ -25,12 +25,14 @@ class OpenSitting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckIn:
-    """Somebody arrives, now or at the minute given; ``person`` is who sits for an organisation."""
+    """Somebody arrives, now or at the minute given; ``person`` is who sits for an organisation, else the bearer of
+    the ``card`` with this number, else its representative."""
 
     meeting_id: int
     party_id: int
     mode: Mode = Mode.ROOM
     person: str = ""
+    card: str = ""
     at: datetime | None = None
 
 

@@ -11,6 +11,7 @@ from typing import Any
 from sqlalchemy import BigInteger, Select, cast, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.association.rules.codes import member_numbers
 from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
@@ -142,6 +143,14 @@ def member(session: Session, party_id: int, on: date) -> MemberDetail:
         domains=tuple(session.scalars(tags)),
         consents=_rows(session, Consent, ConsentRow, party_id, Consent.given_on.desc()),
     )
+
+
+def contact_numbered(session: Session, party_id: int, number: str) -> Any | None:
+    """The present contact of a member whose card bears this number, ``0042-02``; nothing for the member's own."""
+    if len(member_numbers(number)) == 1 or party_numbered(session, number) is not None:
+        return None
+    ranked = ranked_contacts(session, party_id)
+    return next((each for rank, each in ranked if rank == int(number[-2:]) and each.until is None), None)
 
 
 def party_numbered(session: Session, *numbers: str) -> int | None:

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from datetime import date
 
 from PySide6.QtCore import QEvent, QPoint, Qt
-from PySide6.QtGui import QFocusEvent
+from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
-from secretariat.association.rules.codes import is_code
+from secretariat.association.rules.codes import is_card_number, is_code
 from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.base.near import near_names
@@ -145,7 +145,7 @@ class Door(QWidget):
         text = self.field.text().strip()
         if not text or self._sheet is None:
             return
-        if is_code(text) or text.isdecimal():
+        if is_code(text) or is_card_number(text):
             self._send_off()
             self._sent = ""  # what is refused is named, and nobody mends a code by hand
             self.desk.identify(text)
@@ -264,8 +264,16 @@ class Door(QWidget):
                 self.people.step(1)
 
     def eventFilter(self, watched: QWidget, event: QEvent) -> bool:  # type: ignore[override]
-        """While people arrive the field takes the focus back from the people after 5 s without typing."""
+        """What is typed or scanned over the people belongs to the field: its Entrée would act on the chosen one.
+
+        While people arrive the field also takes the focus back from them after 5 s without typing.
+        """
         kind = event.type()
+        typed = event.text() if isinstance(event, QKeyEvent) and kind == QEvent.Type.KeyPress else ""
+        if watched is self.people and typed.strip() and typed.isprintable() and self.field.isEnabled():
+            self.field.setFocus()
+            self.field.setText(typed)
+            return True
         if watched is self.people and kind in (QEvent.Type.FocusIn, QEvent.Type.KeyPress):
             self._back.start()
         elif watched is self.field and isinstance(event, QFocusEvent) and event.gotFocus():

@@ -10,9 +10,9 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
-from secretariat.association.rules.codes import is_code
+from secretariat.association.rules.codes import begins_code, is_code
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.base.text import search_key
+from secretariat.base.text import fold, search_key, words
 from secretariat.meetings.commands import RecordPresence
 from secretariat.meetings.rows import AttendanceRow, MeetingSheet
 from secretariat.meetings.rules import PRESENCE_LABELS, Presence
@@ -20,6 +20,7 @@ from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.meetings.part import MeetingPart
+from secretariat.ui.spelling import Spelling, way_back
 from secretariat.ui.widgets.basics import KeyCap, boxed, button, fill, label, named_line, row
 from secretariat.ui.widgets.chips import ChipBar
 from secretariat.ui.widgets.columns import Column
@@ -115,7 +116,9 @@ class AttendanceView(MeetingPart):
         self.search.searched.connect(self.model.set_search)
         self.search.left_down.connect(self._leave_search)
         self.chips.chosen.connect(self._filter)
-        self.table.marked.connect(self.mark)
+        self._spelling = Spelling(self._begins_name, self)
+        self._spelling.spelled.connect(self._look_for)
+        self.table.typed.connect(self._type)
         self.guest.returnPressed.connect(self._add_guest)
 
     def open_meeting(self, sheet: MeetingSheet) -> None:
@@ -158,6 +161,24 @@ class AttendanceView(MeetingPart):
         act(self._context, work, owner=self)
         self.table.step(1)
 
+    def _type(self, letter: str, presence: Presence | None) -> None:
+        """P, D, R, E, A mark the line; a name or a card that begins so marks nobody."""
+        if self._spelling.spell(letter, is_key=presence is not None, is_roll_call=True) or presence is None:
+            return
+        if presence is Presence.REPRESENTED and not self.holder.text().strip():
+            self._spelling.put_off(letter, partial(self.mark, presence))
+        else:
+            self._spelling.note(letter, way_back(self._context, self))
+            self.mark(presence)
+
+    def _begins_name(self, text: str) -> bool:
+        names = (f"{line.row.name} {line.row.organisation}" for line in self.model.rows)
+        return begins_code(text) or any(word.startswith(fold(text)) for name in names for word in words(name))
+
+    def _look_for(self, text: str) -> None:
+        self.search.take_focus()
+        self.search.insert(text)
+
     def _add_guest(self) -> None:
         name = self.guest.text().strip()
         if name:
@@ -194,9 +215,9 @@ class AttendanceView(MeetingPart):
         self.search.clear()  # free at once for the next card
 
         def check_in(_progress: object) -> None:
-            party_id = self._app.sitting.party_of(meeting_id, text, takes_forms=False)
+            party_id, bearer = self._app.sitting.bearer_of(meeting_id, text)
             self._app.meetings.record_presence(
-                RecordPresence(meeting_id=meeting_id, presence=Presence.PRESENT, party_id=party_id)
+                RecordPresence(meeting_id=meeting_id, presence=Presence.PRESENT, party_id=party_id, organisation=bearer)
             )
 
         act(self._context, check_in, owner=self)
@@ -209,16 +230,15 @@ class AttendanceView(MeetingPart):
 
 
 class _Table(RowsView):
-    """P, D, R, E, A mark the line instead of going to a row."""
+    """Letters are ``typed``, with the presence that each stands for if any, instead of going to a row."""
 
-    marked = Signal(object)
+    typed = Signal(str, object)
 
     def __init__(self, model: RowsModel) -> None:
         super().__init__(model, row_height=46, name=_("Attendance"))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        presence = _KEYS.get(Qt.Key(event.key())) if not event.modifiers() else None
-        if presence is not None:
-            self.marked.emit(presence)
+        if event.text().isalnum() and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            self.typed.emit(event.text(), None if event.modifiers() else _KEYS.get(Qt.Key(event.key())))
         else:
             super().keyPressEvent(event)

@@ -32,9 +32,9 @@ class SittingActions(VoteActions):
 
     # The door
 
-    def check_in(self, party_id: int, mode: Mode) -> None:
+    def check_in(self, party_id: int, mode: Mode, card: str = "") -> None:
         page, sitting = self._page, self._app.sitting
-        command = CheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=mode)
+        command = CheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=mode, card=card)
         name = page.live.name(party_id) if page.live is not None else ""
         page.presence.door.say("neutral", name, _("being checked in…"))
 
@@ -121,6 +121,7 @@ class SittingActions(VoteActions):
 
     def record_failure(self, command: OpenSitting) -> None:
         """The quorum fails: the sitting is opened and closed without one."""
+        self._page.agenda.notes.keep_typed()
         self._record_failure(command)
 
     def _has_failed(self) -> bool:
@@ -164,6 +165,7 @@ class SittingActions(VoteActions):
         page = self._page
         if page.live is None or not page.live.is_open:
             return
+        page.agenda.notes.keep_typed()
         if self._has_failed():
             self._record_failure()
             return
@@ -201,7 +203,12 @@ class SittingActions(VoteActions):
         command = TakeNote(
             meeting_id=page.meeting_id, text=text, agenda_item_id=point.item_id if point is not None else None
         )
-        self._do(lambda: self._app.sitting.take_note(command))
+
+        def refused(refusal: Refusal) -> None:
+            page.agenda.notes.show_typed(text)
+            self._context.notify(str(refusal), kind="refused")
+
+        act(self._context, lambda _progress: self._app.sitting.take_note(command), on_refused=refused, owner=page)
 
     def begin_resolution(self) -> None:
         """Write a resolution: on the item that is talked about, or was voted already, else on none of the agenda."""

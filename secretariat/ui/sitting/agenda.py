@@ -239,10 +239,19 @@ class NotesCard(QFrame):
         self.field.show()
         self.field.setFocus()
 
-    def _keep(self, text: str) -> None:
-        self.field.clear()
-        self.field.hide()
-        self.kept.emit(text)
+    def keep_typed(self) -> None:
+        """What stands in the field becomes a note, Entrée or not: its point is being left."""
+        if text := self.field.toPlainText().strip():
+            self.show_typed("")
+            self.kept.emit(text)
+
+    def show_typed(self, text: str) -> None:
+        """Bring back words that are not recorded yet."""
+        self.field.setPlainText(text)
+        self.field.setVisible(bool(text))
+
+    def _keep(self, _text: str) -> None:
+        self.keep_typed()
         self.left.emit()
 
     def _give_up(self) -> None:

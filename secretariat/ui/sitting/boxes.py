@@ -133,6 +133,7 @@ class VoteBox(QFrame):
         elif text in ("+", "-", "−"):
             self.change(1 if text == "+" else -1)
         else:
+            self._is_fresh = self._is_fresh or text.isalpha()  # after its own key, or R, a number begins anew
             event.ignore()
 
 

@@ -67,5 +67,7 @@ class CountField(TypedOver):
             self.moved.emit(self, 1)
         elif event.key() == Qt.Key.Key_Up:
             self.moved.emit(self, -1)
+        elif event.text().isalpha() and not typed_digit(event):
+            event.ignore()  # letters belong to the sitting
         else:
             super().keyPressEvent(as_digit(event))

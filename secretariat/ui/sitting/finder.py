@@ -7,7 +7,14 @@ from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 
-from secretariat.association.rules.codes import CodeReader, CodeStanding, PrintedCode
+from secretariat.association.rules.codes import (
+    CodeReader,
+    CodeStanding,
+    PrintedCode,
+    begins_code,
+    is_card_number,
+    member_numbers,
+)
 from secretariat.base.text import bare_folded, fold, search_words, words
 from secretariat.meetings.sitting.rules import Elector
 
@@ -73,6 +80,15 @@ class Finder:
         """The voter that a card or a pouvoir names."""
         return next((found for number in code.member_numbers if (found := self.by_number(number))), None)
 
+    def card_number(self, text: str) -> str:
+        """The number that was scanned or typed; empty for a name."""
+        code = self.codes.read(text)
+        return code.number if code is not None else text.strip() if is_card_number(text) else ""
+
+    def begins_name(self, text: str) -> bool:
+        """Whether a word of some voter's name, or a code, begins so."""
+        return begins_code(text) or bool(self._beginning(fold(text)))
+
     def is_number_so_far(self, text: str) -> bool:
         """Whether some number begins so: digits then go on with it rather than choose an answer."""
         typed = fold(text)
@@ -99,7 +115,8 @@ class Finder:
         if not typed:
             return ()
         ranks: dict[int, int] = {}
-        for at in self._by_number.get(fold(text), ()):
+        numbers = (each for each in member_numbers(fold(text)) if each in self._by_number)
+        for at in self._by_number.get(next(numbers, ""), ()):
             ranks[at] = _NUMBER
         for at in self._begun_numbers(fold(text)):
             ranks.setdefault(at, _NAME)

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from secretariat.base.i18n import pgettext
 from secretariat.ui.sitting.agenda import Point
 from secretariat.ui.sitting.boxes import KEYS
-from secretariat.ui.sitting.digits import typed_digit
+from secretariat.ui.sitting.digits import CountField, typed_digit
 from secretariat.ui.sitting.places import PlaceCell
 from secretariat.ui.sitting.state import LiveSitting
 
@@ -22,6 +22,7 @@ OWN_KEYS = frozenset({Qt.Key.Key_F3, Qt.Key.Key_F4})
 """Keys that the window would take for its own actions."""
 
 _PLAIN = Qt.KeyboardModifier.ShiftModifier | Qt.KeyboardModifier.KeypadModifier
+_SHIFTS = (Qt.Key.Key_Shift, Qt.Key.Key_CapsLock)
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 
@@ -51,6 +52,9 @@ def strip_keys(live: LiveSitting, point: Point | None) -> tuple[tuple[str, str],
 def answer_key(page: SittingPage, event: QKeyEvent) -> bool:
     """Do what a key asks for; false when it means nothing here. Letters act outside text fields only."""
     key = event.key()
+    is_letter = event.text().isalpha() and not typed_digit(event)
+    if not is_letter and key not in _SHIFTS and page.spelling.end():
+        return QCoreApplication.sendEvent(page.focusWidget() or page, event)  # to what the letter before has opened
     if key == Qt.Key.Key_F3:
         page.presence.door.begin_departure()
         return True
@@ -64,44 +68,45 @@ def answer_key(page: SittingPage, event: QKeyEvent) -> bool:
         (page.actions_of.pause_or_resume if key == Qt.Key.Key_F8 else page.actions_of.close)()
         return True
     focus = page.focusWidget()
-    has_text = isinstance(focus, (QLineEdit, QPlainTextEdit)) and not isinstance(focus, PlaceCell)
-    if page.live is None or event.modifiers() & ~_PLAIN or has_text:
+    if page.live is None or event.modifiers() & ~_PLAIN:
         return False
+    if isinstance(focus, (QLineEdit, QPlainTextEdit)) and not isinstance(focus, PlaceCell):
+        return is_letter and isinstance(focus, CountField) and page.presence.door.begin_with(event.text())
     if key in _ENTER:
         return page.centre.act()
-    return (page.centre.is_on(page.vote) and _count(page, event)) or _arrive(page, event)
+    is_vote = page.centre.is_on(page.vote)
+    if is_vote and is_letter:
+        _type_letter(page, event.text(), Qt.Key(key))
+        return True
+    if is_vote and page.vote.is_running and (typed_digit(event) or event.text() in ("+", "-")):
+        page.vote.take_focus()
+        page.vote.type_key(event)
+        return True
+    # What is typed or scanned where it means nothing else is who arrives.
+    return bool(is_letter or typed_digit(event)) and page.presence.door.begin_with(event.text())
 
 
-def _arrive(page: SittingPage, event: QKeyEvent) -> bool:
-    """What is typed or scanned where it means nothing else is who arrives; while votes are counted, nobody is."""
-    door, is_vote = page.presence.door, page.centre.is_on(page.vote)
-    is_typed = typed_digit(event) or (event.text().isalpha() and not is_vote)
-    if not is_typed or not door.isEnabled() or (is_vote and page.vote.is_running):
-        return False
-    door.begin_arrival()
-    QCoreApplication.sendEvent(door.arrival.field, event)
-    return True
+def _type_letter(page: SittingPage, letter: str, key: Qt.Key) -> None:
+    """Over a vote: a key of the count, or one more letter of somebody who arrives."""
+    vote, spelling = page.vote, page.spelling
+    asides = {Qt.Key.Key_D: page.recusal.begin, Qt.Key.Key_S: vote.ask_secret, Qt.Key.Key_X: vote.skip_vote}
+    if vote.card.takes_files:
+        asides[Qt.Key.Key_I] = vote.ask_file
+    is_roll_call = vote.voters.is_calling
+    if spelling.spell(letter, is_key=key in (*KEYS, *asides, Qt.Key.Key_R), is_roll_call=is_roll_call):
+        return
+    if key in asides:
 
+        def ask_aside() -> None:
+            page.take_focus()
+            asides[key]()
 
-def _count(page: SittingPage, event: QKeyEvent) -> bool:
-    key, vote = event.key(), page.vote
-    choice = KEYS.get(Qt.Key(key))
-    if choice is not None:
-        return vote.press(choice)
-    if key == Qt.Key.Key_R:
-        vote.take_rest()
-    elif key == Qt.Key.Key_D:
-        page.recusal.begin()
-    elif key == Qt.Key.Key_S:
-        vote.ask_secret()
-    elif key == Qt.Key.Key_X:
-        vote.skip_vote()
-    elif key == Qt.Key.Key_I and vote.card.takes_files:
-        vote.ask_file()
-    elif vote.is_running and (typed_digit(event) or event.text() in ("+", "-")):
-        vote.take_focus()
-        vote.type_key(event)
+        page.setFocus()  # a digit that follows is none of a count
+        spelling.put_off(letter, ask_aside)
+    elif key in KEYS:
+        is_recorded = is_roll_call or not vote.is_running
+        spelling.note(letter, page.actions_of.way_back() if is_recorded else vote.way_back())
+        vote.press(KEYS[key])
     else:
-        return False
-    return True
-
+        spelling.note(letter, vote.way_back())
+        vote.take_rest()

@@ -27,6 +27,7 @@ from secretariat.ui.sitting.reading import Read, read_sitting
 from secretariat.ui.sitting.room_screen import RoomScreen
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.sitting.wiring import connect
+from secretariat.ui.spelling import Spelling
 from secretariat.ui.widgets.basics import boxed, column, line, row
 from secretariat.ui.widgets.panels import Panel
 
@@ -62,6 +63,7 @@ class SittingPage(Page):
         self.vote, self.election, self.recusal = self.centre.vote, self.centre.election, self.centre.recusal
         self.agenda = AgendaColumn()
         self.keys = KeysStrip()
+        self.spelling = Spelling(lambda text: self.finder.begins_name(text), self)
         self._lay_out()
         self.reading = Live(self, context)
         self.reading.is_shown = self._is_shown
@@ -89,8 +91,19 @@ class SittingPage(Page):
             self.live, self.current = None, ""
             self.presence.door.say("ok", "")
         self.meeting_id = record_id
+        self.agenda.notes.show_typed((self.context.drafts.get(self._note_draft()) or {}).get("text", ""))
         self.focus_when_read = True
         self.load()
+
+    def keep_draft(self) -> None:
+        """A note that is being typed outlives the window."""
+        if text := self.agenda.notes.field.toPlainText():
+            self.context.drafts.keep(self._note_draft(), {"text": text})
+        else:
+            self.context.drafts.forget(self._note_draft())
+
+    def _note_draft(self) -> str:
+        return f"sitting-note:{self.meeting_id}"
 
     def search_field(self) -> DoorPanel:
         """Ctrl+F goes to check-in."""
@@ -124,6 +137,7 @@ class SittingPage(Page):
 
     def leave(self) -> None:
         """Back to the meeting; the sitting stays as it is."""
+        self.agenda.notes.keep_typed()
         self.vote.keep_now()
         if self.screen_window is not None:
             self.screen_window.close()
@@ -165,7 +179,9 @@ class SittingPage(Page):
         self._show_room()
         if is_new or self.focus_when_read:
             self.focus_when_read = False
-            self.take_focus()
+            arrival = self.presence.door.arrival.field
+            if not (self.focusWidget() is arrival and arrival.text()):  # the rest of a name would be keys of the vote
+                self.take_focus()
 
     def _part_quorum(self, read: Read) -> QuorumNow | None:
         point = self.point()
@@ -215,6 +231,8 @@ class SittingPage(Page):
 
     def choose_point(self, key: str) -> None:
         """Show another point."""
+        self.spelling.end()
+        self.agenda.notes.keep_typed()
         self.vote.keep_now()
         self.current = key
         self.load()
@@ -232,6 +250,7 @@ class SittingPage(Page):
         if following is not None:
             self.choose_point(following.key)
         else:
+            self.agenda.notes.keep_typed()
             self.current = "end"
             self.load()
 

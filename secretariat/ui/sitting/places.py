@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.base.i18n import _
 from secretariat.meetings.voting.rules.words import CHOICE_LABELS, COUNTED_AS_LABELS, Choice, CountedAs
-from secretariat.ui.sitting.digits import CountField, typed_digit
+from secretariat.ui.sitting.digits import CountField
 from secretariat.ui.sitting.entry import Place, VoteEntry
 from secretariat.ui.widgets.basics import Picture, boxed, clear, label, line, row, spaced
 from secretariat.ui.widgets.panels import Card
@@ -40,12 +39,6 @@ class PlaceCell(CountField):
         """Show a count that was not typed here just now."""
         if not self.hasFocus() or votes is None:
             self.setText("" if votes is None else str(votes))
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        if event.text().isalpha() and not typed_digit(event):
-            event.ignore()
-        else:
-            super().keyPressEvent(event)
 
 
 class PlacesTable(Card):

@@ -5,7 +5,8 @@ from __future__ import annotations
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from secretariat.base.i18n import _
+from secretariat.base.formats import enumeration
+from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.phrases import no_vote_text
 from secretariat.meetings.sitting.rules import Elector, Mode
 from secretariat.ui.sitting import words
@@ -132,7 +133,7 @@ class QuorumPanel(Panel):
 class DoorPanel(Panel):
     """F2: somebody arrives. F3: somebody leaves, and may give a pouvoir to somebody who stays."""
 
-    arrives = Signal(int, object)
+    arrives = Signal(int, object, str)  # with the number of the card
     leaves = Signal(int, object)
     undo_asked = Signal(int)
 
@@ -205,6 +206,13 @@ class DoorPanel(Panel):
         self.end_departure()
         self.arrival.field.setFocus()
         self.arrival.field.selectAll()
+
+    def begin_with(self, text: str) -> bool:
+        """A name or a code was begun elsewhere and goes on here; false once the door is closed."""
+        if self.isEnabled():
+            self.begin_arrival()
+            self.arrival.field.insert(text)
+        return self.isEnabled()
 
     def take_focus(self) -> None:
         """What the window asks of a search field."""
@@ -292,7 +300,7 @@ class DoorPanel(Panel):
         if live.is_there(party_id) and last is not None and last.mode is mode:
             self.say("warn", live.name(party_id), _("already checked in at {time}", time=live.clock(last.at)))
         else:
-            self.arrives.emit(party_id, mode)
+            self.arrives.emit(party_id, mode, self._finder.card_number(self.arrival.field.text()))
         self.arrival.clear()
         elector = live.elector(party_id)
         # Who came in without a vote may still pay at the door.
@@ -304,7 +312,12 @@ class DoorPanel(Panel):
             return
         self._leaving = party_id
         if party_id in live.moment.present and live.sheet.statutes.proxies_allowed:
-            self.who.setText(_("{name} leaves.", name=live.name(party_id)))
+            said = _("{name} leaves.", name=live.name(party_id))
+            if givers := [live.name(each) for each in live.moment.givers_of(party_id)]:
+                said += " " + ngettext("The proxy of {names} will no longer be counted in these hands.",
+                                       "The proxies of {names} will no longer be counted in these hands.",
+                                       len(givers), names=enumeration(givers))
+            self.who.setText(said)
             self._show(self.holder)
             self.holder.field.setFocus()
         else:

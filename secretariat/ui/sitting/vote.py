@@ -170,6 +170,18 @@ class VoteView(QWidget):
             self.entry.take_rest(self._box)
             self._typed()
 
+    def way_back(self) -> Callable[[], None]:
+        """What brings back the counts as they are now, and which of them is typed in."""
+        box, counts = self._box, dict(self.entry.counts if self.entry is not None else {})
+
+        def take_back() -> None:
+            self._box = box
+            if self.entry is not None and self.is_running and self.entry.counts != counts:
+                self.entry.counts, self.entry.is_changed = counts, True
+                self._typed()
+
+        return take_back
+
     def ask_file(self) -> None:
         """I: the result file of votes cast in advance."""
         self._with_id(self.import_asked.emit)
@@ -301,7 +313,7 @@ class VoteView(QWidget):
         quorum = entry.sheet.quorum if is_other else moment.quorum
         is_lost = not is_done and not quorum.is_reached
         decision = outlook.decision
-        self.skip.setVisible(not is_done and (is_lost or resolution.state is ResolutionState.PENDING))
+        self.skip.setVisible(not is_done and (is_lost or not self.is_running or not outlook.tally.total))
         awaits = (
             resolution.state is ResolutionState.OPEN
             and resolution.rule.has_casting_vote

@@ -18,6 +18,7 @@ from secretariat.ui.sitting.election import ElectionView
 from secretariat.ui.sitting.election_words import vacant_text
 from secretariat.ui.sitting.entry import VoteEntry
 from secretariat.ui.sitting.result_file import ways_in_advance
+from secretariat.ui.spelling import way_back
 from secretariat.ui.widgets.plain import PlainMenu
 
 if TYPE_CHECKING:
@@ -37,6 +38,16 @@ class VoteActions:
             self._page.focus_when_read = True
 
         self._do(lambda: self._app.voting.open_vote(resolution_id), then=opened)
+
+    def way_back(self) -> Callable[[], None]:
+        """What undoes all that is asked from now on, counts that still wait to be recorded included."""
+        undo = way_back(self._context, self._page)
+
+        def take_back() -> None:
+            self._page.vote.keep_now()
+            undo()
+
+        return take_back
 
     def record_counts(self, entry: VoteEntry) -> None:
         command = RecordCounts(resolution_id=entry.sheet.resolution.id, counts=entry.counted(), before=entry.before)
@@ -66,6 +77,7 @@ class VoteActions:
         self._do(lambda: self._app.voting.not_put(resolution_id, reason), then=lambda _none: page.go_next())
 
     def set_method(self, resolution_id: int, method: VoteMethod) -> None:
+        self._page.vote.keep_now()
         self._do(lambda: self._app.voting.set_method(resolution_id, method))
 
     def ask_secret(self, asked_by: int) -> None:
@@ -74,6 +86,7 @@ class VoteActions:
         if point is None or point.resolution is None:
             return
         resolution_id = point.resolution.id
+        page.vote.keep_now()
         act(
             self._context, lambda _p: self._app.voting.ask_secret(resolution_id, asked_by),
             on_done=lambda _none: panel.leave(), on_refused=lambda refusal: panel.refuse(str(refusal)), owner=page,

@@ -32,6 +32,7 @@ def connect(page: SittingPage) -> None:
     page.closed.second_asked.connect(actions.convene_again)
     page.agenda.chosen.connect(page.choose_point)
     page.agenda.notes.kept.connect(actions.take_note)
+    page.agenda.notes.field.textChanged.connect(page.keep_draft)
     page.agenda.notes.left.connect(page.take_focus)
     page.agenda.add_asked.connect(actions.begin_resolution)
     page.centre.written.connect(actions.add_resolution)
@@ -48,6 +49,9 @@ def connect(page: SittingPage) -> None:
     page.centre.secrecy.given.connect(actions.ask_secret)
     page.centre.secrecy.left.connect(page.take_focus)
     vote = page.vote
+    page.spelling.spelled.connect(page.presence.door.begin_with)
+    for counted in (vote.proclaim_asked, vote.table.changed, *(box.typed for box in vote.boxes.values())):
+        counted.connect(page.spelling.end)
     vote.secret_asked.connect(page.centre.secrecy.begin)
     vote.open_asked.connect(actions.open_vote)
     vote.counts_typed.connect(actions.record_counts)

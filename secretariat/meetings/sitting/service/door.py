@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.exc import IntegrityError
 
-from secretariat.association.rules.codes import CodeRefused
+from secretariat.association.rules.codes import CodeRefused, member_numbers
 from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_, _
@@ -77,7 +77,7 @@ class DoorActions(SittingPart):
         """
         with self._store.read() as unit:
             code = reads.code_reader(unit.session, unit.get(Meeting, meeting_id), self._today(unit)).accept(text)
-            numbers = (text.strip(),) if code is None else code.member_numbers
+            numbers = member_numbers(text.strip() if code is None else code.number)
             party_id = member_reads.party_numbered(unit.session, *numbers)
             if party_id is None:
                 raise NotFound(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
@@ -90,6 +90,14 @@ class DoorActions(SittingPart):
                     name=unit.get(Party, party_id).name,
                 )
             return party_id
+
+    def bearer_of(self, meeting_id: int, text: str) -> tuple[int, str]:
+        """The member of a scanned card, and the name on it where it is a contact's; raises as :meth:`party_of`."""
+        party_id = self.party_of(meeting_id, text, takes_forms=False)
+        with self._store.read() as unit:
+            code = reads.code_reader(unit.session, unit.get(Meeting, meeting_id), self._today(unit)).read(text)
+            contact = member_reads.contact_numbered(unit.session, party_id, code.number if code else text.strip())
+        return party_id, contact.name if contact else ""
 
     def check_out(self, command: CheckOut) -> int:
         """Record a departure, and the pouvoir given on leaving; the id of the movement."""
@@ -136,7 +144,8 @@ class DoorActions(SittingPart):
         if last is not None and last.kind is MovementKind.ARRIVED and last.mode is command.mode:
             raise _already(line.name, last.at, meeting)
         movement = self._move(unit, meeting, command, MovementKind.ARRIVED, command.mode, last)
-        movement.person = command.person.strip() or line.representative
+        bearer = member_reads.contact_numbered(unit.session, command.party_id, command.card)
+        movement.person = command.person.strip() or (bearer.name if bearer else line.representative)
         try:
             unit.add(movement)
         except IntegrityError as error:  # another seat recorded the same arrival at the same moment

@@ -18,6 +18,7 @@ from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.records import Election, Resolution
+from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.majority import MajorityRule, fraction_text
 from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.meetings.voting.service.base import NotInStatutes, VotingPart, WrongStep
@@ -107,8 +108,7 @@ class ResolutionActions(VotingPart):
             if command.rule is not None:
                 _set_rule(resolution, command.rule)
             if command.method is not None:
-                refuse_method(unit, meeting, resolution, command.method)
-                resolution.method = command.method
+                change_method(unit, meeting, resolution, command.method)
             _number(others)
             return unit.add(resolution).id
 
@@ -118,8 +118,7 @@ class ResolutionActions(VotingPart):
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._resolution(unit, resolution_id, *states, version=version)
             unit.label(N_("Way of voting on resolution {number} changed"), number=resolution.number)
-            refuse_method(unit, meeting, resolution, method)
-            resolution.method = method
+            change_method(unit, meeting, resolution, method)
 
     def move_resolution(self, resolution_id: int, position: int, version: int | None = None) -> None:
         """Give a resolution another number (from 1), within its part; refused once a vote was opened."""
@@ -228,6 +227,16 @@ def _set_rule(resolution: Resolution, rule: MajorityRule) -> None:
     resolution.base, resolution.fraction = rule.base, fraction_text(rule.fraction)
     resolution.is_strict, resolution.has_casting_vote = rule.is_strict, rule.has_casting_vote
     resolution.article = rule.article
+
+
+def change_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, method: VoteMethod) -> None:
+    """Vote another way, from nothing: hands that were counted are no ballots. What was cast in advance stays."""
+    refuse_method(unit, meeting, resolution, method)
+    if method is not resolution.method:
+        for count in reads.count_records(unit.session, resolution.id):
+            if count.counted_as not in ADVANCE:
+                unit.delete(count)
+    resolution.method = method
 
 
 def refuse_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, method: VoteMethod) -> None:

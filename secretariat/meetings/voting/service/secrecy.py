@@ -8,7 +8,7 @@ from secretariat.meetings.sitting.records import SittingNote
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.meetings.voting.service.base import NotInStatutes, VotingPart
-from secretariat.meetings.voting.service.resolutions import refuse_method
+from secretariat.meetings.voting.service.resolutions import change_method
 
 
 class TooFewAsk(Refusal):
@@ -50,8 +50,7 @@ class SecrecyActions(VotingPart):
                     count=asked_by,
                     present=present,
                 )
-            refuse_method(unit, meeting, resolution, VoteMethod.SECRET)
-            resolution.method = VoteMethod.SECRET
+            change_method(unit, meeting, resolution, VoteMethod.SECRET)
             unit.add(
                 SittingNote(
                     meeting_id=meeting.id,

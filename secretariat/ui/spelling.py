@@ -1,0 +1,87 @@
+"""Where single letters record something: each is such a key, until they prove to be a name or the code of a card."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from PySide6.QtCore import QObject, Signal
+
+from secretariat.ui.act import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.pause import pause
+
+GAP_MS = 2_000
+"""A letter that comes later begins something else."""
+
+_PUT_OFF_MS = 700
+_SHORTEST_NAME = 3
+
+TakeBack = Callable[[], object]
+
+
+class Spelling(QObject):
+    """The letters that came one after the other, and how to take back what each did; ``spelled`` gives a word.
+
+    ``begins_name(text)`` tells whether the name of somebody expected, or a code, begins so.
+    """
+
+    spelled = Signal(str)
+
+    def __init__(self, begins_name: Callable[[str], bool], parent: QObject) -> None:
+        super().__init__(parent)
+        self._begins_name = begins_name
+        self._typed = ""
+        self._take_backs: list[TakeBack] = []
+        self._waiting: Callable[[], object] | None = None
+        self._gap = pause(self, GAP_MS, self.end)
+
+    def spell(self, letter: str, *, is_key: bool, is_roll_call: bool) -> bool:
+        """Whether this letter makes a word of the last ones; what they did is then taken back.
+
+        In a roll call keys follow one another without end: only those that begin a name belong to it.
+        """
+        word = self._typed + letter
+        is_name = not is_roll_call and len(word) >= _SHORTEST_NAME and self._begins_name(word)
+        if is_key and self._waiting is None and not is_name:
+            return False
+        starts = (at for at in range(len(self._typed)) if self._begins_name(word[at:]))
+        last = len(self._typed) if self._begins_name(letter) else max(len(self._typed) - 1, 0)
+        start = next(starts, last if is_roll_call else 0)
+        for take_back in reversed(self._take_backs[start:]):
+            take_back()
+        self._waiting = None
+        self.end()
+        self.spelled.emit(word[start:])
+        return True
+
+    def note(self, letter: str, take_back: TakeBack) -> None:
+        """A letter acts as a key."""
+        self._typed += letter
+        self._take_backs.append(take_back)
+        self._gap.start(GAP_MS)
+
+    def put_off(self, letter: str, action: Callable[[], object]) -> None:
+        """A key that would take the cursor elsewhere acts once no other letter follows it."""
+        self.note(letter, lambda: None)
+        self._waiting = action
+        self._gap.start(_PUT_OFF_MS)
+
+    def end(self) -> bool:
+        """They were keys; whether one that was put off has acted now."""
+        self._gap.stop()
+        waiting, self._waiting, self._typed, self._take_backs = self._waiting, None, "", []
+        if waiting is not None:
+            waiting()
+        return waiting is not None
+
+
+def way_back(context: UiContext, owner: QObject) -> TakeBack:
+    """What undoes all that this seat asks from now on."""
+    app, before = context.opened, list[int]()
+    act(context, lambda _progress: before.append(app.undo_log.next_undo() or 0), owner=owner)
+
+    def undo(_progress: object) -> None:
+        while before and (app.undo_log.next_undo() or 0) > before[0]:
+            app.undo()
+
+    return lambda: act(context, undo, owner=owner)

@@ -1,0 +1,146 @@
+"""Somebody arrives while a vote is on the screen, and nobody thinks of F2: a name or a card is never a count."""
+
+# ruff: noqa: F811
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from secretariat.association.rules.codes import card_code
+from secretariat.meetings.commands import SaveAgendaItem
+from secretariat.meetings.rules import Ballot
+from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
+from secretariat.members.commands import AddContact, EditMember, NewContact
+from secretariat.ui.sitting.page import SittingPage
+from secretariat.ui.spelling import GAP_MS
+from tests.ui.hands import Hands
+from tests.ui.held_assembly import assembly, come  # noqa: F401  (a fixture)
+from tests.ui.test_sitting import Held
+
+# Each key of the vote begins a word; the last one is made of nothing but keys.
+NAMES = ("perrier", "carpentier", "arno", "brun", "noel", "roux", "simon", "dupont", "xavier", "imbert", "mas", "car")
+
+
+def sit(held: Held, hands: Hands, method: VoteMethod | None = None) -> int:
+    """Open the sitting without Abeille, who bears all the names; the resolution that is shown."""
+    app, late = held.app, held.app.members.member(held.people["Abeille"])
+    app.members.edit_member(EditMember(party_id=late.id, version=late.version, name=" ".join(NAMES)))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Quitus", ballot=Ballot.OPEN))
+    app.voting.make_resolutions(held.meeting)
+    resolution = app.voting.resolutions(held.meeting)[0].id
+    if method is not None:
+        app.voting.set_method(resolution, method)
+    come(held, "Tramontane", "Perdue", "Doyenne")
+    held.page.activateWindow()
+    held.page.opening.chair.field.setText("Hélène Fournier")
+    held.page.opening.act()
+    hands.wait()
+    held.page.choose_point(next(each.key for each in held.page.points if each.resolution))
+    hands.wait()
+    held.page.take_focus()
+    return resolution
+
+
+def code(held: Held, number: str) -> str:
+    return card_code(held.app.association.sheet().card_key, number, date(2027, 12, 31))
+
+
+@pytest.mark.parametrize(
+    ("method", "keys"), [(None, ()), (None, ("Return", "C", "1")), (VoteMethod.ROLL_CALL, ("Return", "C"))],
+    ids=["not open", "being counted", "roll call"],
+)  # fmt: skip
+def test_a_name_or_a_card_is_an_arrival_and_leaves_the_vote_as_it_was(
+    assembly: Held,
+    hands: Hands,
+    method: VoteMethod | None,
+    keys: tuple[str, ...],
+) -> None:
+    page, resolution, late = assembly.page, sit(assembly, hands, method), assembly.people["Abeille"]
+    hands.press(*keys)
+
+    def vote() -> object:
+        hands.wait(GAP_MS)
+        sheet = assembly.app.voting.vote_sheet(resolution)
+        assert not any(each.isVisible() for each in page.centre.asides)
+        return sheet.resolution.state, sheet.tally, [box.value for box in page.vote.boxes.values()]
+
+    before = vote()
+    assert page.vote.is_running == bool(keys)
+    for word in (*NAMES[: -1 if method else None], code(assembly, page.finder.elector(late).number)):
+        page.presence.door.arrival.clear()
+        page.take_focus()
+        hands.type(word)
+        assert page.presence.door.arrival.field.text() == word
+        assert vote() == before, word
+    hands.press("Return")
+    assert page.live.is_there(late)
+    assert vote() == before
+
+
+def test_keys_that_follow_one_another_quickly_are_still_keys(assembly: Held, hands: Hands) -> None:
+    resolution = sit(assembly, hands)
+    hands.type("c1a0r")  # « car », but for its digits
+    hands.type("a0pr")
+    hands.press("Return")
+    sheet = assembly.app.voting.vote_sheet(resolution)
+    assert (sheet.resolution.state, sheet.tally.for_count, sheet.tally.against_count) == (ResolutionState.ADOPTED, 2, 1)
+
+
+@pytest.mark.parametrize("way", ["scanned", "scanned after a slip", "typed"])
+def test_the_card_of_a_contact_names_its_bearer(assembly: Held, hands: Hands, way: str) -> None:
+    app, member = assembly.app, assembly.people["Abeille"]
+    app.members.add_contact(
+        AddContact(organisation_id=member, contact=NewContact(first_name="Paul", last_name="Martin"))
+    )
+    number = app.cards.draft(party_ids=[member], with_contacts=True).cards[-1].number
+    assembly.page.activateWindow()
+    hands.type(
+        {"scanned": code(assembly, number), "typed": number}.get(way, "zz" + code(assembly, number)),
+        into=assembly.page.presence.door.arrival.field,
+    )
+    hands.press("Return")
+    assert [(each.party_id, each.person) for each in app.sitting.sheet(assembly.meeting).movements] == [
+        (member, "Paul Martin")
+    ]
+
+
+@pytest.mark.parametrize("way", ["next point", "leaving", "closing", "the program ends"])
+def test_a_note_without_its_entree_is_not_lost(assembly: Held, hands: Hands, way: str) -> None:
+    sit(assembly, hands)
+    page, item = assembly.page, assembly.page.point().item_id
+    page.context.ask = lambda *_question, **_words: True
+    page.new_record()
+    hands.type("Dit")
+    if way == "the program ends":
+        again = SittingPage(page.context)
+        again.show_record(assembly.meeting)
+        assert again.agenda.notes.field.toPlainText() == "Dit"
+        return
+    {"next point": page.go_next, "leaving": page.leave, "closing": page.actions_of.close}[way]()
+    hands.wait()
+    notes = assembly.app.sitting.sheet(assembly.meeting).notes
+    assert ([(each.text, each.agenda_item_id) for each in notes], page.context.drafts.names()) == ([("Dit", item)], ())
+
+
+def test_who_leaves_with_a_proxy_in_hand_is_told_so(assembly: Held, hands: Hands) -> None:
+    giver, holder = assembly.people["Abeille"], assembly.people["Tramontane"]
+    come(assembly, "Abeille")
+    sit(assembly, hands)
+    assembly.page.actions_of.check_out(giver, holder)
+    hands.wait()
+    hands.press("F3")
+    hands.type("tram")
+    hands.press("Return")
+    assert "Abeille" in assembly.page.presence.door.who.text()
+
+
+@pytest.mark.parametrize("is_asked", [True, False])
+def test_hands_that_were_counted_are_no_secret_ballots(assembly: Held, hands: Hands, is_asked: bool) -> None:
+    resolution, actions = sit(assembly, hands), assembly.page.actions_of
+    hands.type("p2c1")
+    actions.ask_secret(3) if is_asked else actions.set_method(resolution, VoteMethod.SECRET)
+    hands.wait(GAP_MS)
+    sheet = assembly.app.voting.vote_sheet(resolution)
+    assert (sheet.resolution.method, sheet.tally.total) == (VoteMethod.SECRET, 0)
+    assert not assembly.page.vote.proclaim.isEnabled()
