@@ -34,6 +34,8 @@ def open_association(
     store = Store.open(target, clock=clock, actor=actor_of(settings), seat=settings.seat, read_only=read_only)
     application = _seated(store, settings)
     if not read_only:
+        if store.was_copy:
+            application.outbox.doubt_waiting()
         begin_day(store)
     return application
 

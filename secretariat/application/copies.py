@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta, tzinfo
 from pathlib import Path
 
+from secretariat.base import places
 from secretariat.base.errors import EnvironmentFault
 from secretariat.base.i18n import N_
 from secretariat.store import second_place
@@ -41,6 +42,7 @@ class CopiesStanding:
     place: Path | None = None
     is_place_there: bool = True  # a stick may be in a drawer
     served_at: datetime | None = None
+    is_on_same_disk: bool = False
 
 
 class Copies:
@@ -77,6 +79,7 @@ class Copies:
             made_at=whole.made_at if whole is not None else None,
             is_damaged=any(each.is_damaged for each in here[: here.index(whole) if whole is not None else None]),
             place=place,
+            is_on_same_disk=place is not None and places.is_on_same_disk(place / file.name, file),
             is_place_there=place is None or os.path.isdir(place),
             served_at=served_at.astimezone(self._zone()) if served_at is not None else None,
         )

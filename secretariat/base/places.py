@@ -37,6 +37,14 @@ def risk_of(file: PurePath, environment: Mapping[str, str] = os.environ) -> Risk
     return Risk.NETWORK if is_network(file) else None
 
 
+def is_on_same_disk(copy: Path, file: Path) -> bool:
+    """Whether a copy is lost with the disk of its original; it is not where a service carries it elsewhere."""
+    try:
+        return copy.parent.stat().st_dev == file.stat().st_dev and not is_synchronised(copy)
+    except OSError:
+        return False
+
+
 def is_synchronised(file: PurePath, environment: Mapping[str, str] = os.environ) -> bool:
     """Whether a file lies in the folder of OneDrive, Dropbox, Google Drive or the like."""
     if any(_SYNCHRONISED.match(part.casefold()) for part in file.parent.parts):

@@ -282,6 +282,9 @@ def _thin_out(folder: Path, made: Backup, content: sqlite3.Connection) -> None:
     ours = (each for each in _read_folder(folder) if not (each.is_by_hand or each.is_damaged))
     earlier = [each for each in ours if has_entry(content, each.last)]
     stay = kept(each.made_at for each in earlier) | {made.made_at}
+    # A mistake of the afternoon is mended from the morning: the first backup of each hour stays until tomorrow.
+    of_today = sorted(each.made_at for each in earlier if each.made_at.date() == made.made_at.date())
+    stay |= set({at.hour: at for at in reversed(of_today)}.values())
     for each in earlier:
         if each.made_at not in stay:
             with contextlib.suppress(PermissionError):  # on Windows, while another window reads it: it goes next time

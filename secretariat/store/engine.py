@@ -59,6 +59,7 @@ def sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
         if not read_only:
             cursor.execute("PRAGMA journal_mode=WAL")
             cursor.execute("PRAGMA synchronous=FULL")
+            cursor.execute("PRAGMA secure_delete=ON")  # on Windows, what is deleted would stay readable in the file
             cursor.execute(f"PRAGMA wal_autocheckpoint={_LOG_PAGES}")
         cursor.close()
 
@@ -156,6 +157,14 @@ def _application_of(file: Path) -> int | None:
 
 def _pragma(connection: sqlite3.Connection, name: str) -> int:
     return int(connection.execute(f"PRAGMA {name}").fetchone()[0])
+
+
+def is_unused_copy(file: Path) -> bool:
+    """Whether a file was made by a backup, a restoring or a repair, and not worked in since: it has no journal yet."""
+    with suppress(sqlite3.Error), raw_connection(file) as connection:
+        connection.execute("PRAGMA user_version")  # looks into the file, which opens its journal
+        return not Path(f"{file.resolve()}-wal").exists()
+    return False
 
 
 def is_sound(file: Path) -> bool:

@@ -17,7 +17,16 @@ from secretariat.base.clock import Clock, SystemClock
 from secretariat.base.errors import Cancelled, EnvironmentFault, SecretariatError
 from secretariat.base.servers import without_passwords
 from secretariat.store.changes import ChangeFeed, Changes
-from secretariat.store.engine import check_file, is_server, is_sound, new_file, server_engine, sqlite_engine, whole_name
+from secretariat.store.engine import (
+    check_file,
+    is_server,
+    is_sound,
+    is_unused_copy,
+    new_file,
+    server_engine,
+    sqlite_engine,
+    whole_name,
+)
 from secretariat.store.faults import DAMAGED, DamagedFile, StillUsed, fault_of, obstacle_of, translated_faults
 from secretariat.store.journal import journal_entry
 from secretariat.store.live import LiveFile
@@ -57,6 +66,7 @@ class Store:
         self.consequences: tuple[Callable[[WriteUnit], Iterable[str]], ...] = ()
         self.has_written = False
         self.is_altered = False  # not by this program: damaged, or another one wrote to it
+        self.was_copy = False  # until it was opened now: it knows nothing of what happened since it was made
         self._last_seen = 0
         self._known: set[int] = set()
         self._own: set[int] = set()  # what this window did itself
@@ -98,14 +108,14 @@ class Store:
         """Open an existing association; what is foreign, damaged or newer is refused and left untouched."""
         from secretariat.store.migrate import needs_migration, upgrade
 
-        target, is_altered = whole_name(target), False
+        target, is_altered, was_copy = whole_name(target), False, False
         if is_server(target):
             target = without_passwords(str(target))
             engine = server_engine(target)
         else:
             file = Path(target)
             check_file(file)
-            is_altered = _examine(file)
+            is_altered, was_copy = _examine(file), is_unused_copy(file)
             engine = sqlite_engine(file, read_only=read_only)
         with translated_faults(str(target)):
             is_older = needs_migration(engine, str(target))
@@ -114,7 +124,7 @@ class Store:
             if is_older and not read_only:
                 upgrade(engine, None if is_server(target) else Path(target))
         store = cls(engine, str(target), clock=clock or SystemClock(), actor=actor, seat=seat, read_only=read_only)
-        store.is_altered = is_altered
+        store.is_altered, store.was_copy = is_altered, was_copy
         from secretariat.store.watch import recent_entries
 
         with store.read() as unit:

@@ -6,7 +6,6 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
-from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import QObject, QTimer
 from shiboken6 import isValid
@@ -18,8 +17,7 @@ from secretariat.base.progress import Progress
 from secretariat.base.servers import keep_password
 from secretariat.base.writing import writing_fault
 from secretariat.ui.act import act
-from secretariat.ui.opened import Opened
-from secretariat.ui.pages import load_behind_first_page
+from secretariat.ui.opened import Opened, read_header, risk_said
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -30,27 +28,6 @@ if TYPE_CHECKING:
 SUFFIX = ".secretariat"
 LISTS = "*.csv *.txt *.xlsx *.ods *.xls *.vcf"
 _RARE_LISTS = frozenset((".tsv", ".tab", ".xml", ".xlsm"))
-
-
-def read_header(app: Application) -> Opened:
-    """Read the header's words (database lane)."""
-    load_behind_first_page()
-    sheet = app.association.sheet()
-    period = app.association.period()
-    return Opened(
-        app=app,
-        name=sheet.short_name or sheet.name,
-        year=_("Year {year}", year=period.label),
-        zone=ZoneInfo(sheet.time_zone),
-        is_demonstration=sheet.is_demonstration,
-        place_warning=_risk_said(app.store.file),
-    )
-
-
-def _risk_said(file: Path | None) -> str:
-    from secretariat.ui.home.safer_place import opened_warning
-
-    return opened_warning(file.resolve()) if file is not None else ""
 
 
 class _PasswordWanted(Refusal):
@@ -76,7 +53,18 @@ class Opening(QObject):
         self.open_with = open_association
         self.new_with = new_association
         self._source: Path | None = None  # a list to import once its association is founded
+        self._main: Opening | None = None
         self._safer: SaferPlace | AlteredFile | None = None
+
+    def hand_to(self, main: Opening) -> None:
+        """This window only looks at a copy: what is opened or founded from it is shown by the main window."""
+        self._main = main
+
+    def _leave_look(self) -> Opening | None:
+        """What opens instead, if this window only looks; it closes then."""
+        if self._main is not None:
+            self._window.close()
+        return self._main
 
     def open_first(self, asked: str | None) -> None:
         """At start: open what was asked for or the last association; the welcome page when that fails."""
@@ -86,6 +74,8 @@ class Opening(QObject):
 
     def open_target(self, target: str) -> Job:
         """Open a file or address; the one that is open stays until the new one is ready."""
+        if main := self._leave_look():
+            return main.open_target(target)
         settings = self._window.settings
         self._window.overlay.notice.dismiss()
 
@@ -162,6 +152,9 @@ class Opening(QObject):
 
     def create_association(self, source: Path | None = None) -> None:
         """The assistant for a new association, then its file, then the import of a list when there is one."""
+        if main := self._leave_look():
+            main.create_association(source)
+            return
         from secretariat.ui.home.assistant import ask_new_association
 
         asked = ask_new_association(self._window, self._window.context, source)
@@ -170,7 +163,7 @@ class Opening(QObject):
         file, setup = asked
         self._source = source
         settings = self._window.settings
-        if _risk_said(file):  # the assistant has warned of its folder
+        if risk_said(file):  # the assistant has warned of its folder
             from secretariat.ui.home.safer_place import keep_answer
 
             keep_answer(settings, str(file))
@@ -192,6 +185,9 @@ class Opening(QObject):
 
     def make_demonstration(self) -> None:
         """Build the demonstration association in the documents folder and open it."""
+        if main := self._leave_look():
+            main.make_demonstration()
+            return
         settings = self._window.settings
 
         def work(progress: Progress) -> Opened:
@@ -227,7 +223,7 @@ class Opening(QObject):
             copy = passing(passing_folder("looks") / file.name)
             with noticing_damage(file):
                 copy_database(file, copy, is_checked=False)
-                self.open_with(str(copy), settings).close()  # an older file is brought up to date, in the copy only
+                self.open_with(str(copy), settings).let_go()  # an older file is brought up to date, in the copy only
             return read_header(self.open_with(str(copy), settings, read_only=True))
 
         def shown(opened: Opened) -> None:
@@ -241,7 +237,7 @@ class Opening(QObject):
         """Put a backup in the place of the file that is open, then open it again."""
         window = self._window
         app = window.context.app
-        if app is None or app.store.file is None:
+        if app is None or app.store.file is None or app.store.is_read_only:
             return
         file = app.store.file
 

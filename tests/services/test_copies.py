@@ -211,7 +211,8 @@ def _lose_pages(file: Path, first: int, end: int) -> None:
     [
         (lambda file: _lose_pages(file, 0, 1), r"damaged|abîmé"),
         (_lose_the_journal, r"damaged|abîmé"),
-        (Path.unlink, r"no longer in its place|plus à sa place"),
+        pytest.param(Path.unlink, r"no longer in its place|plus à sa place", marks=pytest.mark.skipif(
+            sys.platform == "win32", reason="Windows lets nobody delete a file that is open")),
     ],
     ids=["start", "journal", "whole"],
 )
@@ -337,3 +338,14 @@ def test_a_file_opened_by_a_relative_name_is_known_by_its_whole_path(
     store = Store.create("new.secretariat")
     assert store.target == str(tmp_path / "new.secretariat")
     store.close()
+
+
+def test_the_backups_of_the_morning_stay_until_tomorrow(app: Application, clock: FixedClock) -> None:
+    noon = clock.instant
+    for minutes in (0, 10, 70, 80, 90):
+        clock.instant = noon + timedelta(minutes=minutes)
+        app.copies.make()
+    assert [f"{each.made_at:%H:%M}" for each in app.backups()] == ["13:30", "13:10", "12:00"]
+    clock.instant = noon + timedelta(days=1)
+    app.copies.make()
+    assert len(app.backups()) == 2

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from datetime import timedelta
+from pathlib import Path
 
 import keyring
 import pytest
@@ -17,11 +18,15 @@ from secretariat.base import servers
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
 from secretariat.base.progress import Progress
+from secretariat.base.settings import Settings
+from secretariat.bootstrap import open_association
 from secretariat.interchange import smtp
 from secretariat.mailing.rows import File, Round
 from secretariat.mailing.rules import Halt, Trouble
 from secretariat.members.commands import EditMember
 from secretariat.store.changes import Changes
+from secretariat.store.repair import repair_file
+from secretariat.store.restoring import restore_backup
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, Behaviour, MailServer, mail_server
 from tests.helpers.seats import elsewhere
 from tests.services.mail_sample import account, company, founded, states, take, to
@@ -352,3 +357,27 @@ def test_delivering_is_in_nobodys_history_but_other_seats_see_it(app: Applicatio
         assert [set(each.tables) for each in heard if "message" in each.tables] != []
         assert not any(each.is_undoable for each in heard)
         assert set(states(other.outbox.messages(mailing)).values()) == {"accepted"}
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("way", ["restored", "repaired", "worked in", "only closed"])
+def test_what_waited_in_a_copy_does_not_leave_a_second_time(
+    app: Application, serve: Serve, clock: FixedClock, way: str
+) -> None:
+    server, file = serve(), Path(app.store.target)
+    mailing, backup = write_to(app, "abeille"), app.backup_now()
+    assert backup is not None
+    if way != "only closed":
+        app.deliver()
+    app.let_go()
+    if way == "restored":
+        restore_backup(backup.path, file, now=clock.now())
+    elif way == "repaired":
+        file.write_bytes(bytes(4096))
+        repair_file(file, now=clock.now())
+    again = open_association(backup.path if way == "worked in" else file, Settings(), clock=clock)
+    again.accounts = app.accounts
+    again.deliver()
+    assert states(again.outbox.messages(mailing)) == {"abeille": "accepted" if way == "only closed" else "uncertain"}
+    assert len(server.readers) == 1
+    again.let_go()

@@ -303,3 +303,14 @@ def test_a_file_that_lost_its_beginning_leads_to_the_backups(tmp_path: Path, nam
     with pytest.raises(WrongFile) as refused:
         check_file(file)
     assert said in refused.value.message
+
+
+def test_what_is_deleted_cannot_be_read_in_the_file(tmp_path: Path) -> None:
+    """Debian's SQLite wipes it by itself, that of Windows does not."""
+    file = tmp_path / "a.secretariat"
+    store = Store.create(file)
+    for statement in ("INSERT INTO counter VALUES ('secret-of-some-length', 1)", "DELETE FROM counter WHERE next = 1"):
+        with store.write("") as unit:
+            unit.session.connection().exec_driver_sql(statement)
+    store.close()
+    assert b"some-length" not in file.read_bytes()

@@ -363,3 +363,15 @@ def test_no_e_mail_leaves_from_an_association_that_was_left(
     opened.leave_association()
     app.let_go()
     assert ended == [True]
+
+
+def test_nothing_is_opened_under_the_banner_of_a_copy(opened: MainWindow, home: Path, qtbot: QtBot) -> None:
+    """The real file took payments under « Rien ne peut être modifié ici »."""
+    original, before = home / "demo.secretariat", opened.context.app
+    opened.opening.look_at(original, "Copie")
+    settle(opened)
+    (look,) = opened.looks
+    settle(look)
+    look.open_target(str(original))
+    qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not before, timeout=20_000)
+    settle(opened)

@@ -30,6 +30,10 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
     settle(opened)
     assert "CLE USB" in section.copied.detail.text()
     assert len(list(stick.glob("*/*.secretariat"))) == 1
+    assert "même disque" in section.copied.text.text()
+    monkeypatch.setattr("secretariat.base.places.is_on_same_disk", lambda *_files: False)  # as a real stick
+    section.load()
+    settle(opened)
     assert section.copied.property("strip") == "info"
     stick.rename(home / "drawer")
     section.load()

@@ -16,6 +16,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLineEdit, QWidget
 from pytestqt.qtbot import QtBot
 
+from secretariat.association.commands import SetWording
 from secretariat.association.rules import PARAMETERS, MeetingKind, Parameter, ParameterType, Statutes
 from secretariat.base.i18n import _ as _label
 from secretariat.base.i18n import set_language
@@ -504,7 +505,7 @@ def test_the_history_says_what_a_change_changed_and_what_stands_in_the_way(
 
 
 def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
-    opened: MainWindow, settings: SettingsDialog, home: Path
+    opened: MainWindow, settings: SettingsDialog, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     section: BackupsSection = _section(settings, opened, "backups")
     section.now_button.click()
@@ -516,6 +517,10 @@ def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
     section.copy_elsewhere()
     settle(opened)
     assert (home / "copie.secretariat").is_file()
+    assert not opened.settings.ui.get("copies"), "the same disk is not elsewhere"
+    monkeypatch.setattr("secretariat.base.places.is_on_same_disk", lambda *_files: False)
+    section.copy_elsewhere()
+    settle(opened)
     assert opened.settings.ui["copies"][opened.settings.last_file]
 
 
@@ -557,6 +562,7 @@ def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(
     section.restore()
     until(opened, lambda: opened.context.app is not None and opened.context.app is not app, qtbot)
     assert "40 adhérents" in asked[0][1]
+    assert "Après la sauvegarde" in asked[0][1]
     assert "sauvegarde du" in asked[0][0]
     restored = opened.context.app
     assert restored is not None
@@ -712,3 +718,17 @@ def test_the_colleges_say_whether_their_weights_make_the_whole(
     card.save()
     settle(opened)
     assert section.weights.text() == "Les poids font l’entier."
+
+
+def test_a_model_that_a_colleague_saved_meanwhile_is_replaced_only_once_she_agreed(
+    opened: MainWindow, settings: SettingsDialog
+) -> None:
+    section, texts = _section(settings, opened, "letters"), opened.context.opened.association
+    QTest.keyClicks(section.text.editors()[0], "Mien")
+    texts.set_wording(SetWording(name="convocation", body="Sien" + texts.wording("convocation")))
+    for agrees, words in ((False, "Sien"), (True, "Mien")):
+        settle(opened)
+        opened.context.ask = lambda *_question, answer=agrees, **_words: answer
+        section.save()
+        settle(opened)
+        assert words in texts.wording("convocation")

@@ -101,6 +101,15 @@ class PostActions(OutboxPart):
             self.end(number, MessageState.UNCERTAIN)
         return len(numbers)
 
+    def doubt_waiting(self) -> None:
+        """The file comes from a copy: what waited then may have left since, or been held back. A person decides."""
+        with self._store.read() as unit:
+            numbers = set(unit.session.scalars(select(Message.number).where(Message.state.in_(BY_ITSELF))))
+        if numbers:
+            with self._store.write("") as unit:
+                for number in numbers:
+                    _become(unit, number, BY_ITSELF, MessageState.UNCERTAIN)
+
     def next_due(self, senders: Collection[str]) -> datetime | None:
         """When there will be something to do for these addresses; an instant that has passed: now."""
         at = func.coalesce(Message.next_at, Mailing.held_until, Mailing.created_at)

@@ -65,7 +65,8 @@ class Gathering:
         self._today = now.date()
         ui, target = self._settings.ui, app.store.target
         self.copies = app.copies.standing()
-        served = self.copies.served_at.date() if self.copies and self.copies.served_at else None
+        copies = self.copies
+        served = copies.served_at.date() if copies and copies.served_at and not copies.is_on_same_disk else None
         self._facts |= {
             "now": now,
             "period": app.association.period(),

@@ -160,7 +160,7 @@ def why(message: MessageRow) -> str:
     if message.state is MessageState.RETURNED:
         return _("Letter returned: {reason}", reason=return_text(message.return_reason))
     if message.state is MessageState.UNCERTAIN:
-        return _("The line was cut while it left")
+        return _("The line was cut while it left") if message.attempts else _("May have left since the backup")
     said = _(message.trouble.label) if message.trouble is not None else _("Refused")
     if message.attempts > 1:
         return ngettext("{said}, {count} attempt", "{said}, {count} attempts", message.attempts, said=said)

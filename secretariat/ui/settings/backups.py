@@ -8,8 +8,8 @@ from decimal import Decimal
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.base import formats
-from secretariat.base.i18n import _, ngettext
+from secretariat.base import formats, places
+from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.progress import Progress
 from secretariat.store.backup import Backup
 from secretariat.ui.context import UiContext
@@ -27,6 +27,8 @@ from secretariat.ui.widgets.rows_view import RowsView
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.application.copies import CopiesStanding
+
+_SAME_DISK = N_("This copy is on the same disk as your file: make one on a memory stick too.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,6 +87,7 @@ class _Read:
     member_count: int
     target: str
     copies: CopiesStanding | None
+    latest: dict[int, str]  # the last actions, by their place in the journal
 
 
 class BackupsSection(Section):
@@ -116,7 +119,7 @@ class BackupsSection(Section):
         self.body.add(self.copied)
         self.model = RowsModel(COLUMNS)
         self.view = RowsView(self.model, row_height=36, lead=12, name=_("Backups"))
-        self.view.setMinimumHeight(220)
+        self.view.setMinimumHeight(112)
         self.view.current_changed.connect(lambda _row: self._enable())
         self.view.activated_row.connect(lambda _row: self.look())
         self.empty = EmptyState("download", _("No backup yet"), _("The first one is made when the file is closed."))
@@ -163,6 +166,8 @@ class BackupsSection(Section):
                 if is_served
                 else ("warn", _("The second place receives no backup now"))
             )
+            if found.copies.is_on_same_disk:
+                tone, title = "warn", _(_SAME_DISK)
             self.copied.set_result(tone, title, place_text(found.copies))
         elif found.is_server:
             self.copied.set_result("info", "")
@@ -210,6 +215,9 @@ class BackupsSection(Section):
             return
 
         def done(_result: object) -> None:
+            if places.is_on_same_disk(target, Path(found.target)):
+                self.context.notify(_(_SAME_DISK), kind="warning", written=target)
+                return
             settings = self.context.settings
             settings.ui.setdefault("copies", {})[found.target] = today.isoformat()
             settings.save()
@@ -240,6 +248,9 @@ class BackupsSection(Section):
             then=then,
             now=now,
         )
+        if since := [said for at, said in found.latest.items() if backup.last is not None and at > backup.last[0]]:
+            text += "\n\n" + "\n• ".join([_("The last things done since:"), *since])
+            text += "\n\n" + _("Numbers of payments and members that were given since will be given again.")
         if self.context.ask(
             self,
             _("Restore the backup of {when}?", when=moment_text(backup.made_at)),
@@ -260,5 +271,6 @@ def _read(app: Application, _progress: Progress | None = None) -> _Read:
         is_server=app.store.is_server,
         member_count=app.directory.counts().members,
         target=app.store.target,
+        latest={each.id: each.label for each in app.history(limit=5)},
         copies=app.copies.standing(),
     )

@@ -112,6 +112,13 @@ class LettersSection(Section):
             except WrongWording as wrong:
                 self.refuse(wrong)
                 return
+        if self._typed_over() != list(self._recorded) and not self.context.ask(
+            self,
+            _("This model was changed since you began"),
+            _("Your text would take the place of the one that was saved meanwhile."),
+            verb=_("Save my text in its place"),
+        ):
+            return
         command = SetWording(name=self._kind.name, body=text, subject=subject)
         self.change(lambda app: app.association.set_wording(command), then=lambda _result: self._forget())
 
@@ -134,10 +141,15 @@ class LettersSection(Section):
         subject, text = self._texts()
         is_changed = (subject, text) != self._recorded
         if is_changed:
-            self.context.drafts.keep(wording_draft(self._kind.name), {"subject": subject, "text": text})
+            draft = {"subject": subject, "text": text, "over": self._typed_over()}
+            self.context.drafts.keep(wording_draft(self._kind.name), draft)
         else:
             self.context.drafts.forget(wording_draft(self._kind.name))
         set_shown(self.draft, is_changed)
+
+    def _typed_over(self) -> list[str]:
+        """Subject and text as they were recorded when the draft was begun."""
+        return list((self.context.drafts.get(wording_draft(self._kind.name)) or {}).get("over", self._recorded))
 
     def _forget(self) -> None:
         self.context.drafts.forget(wording_draft(self._kind.name))
