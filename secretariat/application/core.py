@@ -128,6 +128,7 @@ class Application:
     write_out = _later("application.writing:write_out")
     try_out = _later("application.writing:try_out")
     write_drafts = _later("application.writing:write_drafts")
+    hold_back = _later("application.writing:hold_back")
     print_again = _later("application.printing_again:print_again")
     print_letters = _later("application.printing_again:print_letters")
 

@@ -5,21 +5,22 @@ from __future__ import annotations
 import io
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.application.post import as_mail
-from secretariat.base.errors import Refusal
+from secretariat.base.errors import Cancelled, Refusal, SecretariatError
 from secretariat.base.i18n import N_, _
-from secretariat.base.paths import free_file, safe_file_name
+from secretariat.base.paths import ensure_folder, free_file, safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.base.writing import replacing
 from secretariat.documents.letter_mail import plain_text, web_page
 from secretariat.documents.merging import is_pdf
 from secretariat.documents.target import CannotWrite
-from secretariat.dues.reads.debtors import owed_since
+from secretariat.dues.reads.debtors import owed_since, unpaid_since
 from secretariat.dues.service.campaigns import calls_left, reminders_taken
 from secretariat.events.service.letters import event_is_moot
 from secretariat.interchange.messages import mail_bytes, new_number, write_mail
@@ -31,7 +32,7 @@ from secretariat.mailing.rows import Addressee, DueMessage, File, OutgoingMessag
 from secretariat.mailing.rules import HELD_S, MessageState, Moot
 from secretariat.meetings.service.convocations import convocation_is_moot, convocations_left, convocations_taken
 from secretariat.members.rules import Channel
-from secretariat.newsletter.service import letter_taken
+from secretariat.newsletter.service import letter_is_refused, letter_taken
 from secretariat.store.units import WriteUnit
 
 if TYPE_CHECKING:
@@ -163,6 +164,10 @@ def is_moot(unit: WriteUnit, mailing: Mailing, party_ids: Collection[int]) -> Mo
         return Moot.MEETING
     if event_is_moot(unit, mailing):
         return Moot.EVENT
+    if letter_is_refused(unit, mailing, party_ids):
+        return Moot.CONSENT
+    if unpaid_since(unit.session, mailing, party_ids):
+        return Moot.PAYMENT
     return Moot.OWED if owed_since(unit.session, mailing, party_ids) else None
 
 
@@ -187,12 +192,31 @@ def try_out(
     return account.address
 
 
-def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Progress | None = None) -> int:
-    """Write the drafts of a mailing for the mail program, one file for each reader, in the order of names; how many."""
-    progress = progress or Progress()
+def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Progress | None = None) -> list[Path]:
+    """Write the drafts of a mailing for the mail program, one file for each reader, in the order of names; the files.
+
+    They never lie among those of another mailing. Unless all are written none stays, and the mailing is taken back.
+    """
+    progress, files = progress or Progress(), list[Path]()
     drafts = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.DRAFTED]
-    for count, row in enumerate(drafts, start=1):
-        due = DueMessage(number="", kind="", content=app.outbox.content(row.id))
-        write_mail(free_file(folder / f"{safe_file_name(row.name)}.eml"), as_mail(due))
-        progress.update(count, len(drafts))
-    return len(drafts)
+    try:
+        if drafts and any(folder.glob("*.eml")):
+            folder = free_file(folder / safe_file_name(drafts[0].title))
+        ensure_folder(folder)
+        for row in drafts:
+            file = free_file(folder / f"{safe_file_name(row.name)}.eml")
+            write_mail(file, as_mail(DueMessage(number="", kind="", content=app.outbox.content(row.id))))
+            files.append(file)
+            progress.update(len(files), len(drafts))
+    except (SecretariatError, Cancelled):
+        hold_back(app, mailing_id, files)
+        raise
+    return files
+
+
+def hold_back(app: Application, mailing_id: int, drafts: Collection[Path]) -> None:
+    """Take a mailing back, with the files of its ``drafts``. Raises ``LeftAlready``."""
+    app.outbox.take_back(mailing_id)
+    for file in drafts:
+        with suppress(OSError):  # the mail program has it open
+            file.unlink()

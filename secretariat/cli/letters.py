@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.i18n import N_, _, ngettext
+from secretariat.base.paths import free_file, safe_file_name
 from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_table
 from secretariat.cli.context import CommandContext, calendar_year, command, document
 from secretariat.members.rules import Channel
@@ -67,7 +68,8 @@ def _write(context: CommandContext, letters: Correspondence, arguments: Any) -> 
             raise Refusal(N_("Name the PDF to write, or ask with --dry-run who would get a letter."))
         target = document(arguments.target, ending=".pdf") if arguments.target else None
         if arguments.send:
-            _send(context.app, letters, chosen, target if len(emails) < len(chosen) else None)
+            keys = [each.key for each in letters.enclosures if each.is_on]
+            said = send_letters(context.app, letters, chosen, keys, target if len(emails) < len(chosen) else None)
         elif target is not None:
             letters.write_pages(target, chosen, (), ConsoleProgress())
     if arguments.json:
@@ -78,8 +80,7 @@ def _write(context: CommandContext, letters: Correspondence, arguments: Any) -> 
         say_table((_("No."), _("Name"), letters.detail_title), rows)
     else:
         if emails:
-            waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", len(emails))
-            say(_("{waiting}: “mail send” sends what is due.", waiting=waiting))
+            say(said)
         if len(emails) < len(chosen):
             count = len(chosen) - len(emails)
             say(ngettext("{count} letter: {file}", "{count} letters: {file}", count, file=target))
@@ -88,17 +89,26 @@ def _write(context: CommandContext, letters: Correspondence, arguments: Any) -> 
             complain(_("Not written to: {name} ({reason})", name=each.name, reason=_reason(each)))
 
 
-def _send(app: Application, letters: Correspondence, chosen: Sequence[Addressee], target: Path | None) -> None:
-    """Each by his own way, from the first address of this seat; without any, e-mails become drafts."""
-    app.write_out(
-        letters,
-        {each.party_id: (each.channel,) for each in chosen},
-        enclosures=[each.key for each in letters.enclosures if each.is_on],
-        sender=next((account.address for account in app.accounts()), ""),
-        letters_to=target,
-        held_s=0,
-        progress=ConsoleProgress(),
+def send_letters(
+    app: Application, letters: Correspondence, chosen: Sequence[Addressee], keys: Sequence[str], target: Path | None
+) -> str:
+    """Each by his own way, from the first address of this seat; the sentence that says where the e-mails are.
+
+    Without an address they are drafts, in a folder beside the letters or in the working folder.
+    """
+    sender = next((account.address for account in app.accounts()), "")
+    ways = {each.party_id: (each.channel,) for each in chosen}
+    count = sum(each.channel is Channel.EMAIL for each in chosen)
+    mailing_id = app.write_out(
+        letters, ways, enclosures=keys, sender=sender, letters_to=target, held_s=0, progress=ConsoleProgress()
     )
+    if sender or not count:
+        waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
+        return _("{waiting}: “mail send” sends what is due.", waiting=waiting)
+    folder = free_file((target.parent if target else Path.cwd()) / safe_file_name(letters.known_as))
+    app.write_drafts(mailing_id, folder)
+    return ngettext("{count} e-mail to send with your mail program: {folder}",
+                    "{count} e-mails to send with your mail program: {folder}", count, folder=folder)
 
 
 def _told(addressee: Addressee) -> dict[str, Any]:

@@ -96,7 +96,7 @@ def send(context: CommandContext, arguments: Any) -> None:
     """``mail send``."""
     app = context.app
     if arguments.dry_run:
-        waiting = [row for row in app.outbox.mailings() if row.emails.get(MessageState.WAITING)]
+        waiting = [row for row in app.outbox.mailings() if row.emails.get(MessageState.WAITING) and not row.is_paused]
         if arguments.json:
             say_json([{"id": row.id, "waiting": row.emails[MessageState.WAITING]} for row in waiting])
             return
@@ -150,7 +150,10 @@ def send_again(context: CommandContext, arguments: Any) -> None:
 
 def read_report(context: CommandContext, arguments: Any) -> None:
     """``mail report``."""
-    content = read_chosen(Path(arguments.file), _LARGEST_REPORT)
+    try:
+        content = read_chosen(Path(arguments.file), _LARGEST_REPORT)
+    except OSError as error:
+        raise Refusal(N_("“{name}” cannot be read: {reason}"), name=arguments.file, reason=error.strerror) from error
     row = context.app.outbox.take_report(content)
     if row is None and (ended := context.app.newsletter.take_answer(content)) is not None:
         _say_ended(ended)

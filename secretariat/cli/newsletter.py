@@ -8,8 +8,9 @@ from secretariat.base.dates import Tense, parse_date
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import enumeration, short_date, time_text
 from secretariat.base.i18n import N_, _, ngettext
-from secretariat.cli.console import ConsoleProgress, say, say_json, say_table
+from secretariat.cli.console import say, say_json, say_table
 from secretariat.cli.context import CommandContext, command, document, group
+from secretariat.cli.letters import send_letters
 from secretariat.members.rules import Channel
 from secretariat.newsletter.commands import SaveTender
 
@@ -63,24 +64,15 @@ def send(context: CommandContext, arguments: Any) -> None:
     if not arguments.dry_run:
         if on_paper and not arguments.target:
             raise Refusal(N_("Name the PDF to write, or ask with --dry-run who would get a letter."))
-        app.write_out(
-            letters,
-            {each.party_id: (each.channel,) for each in chosen},
-            enclosures=[each.name for each in letters.joined],
-            sender=next((account.address for account in app.accounts()), ""),
-            letters_to=document(arguments.target, ending=".pdf") if on_paper else None,
-            held_s=0,
-            progress=ConsoleProgress(),
-        )
+        target = document(arguments.target, ending=".pdf") if on_paper else None
+        said = send_letters(app, letters, chosen, [each.name for each in letters.joined], target)
     if arguments.json:
         say_json([{"number": each.number, "name": each.name, "person": each.person, "channel": each.channel,
                    "email": each.email, "version": letters.version(each)} for each in chosen])  # fmt: skip
     elif arguments.dry_run:
         say_table((_("No."), _("Name"), ""), [(each.number, each.name, letters.version(each)) for each in chosen])
     else:
-        count = len(chosen) - on_paper
-        waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
-        say(_("{waiting}: “mail send” sends what is due.", waiting=waiting))
+        say(said)
         if on_paper:
             say(ngettext("{count} letter: {file}", "{count} letters: {file}", on_paper, file=arguments.target))
 

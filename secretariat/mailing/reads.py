@@ -64,6 +64,12 @@ def mailings(session: Session, search: str = "", mailing_id: int | None = None) 
     )
 
 
+def mailing_ids(session: Session) -> frozenset[int]:
+    """The ids of those that :func:`mailings` lists."""
+    stands = exists().where(Message.mailing_id == Mailing.id, _stands())
+    return frozenset(session.scalars(select(Mailing.id).where(stands)))
+
+
 def _written_to(session: Session, words: Iterable[str]) -> frozenset[int]:
     """The mailings to readers whose name or address has all these words."""
     query = select(Message.mailing_id).distinct().outerjoin(Party, Party.id == Message.party_id)

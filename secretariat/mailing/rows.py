@@ -64,6 +64,7 @@ class Enclosure:
     label: str
     is_own: bool = True
     is_on: bool = True
+    is_printed: bool = True  # behind the letters on paper too
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

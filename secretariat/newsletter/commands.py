@@ -12,12 +12,13 @@ from secretariat.newsletter.rules import STANDING, BlockKind
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetBlock:
-    """Tick a part of the letter of a week, or write its text."""
+    """Tick a part of the letter of a week, or write its text; ``over`` is the text that was typed over."""
 
     week: date
     block_id: int
     is_on: bool | Kept = KEPT
     text: str | Kept = KEPT
+    over: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

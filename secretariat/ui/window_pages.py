@@ -107,7 +107,7 @@ class WindowPages:
 
         # Forms keep their draft after a pause: the last words may not be in it yet.
         for page in self._pages.values():
-            for form in page.findChildren(QWidget):
+            for form in (*page.findChildren(QWidget), page):
                 if not call(form, "close_keeping"):
                     call(form, "keep_draft")
 

@@ -44,6 +44,7 @@ def test_reminders_are_sent_by_the_way_of_each_and_never_twice(run: Run, demo: P
     made = run("--db", demo, "reminders", "--send", tmp_path / "relances.pdf")
     assert made.code == 0, made.err
     assert f"{ways.count('email')} e-mail" in made.out
+    assert len(list(tmp_path.glob("*/*.eml"))) == ways.count("email")
     mailings = json.loads(run("--db", demo, "mail", "list", "--json").out)
     assert [row["kind"] for row in mailings if row["kind"] == "reminder"] == ["reminder"]
     assert chosen() == []

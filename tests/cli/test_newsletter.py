@@ -53,3 +53,8 @@ def test_who_wants_no_more_letters_is_read_from_his_answer(run: Run, file: Path,
 def test_a_call_for_tenders_of_an_unknown_domain_is_refused(run: Run, file: Path) -> None:
     refused = run("--db", file, "mail", "letter", "tender", "add", "Toiture", "--domain", "Couverture")
     assert (refused.code, "Couverture" in refused.err) == (1, True)
+
+
+def test_a_message_that_is_not_there_is_told_in_one_sentence(run: Run, file: Path, tmp_path: Path) -> None:
+    ran = run("--db", file, "mail", "report", tmp_path / "perdu.eml")
+    assert (ran.code, "perdu.eml" in ran.err) == (1, True)

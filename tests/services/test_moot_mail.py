@@ -12,13 +12,17 @@ from secretariat.application import Application
 from secretariat.application.post import Postman
 from secretariat.base import servers
 from secretariat.base.clock import FixedClock
+from secretariat.base.i18n import _
+from secretariat.dues.commands import CancelPayment
 from secretariat.events.commands import Register
 from secretariat.mailing.rules import Moot
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import Channel
+from secretariat.store.changes import Changes
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, Behaviour, MailServer, mail_server
+from tests.services import test_newsletter as letter
 from tests.services.dues_letters_sample import owing, pay
 from tests.services.mail_sample import account, founded, states
 from tests.services.meetings_sample import HELD_ON, Sample, assembly, prepare
@@ -87,7 +91,12 @@ def test_convocations_of_before_do_not_leave_once_the_meeting_is_moved(
     mailing = _convene(app, sample)
     sheet = app.meetings.sheet(sample.meeting_id)
     later = assembly(meeting_id=sheet.id, version=sheet.version, title=sheet.title, held_on=HELD_ON + timedelta(days=7))
+    said: list[Changes] = []
+    app.changes.subscribe(said.append)
     app.meetings.save_meeting(later)
+    assert _("The convocations that were printed or prepared as drafts do not say so: make them again.") in (
+        said[-1].entailed
+    )
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 0
     assert post.readers == []
@@ -180,3 +189,27 @@ def test_who_was_reminded_is_no_longer_to_be_reminded_today(
     app.write_out(app.dues_letters.reminders(), chosen, enclosures=(), sender=USER, held_s=0)
     assert app.deliver().sent == 1
     assert [each.asked.count for each in app.dues.campaign_sheet().late] == [1, 1]
+
+
+@pytest.mark.parametrize("bounces", [True, False])
+def test_no_receipt_leaves_for_a_payment_that_was_cancelled(app: Application, post: MailServer, bounces: bool) -> None:
+    member = owing(app)["Horizon"]
+    pay(app, member, "100")
+    payment, version = max((each.id, each.version) for each in app.dues.payments())
+    text = app.dues_letters.receipts([payment])
+    app.write_out(text, {member: (Channel.EMAIL,)}, enclosures=(), sender=USER, held_s=0)
+    pay(app, member, "50")
+    if bounces:
+        app.dues.cancel_payment(CancelPayment(id=payment, version=version, reason="Impayé"))
+    assert app.deliver().sent == (0 if bounces else 1)
+
+
+def test_who_leaves_the_letter_while_it_waits_does_not_get_it(app: Application, post: MailServer) -> None:
+    letter.members(app)
+    letter.tender(app)
+    text = app.newsletter.letters()
+    chosen = {each.party_id: (Channel.EMAIL,) for each in text.addressees if each.email}
+    app.write_out(text, chosen, enclosures=(), sender=USER, held_s=0)
+    app.newsletter.take_answer(f"From: claire@abeille.example\nSubject: {_('No more letters')}\n".encode())
+    assert app.deliver().sent == len(chosen) - 1
+    assert "claire@abeille.example" not in post.readers

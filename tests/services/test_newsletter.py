@@ -127,6 +127,7 @@ def test_an_answer_of_nobody_ends_nothing(app: Application, known: dict[str, int
     with pytest.raises(UnknownReader, match="ami@ailleurs"):
         app.newsletter.take_answer(answer("ami@ailleurs.example", "Ne plus recevoir la lettre"))
     assert app.newsletter.take_answer(answer("claire@abeille.example", "Merci pour la lettre")) is None
+    assert app.newsletter.take_answer(answer("", "Ne plus recevoir la lettre")) is None
 
 
 def test_somebody_who_asks_for_it_reads_the_letter_beside_his_company(app: Application, known: dict[str, int]) -> None:

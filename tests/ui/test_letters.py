@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 from PySide6.QtCore import QPoint
-from PySide6.QtGui import QTextCursor
+from PySide6.QtGui import QGuiApplication, QTextCursor
 from PySide6.QtWidgets import QLabel
 from pytestqt.qtbot import QtBot
 
@@ -323,3 +323,10 @@ def test_the_stroke_opens_a_list_that_says_what_each_field_says_here(sheet: Lett
     hands.type("/jour de la r")
     item = sheet.menu.currentItem()
     assert item.data(_BESIDE) == example_values()["day"]
+
+
+def test_a_letter_that_is_pasted_keeps_its_paragraphs(sheet: LetterSheet, hands: Hands) -> None:
+    _at(sheet, "Vous êtes")
+    QGuiApplication.clipboard().setText("Un.\r\n\r\nDeux.\r\nTrois.")
+    hands.press("Ctrl+V")
+    assert "Un.\n\nDeux.\n\nTrois. Vous êtes" in sheet.template()

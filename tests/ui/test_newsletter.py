@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.settings import Settings
+from secretariat.newsletter.commands import AddBlock, SetBlock
 from secretariat.newsletter.rows import TenderRow
 from secretariat.newsletter.rules import BlockKind, IssueState
 from secretariat.ui.context import Notice, UiContext
@@ -273,3 +274,35 @@ def test_everything_is_named_whole_and_within_reach(
         if page.head.preview.isVisible() and not page.head.preview.isChecked():
             hands.click(page.head.preview)
     assert page.message.isVisible()
+
+
+def test_what_a_colleague_wrote_meanwhile_stays_beside_what_is_typed(
+    page: NewsletterPage, app: Application, hands: Hands
+) -> None:
+    hands.type("Bel été")
+    hands.wait(600)
+    block_id = page.issue.blocks[0].id
+    app.newsletter.set_block(SetBlock(week=page.issue.week, block_id=block_id, text="Bonnes vacances"))
+    hands.wait(300)
+    page.typed.save()
+    hands.wait(300)
+    for text in (app.newsletter.issue().blocks[0].text, page.parts.texts[block_id].text()):
+        assert ("Bonnes vacances" in text, "Bel été" in text) == (True, True)
+
+
+def test_an_address_that_is_pasted_in_a_sentence_belongs_to_it(page: NewsletterPage, hands: Hands) -> None:
+    QApplication.clipboard().setText(LINK)
+    hands.type("Ici ")
+    hands.press("Ctrl+V")
+    assert f"Ici {LINK}" in page.parts.texts[page.issue.blocks[0].id].text()
+
+
+def test_a_part_that_is_removed_while_it_is_typed_in_holds_nothing_up(
+    page: NewsletterPage, app: Application, hands: Hands
+) -> None:
+    block_id = app.newsletter.add_block(AddBlock(week=page.issue.week, kind=BlockKind.TEXT))
+    hands.wait(300)
+    page.typed.keep(block_id, "Perdu")
+    app.undo()
+    hands.wait(300)
+    assert not page.typed.texts

@@ -6,10 +6,11 @@ from collections.abc import Collection, Iterable
 from datetime import date
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import exists, func, or_, select
+from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import time_zone
+from secretariat.dues.phrases.wordings import CERTIFICATE, RECEIPT
 from secretariat.dues.reads.debts import dues_paid_by
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import payments_rows
@@ -22,6 +23,7 @@ from secretariat.members.reads import present_memberships
 from secretariat.members.reads.readers import DUES_TO, readers
 from secretariat.members.records import Membership
 from secretariat.members.rules import ENDED
+from secretariat.store.base import Record
 from secretariat.store.journal import journal_change
 
 
@@ -84,15 +86,28 @@ def owed_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -
     """Whether what a mailing asks of these members has changed since it was written: paid, promised, cancelled…"""
     if mailing.kind not in (CALL, REMINDER, NOTICE):
         return False
+    return any(_changed_since(session, mailing, kind, kind.party_id.in_(party_ids)) for kind in (Due, Payment))
+
+
+def unpaid_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
+    """Whether a mailing acknowledges money, and a payment by or for these members was cancelled since."""
+    if mailing.kind not in (RECEIPT.name, CERTIFICATE.name):
+        return False
+    for_them = select(Allocation.payment_id).join(Due).where(Due.party_id.in_(party_ids))
+    theirs = Payment.party_id.in_(party_ids) | Payment.id.in_(for_them)
+    return _changed_since(session, mailing, Payment, theirs & Payment.cancelled_on.is_not(None))
+
+
+def _changed_since(session: Session, mailing: Mailing, kind: type[Record], which: ColumnElement[bool]) -> bool:
     change = journal_change.c
     taken = select(change.entry_id).where(
         change.table_name == Mailing.__tablename__, change.first_id == mailing.id, change.operation == "insert"
     )
-    theirs = (
-        (change.table_name == table) & exists().where(of.in_(party_ids), id_.between(change.first_id, change.last_id))
-        for table, of, id_ in (("due", Due.party_id, Due.id), ("payment", Payment.party_id, Payment.id))
+    since = select(change.id).where(
+        change.entry_id > taken.scalar_subquery(),
+        change.table_name == kind.__tablename__,
+        exists().where(which, kind.id.between(change.first_id, change.last_id)),
     )
-    since = select(change.id).where(change.entry_id > taken.scalar_subquery(), or_(*theirs))
     return session.scalar(since.limit(1)) is not None
 
 

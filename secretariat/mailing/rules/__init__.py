@@ -54,6 +54,8 @@ class Moot(Labelled):
     """Why something that was written does not leave any more: it would say what is no longer so."""
 
     OWED = "owed", N_("Not sent: what is owed has changed since")
+    PAYMENT = "payment", N_("Not sent: a payment was cancelled since")
+    CONSENT = "consent", N_("Not sent: no longer wants the letter")
     MEETING = "meeting", N_("Not sent: the meeting has changed since, or is off")
     EVENT = "event", N_("Not sent: the event has changed since, or is off")
 

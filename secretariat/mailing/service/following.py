@@ -131,6 +131,11 @@ class FollowingActions(OutboxPart):
             raise WrongDay(N_("This day is still to come: say it once it has happened."))
         return on or today
 
+    def mailing_ids(self) -> frozenset[int]:
+        """The ids of all mailings; one that was held back whole is not among them."""
+        with self._store.read() as unit:
+            return reads.mailing_ids(unit.session)
+
     def take_report(self, content: bytes) -> MessageRow | None:
         """Read a failure report: the message that it speaks of, now refused; nothing when it quotes none of ours."""
         report = read_report(content)

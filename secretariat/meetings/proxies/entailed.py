@@ -8,6 +8,7 @@ from sqlalchemy import func, or_, select
 
 from secretariat.base.i18n import _, ngettext
 from secretariat.mailing.records import Message
+from secretariat.mailing.rules import BY_A_PERSON
 from secretariat.meetings.proxies.records import Proxy
 from secretariat.meetings.reads.convocations import convocations
 from secretariat.meetings.records import Meeting, Roll
@@ -29,6 +30,9 @@ def meetings_entailed(unit: WriteUnit) -> Iterator[str]:
         yield _("The convocations that left do not say so: tell those who were convened.")
     if unit.changed(Message, "state") and moved:
         yield _("Convocations that had not left yet are held back: they would say what is no longer so.")
+    made = (convocations(each, Message.id).where(Message.state.in_(BY_A_PERSON)).limit(1) for each in moved)
+    if any(map(unit.session.scalar, made)):
+        yield _("The convocations that were printed or prepared as drafts do not say so: make them again.")
     leaving = who_leaves(unit, State.SUSPENDED)
     if leaving is None:
         return

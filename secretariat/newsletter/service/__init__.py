@@ -18,10 +18,12 @@ from secretariat.documents.pictures import clean_picture
 from secretariat.mailing.phrases.wordings import wording
 from secretariat.mailing.records import Mailing
 from secretariat.mailing.rows import Addressee, addressee
+from secretariat.meetings.writing.rules.joining import joined
+from secretariat.members.rules import Purpose
 from secretariat.newsletter import reads
 from secretariat.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.newsletter.phrases import NEWSLETTER
-from secretariat.newsletter.reads.audience import audience, people
+from secretariat.newsletter.reads.audience import audience, consents, people
 from secretariat.newsletter.records import Issue, IssueBlock, Tender
 from secretariat.newsletter.rows import IssueSheet, TenderRow
 from secretariat.newsletter.rules import (
@@ -100,16 +102,22 @@ class NewsletterService(NewsletterLettersActions):
         with self._changing(week) as (_unit, issue):
             issue.subject = subject
 
-    def set_block(self, command: SetBlock) -> None:
-        """Tick a part, or write its text. Raises ``WrongWording``."""
+    def set_block(self, command: SetBlock) -> bool:
+        """Tick a part, or write its text. Raises ``WrongWording``.
+
+        True when somebody else wrote there meanwhile: the two texts are joined then, as minutes are.
+        """
         if isinstance(command.text, str):
             wording(NEWSLETTER, command.text)
         with self._changing(command.week) as (unit, issue):
             block = _block(unit, issue, command.block_id)
             if command.is_on is not KEPT:
                 block.is_on = bool(command.is_on)
+            known = {each.strip() for each in (command.over, command.text, "") if isinstance(each, str)}
+            has_both = command.over is not None and block.text.strip() not in known
             if isinstance(command.text, str):
-                block.text = command.text
+                block.text = joined(command.over or "", command.text, block.text) if has_both else command.text
+            return has_both
 
     def add_block(self, command: AddBlock) -> int:
         """Add a part at the end of the letter; its id."""
@@ -211,6 +219,14 @@ def refuse_sent(unit: WriteUnit, issue: Issue) -> None:
     if reads.mailing_of(unit.session, Issue.id == issue.id) is not None:
         said = N_("The letter of week {week} has been sent already. Prepare the one of next week.")
         raise IssueSent(said, week=issue.week.isocalendar().week)
+
+
+def letter_is_refused(unit: WriteUnit, mailing: Mailing, party_ids: Collection[int]) -> bool:
+    """Whether these readers asked for no more letters while theirs was waiting."""
+    if mailing.kind != NEWSLETTER.name:
+        return False
+    asked = consents(unit.session, Purpose.NEWSLETTER)
+    return all(asked.get(each) is False for each in party_ids)
 
 
 def letter_taken(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:

@@ -68,7 +68,7 @@ class NewsletterLettersActions(WritingActions):
         """
         (answer,) = read_answers([content])
         purpose = left_by(answer.subject)
-        if purpose is None:
+        if purpose is None or "@" not in answer.sender:  # else it would be everybody who has no address
             return None
         with self._store.write(ENDED[purpose]) as unit:
             if by_itself:

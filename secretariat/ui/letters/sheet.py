@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from PySide6.QtCore import QCoreApplication, QEvent, QObject, Qt, Signal
+from PySide6.QtCore import QCoreApplication, QEvent, QMimeData, QObject, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QFrame, QWidget
 
@@ -24,6 +24,7 @@ from secretariat.ui.widgets.panels import ScrollColumn
 _GAP = "\n\n"
 _EMPTY = "…"  # an empty paragraph would vanish: it waits for its first word
 _STILL_EMPTY = re.compile(rf"{_GAP}{_EMPTY}(?={_GAP}|\Z)")
+_MOST_PASTED = 60  # paragraphs: the sheet is written anew for each
 _HISTORY = 200
 _END = 10**6  # of any paragraph
 
@@ -238,9 +239,25 @@ class LetterSheet(ScrollColumn):
                 if event.type() == QEvent.Type.KeyPress:
                     (self.take_back if is_undo else self.bring_back)()
                 return True
-            if event.type() == QEvent.Type.KeyPress and (self.menu.take_key(event) or self._leave_popup(event)):
+            takers = (self.menu.take_key, self._leave_popup, self._paste_paragraphs)
+            if event.type() == QEvent.Type.KeyPress and any(takes(event) for takes in takers):
                 return True
         return super().eventFilter(watched, event)
+
+    def _paste_paragraphs(self, event: QKeyEvent) -> bool:
+        """A letter that is pasted from another program keeps its paragraphs; false for anything else."""
+        pasted = QGuiApplication.clipboard().text() if event.matches(QKeySequence.StandardKey.Paste) else ""
+        lines = [line for line in pasted.splitlines() if line.strip()]
+        if not 1 < len(lines) <= _MOST_PASTED:
+            return False
+        for at, line in enumerate(lines, start=1):
+            text, data = self._held[self._current].text, QMimeData()
+            assert text is not None
+            data.setText(f"{line} ")
+            text.insertFromMimeData(data)
+            if at < len(lines):
+                text.keyPressEvent(QKeyEvent(QEvent.Type.KeyPress, Qt.Key.Key_Return, Qt.KeyboardModifier.NoModifier))
+        return True
 
     def _leave_popup(self, event: QKeyEvent) -> bool:
         """Échap leaves what is told of a tile before it leaves the letter."""

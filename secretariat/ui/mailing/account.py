@@ -31,6 +31,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.icons import set_icon
 from secretariat.ui.mailing.account_help import Checks
+from secretariat.ui.mailing.desk_senders import DRAFTS, Senders
 from secretariat.ui.widgets.basics import add_page, boxed, button, column, label, line, row, set_shown, spaced, stacked
 from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.fields import ComboField
@@ -308,13 +309,14 @@ class AccountSheet(SheetDialog):
     def _use(self) -> None:
         assert self._tried is not None
         keep_account(self._context.settings, self._tried, self.password.text())
-        self._done()
+        self._done(self._tried.address)
         self._context.postman.refusals.look()
 
     def _use_drafts(self) -> None:
-        self._done()
+        self._done(DRAFTS)
 
-    def _done(self) -> None:
+    def _done(self, sender: str) -> None:
+        Senders(self._context.settings).choose(sender)
         self.accept()
         self.chosen.emit()
         self._context.postman.changed.emit()

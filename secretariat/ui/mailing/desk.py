@@ -5,16 +5,18 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.base.errors import Refusal
-from secretariat.base.i18n import _
+from secretariat.base.i18n import _, ngettext
 from secretariat.directory.places import OneMember, PageBefore, Place, Writing
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
+from secretariat.ui.mailing import desk_drafts
 from secretariat.ui.mailing.desk_aside import reason_text
 from secretariat.ui.mailing.desk_check import Checked
 from secretariat.ui.mailing.desk_choices import Choices
@@ -121,13 +123,17 @@ class WritingPage(LettersPage):
             self.rewriting.leave()
             return
         self.keep_draft()
+        if may_add(self.place) and not self.sending.is_under_way:
+            self.place = None  # its draft tells it whole, and may be discarded meanwhile
         self.context.go_to(PageBefore())
 
     # Reading
 
     def begin(self, place: Place, read: Read) -> None:
         """Show what ``read`` gives with what was changed by hand, and read it again when it has become old."""
+        self.keep_draft()
         self.rewriting.forget()
+        self.choices.files = {}
         self.place, self.text, self.read, self.added, self._tried_at = place, None, read, (), ""
         self.list.begin()
         self.readers.forget()
@@ -147,11 +153,20 @@ class WritingPage(LettersPage):
 
     def _show(self, found: Opened) -> None:
         text = found.text
-        before, self.text = self.text, text
-        kept = self.context.drafts.get(self.draft_name()) or {} if before is None else {}
+        drafts, before = self.context.drafts, self.text
+        desk_drafts.bring_back(drafts, found.mailing_ids)
+        kept = drafts.get(desk_drafts.name_of(self.place, text)) or {}
+        if before is None and kept.get("added") and not self.added:
+            self.added = tuple(kept["added"])
+            self.ask()
+            return
+        self.text = text
+        if before is None or before.kind != text.kind:
+            self.rewriting.restore(text, kept.get("text", ()))
         if before is None:
             self.readers.restore(kept)
-            self.rewriting.restore(text, kept.get("text", ()))
+            for path in kept.get("files", ()):
+                self.choices.join(Path(path))
         else:
             text = replace(text, joined=before.joined)
         self.text = text = self.rewriting.join(text)
@@ -160,7 +175,7 @@ class WritingPage(LettersPage):
             self.readers.choose([each for each in self.readers.all.values() if each.id not in meant], False)
         self.senders.set_association(found.association, found.untyped)
         self.show_senders()
-        self.choices.show_enclosures(text, kept.get("enclosed"))
+        self.choices.show_enclosures(text, kept.get("ticks", {}) if before is None else self.options.ticks())
         self.options.show_kinds([(each.name, _(each.label)) for each in text.kinds or (text.wording,)], text.kind)
         self.list.newcomer.set_payers(found.members)
         self.list.show_readers(text.detail_title)
@@ -170,28 +185,42 @@ class WritingPage(LettersPage):
             self.list.find_by_name()
         elif before is None:
             self.list.table.setFocus()
+        if before is None and may_add(self.place) and drafts.get(desk_drafts.typed_name(self.draft_name())):
+            self.rewriting.open()
 
     def draft_name(self) -> str:
         """What is changed here is kept under this name."""
         text = self.text
         assert text is not None
-        return f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}"
+        return desk_drafts.name_of(self.place, text)
 
     def keep_draft(self) -> None:
         """Keep what was changed by hand."""
-        if self.text is not None:
-            kept = {**self.readers.kept(), "enclosed": list(self.options.keys()), "text": self.rewriting.kept()}
-            self.context.drafts.keep(self.draft_name(), kept)
+        text, ticks = self.text, self.options.ticks()
+        if text is None or self.place is None:
+            return
+        files = [path for name, path in self.choices.files.items() if ticks.get(name)]
+        kept = {**self.readers.kept(), "ticks": ticks, "files": files, "text": self.rewriting.kept()}
+        if may_add(self.place):
+            names = [each.addressee.name for each in self.readers.chosen()]
+            whom = names[0] if len(names) == 1 else ngettext("{count} reader", "{count} readers", len(names))
+            kept |= {"members": desk_drafts.named_readers(self.place), "added": list(self.added), "kind": text.kind,
+                     "title": f"{text.known_as} · {whom}"}
+        self.context.drafts.keep(self.draft_name(), kept)
 
-    def leave_sent(self) -> Callable[[], object]:
+    def leave_sent(self, mailing_id: int) -> Callable[[], object]:
         """Back to the page one came from; the next text begins anew."""
-        self.context.drafts.forget(self.draft_name())
+        self.keep_draft()
+        drafts, name, read = self.context.drafts, self.draft_name(), self.read
+        draft = drafts.get(name) or {}
+        desk_drafts.set_aside(drafts, name, mailing_id)
         place, self.place = self.place, None
         self.context.go_to(PageBefore())
 
         def come_back() -> None:
-            self.place = place
             if place is not None:
+                self.begin(place, read)
+                drafts.keep(name, draft)
                 self.context.go_to(place)
 
         return come_back

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject
 
 from secretariat.base.i18n import _
-from secretariat.directory.places import WritingToGuests, WritingToMembers
+from secretariat.directory.places import Writing, WritingToGuests, WritingToMembers
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rows import File
 from secretariat.ui.act import act
@@ -27,6 +29,7 @@ class Choices(QObject):
     def __init__(self, desk: WritingPage) -> None:
         super().__init__(desk)
         self._desk = desk
+        self.files: dict[str, str] = {}  # where those that were joined lie, by name
         desk.list.added.connect(self._add)
         options = desk.options
         options.kind_chosen.connect(self._choose_kind)
@@ -34,11 +37,10 @@ class Choices(QObject):
         options.ways_chosen.connect(self._choose_ways)
         options.join_asked.connect(self._join)
 
-    def show_enclosures(self, text: Correspondence, keys: Sequence[str] | None = None) -> None:
-        """What may go with a text; without any keys, what does unless told."""
+    def show_enclosures(self, text: Correspondence, ticks: Mapping[str, bool]) -> None:
+        """What may go with a text: as it was ticked, else as is usual."""
         offered = enclosures(text)
-        chosen = [each.key for each in offered if each.is_on] if keys is None else keys
-        self._desk.options.show_enclosures(offered, chosen)
+        self._desk.options.show_enclosures(offered, [each.key for each in offered if ticks.get(each.key, each.is_on)])
 
     def _choose_sender(self, key: str) -> None:
         self._desk.senders.choose(key)
@@ -48,6 +50,9 @@ class Choices(QObject):
     def _choose_kind(self, kind: str) -> None:
         """Write another text to the same readers."""
         desk = self._desk
+        desk.keep_draft()
+        if type(desk.place) is Writing:
+            desk.place = WritingToMembers()
         if isinstance(desk.place, (WritingToMembers, WritingToGuests)):
             desk.place = replace(desk.place, kind=kind)
             desk.read = reading(desk.place)
@@ -77,12 +82,19 @@ class Choices(QObject):
         desk = self._desk
         chosen = desk.context.ask_open(desk, _("Attach a file"), ((_("All files"), "*"),))
         if chosen is not None:
-            act(desk.context, lambda _progress: read_file(chosen), on_done=self._joined, owner=desk, lane="files")
+            self.join(chosen)
 
-    def _joined(self, file: File) -> None:
+    def join(self, path: Path) -> None:
+        """Read a file and tick it; a refusal is told."""
+        desk = self._desk
+        joined = partial(self._joined, self.files, path)
+        act(desk.context, lambda _progress: read_file(path), on_done=joined, owner=desk, lane="files")
+
+    def _joined(self, files: dict[str, str], path: Path, file: File) -> None:
         desk, text = self._desk, self._desk.text
-        if text is not None:
+        if text is not None and files is self.files:  # else another letter was begun meanwhile
+            files[file.name] = str(path)
             others = tuple(each for each in text.joined if each.name != file.name)
             desk.text = replace(text, joined=(*others, file))
-            self.show_enclosures(desk.text, (*desk.options.keys(), file.name))
+            self.show_enclosures(desk.text, desk.options.ticks() | {file.name: True})
             desk.follow()

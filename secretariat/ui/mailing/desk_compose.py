@@ -91,8 +91,8 @@ def joined(wanted: Wanted) -> tuple[Joined, ...]:
 
 def enclosures(text: Correspondence) -> tuple[Enclosure, ...]:
     """All that may go with a text: what its maker offers, then the files joined on the desk."""
-    own = (Enclosure(key=each.name, label=each.name.rpartition(".")[0] or each.name, is_own=False)
-           for each in text.joined)
+    own = (Enclosure(key=each.name, label=each.name.rpartition(".")[0] or each.name, is_own=False,
+                     is_printed=_is_pdf(each)) for each in text.joined)
     return (*text.enclosures, *own)
 
 

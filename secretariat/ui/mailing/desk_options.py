@@ -93,6 +93,8 @@ class DeskOptions(QFrame):
         """What may go with the text, and what does."""
         labels = {each.key: each.label.replace("&", "&&") for each in enclosures}
         if {key: box.text() for key, box in self._boxes.items()} == labels:
+            for key, box in self._boxes.items():
+                box.setChecked(key in keys)
             return
         clear(self._enclosures)
         self._boxes.clear()
@@ -101,7 +103,13 @@ class DeskOptions(QFrame):
             box.setChecked(each.key in keys)
             box.toggled.connect(lambda _on: self.enclosed.emit())
             said = label(_("In the name of each") if each.is_own else _("The same file for all"), "small")
+            if not each.is_printed:
+                said = label(_("By e-mail only: only a PDF is printed with letters"), "small", tone="warn", wrap=True)
             self._enclosures.addWidget(boxed(column(box, row(24, said), spacing=0)))
+
+    def ticks(self) -> dict[str, bool]:
+        """Of all that is offered, whether it goes with the text."""
+        return {key: box.isChecked() for key, box in self._boxes.items()}
 
     def keys(self) -> tuple[str, ...]:
         """What goes with the text."""

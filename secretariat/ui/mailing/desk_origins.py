@@ -93,11 +93,13 @@ class Opened:
     association: AssociationSheet
     members: tuple[PayerRow, ...]
     untyped: tuple[Account, ...]
+    mailing_ids: frozenset[int]
 
     @classmethod
     def of(cls, app: Application, text: Correspondence) -> Opened:
         """Read beside a text what stands around it."""
-        return cls(text, readers_of(text.addressees), app.association.sheet(), app.dues.payers(), untyped(app))
+        readers, written = readers_of(text.addressees), app.outbox.mailing_ids()
+        return cls(text, readers, app.association.sheet(), app.dues.payers(), untyped(app), written)
 
 
 def untyped(app: Application) -> tuple[Account, ...]:

@@ -17,7 +17,8 @@ from secretariat.directory.phrases import LETTER, OWN
 from secretariat.mailing.phrases.wordings import field_named
 from secretariat.mailing.printing import Correspondence
 from secretariat.ui.act import act
-from secretariat.ui.mailing.desk_origins import place_of
+from secretariat.ui.mailing.desk_drafts import typed_name
+from secretariat.ui.mailing.desk_origins import may_add, place_of
 from secretariat.ui.mailing.desk_text import TextEditor
 
 if TYPE_CHECKING:
@@ -69,7 +70,8 @@ class Rewriting(QObject):
     def forget(self) -> None:
         """Another text is begun."""
         if self.is_open:
-            self.leave()
+            self._bring_back()
+            self._show_readers()
         self._own.clear()
 
     def kept(self) -> list[str]:
@@ -145,6 +147,8 @@ class Rewriting(QObject):
         else:
             self.editor.show_fault("")
             self._desk.follow()
+        if may_add(self._desk.place):
+            self._desk.keep_draft()  # whom it is for, to find it again after a crash
 
     def _keep(self) -> None:
         """Go on with this text, for this sending; where it is wished, for the next ones of its kind too. A free letter
@@ -187,22 +191,26 @@ class Rewriting(QObject):
             self._desk.text = replace(self._before, joined=self._desk.text.joined)
 
     def _draft_name(self) -> str:
-        return f"{self._desk.draft_name()}:typed"
+        return typed_name(self._desk.draft_name())
 
     def close(self) -> None:
         """Show the readers again with the text that stands; the draft is no longer needed."""
         if self._before is not None:
             self._context.drafts.forget(self._draft_name())
-        self._before = None
-        self._desk.show_parts()
-        self._desk.check()
+        self._show_readers()
 
     def leave(self) -> None:
         """Échap: back to the readers with the text as it was; what is typed stays a draft."""
+        if self._before is not None and self.editor.texts() != (self._before.subject, self._before.body):
+            self._context.notify(_("What you typed is put aside: it leaves only after “Keep this text”."))
         self._bring_back()
-        self._before = None
-        self._desk.show_parts()
-        self._desk.check()
+        self._show_readers()
+
+    def _show_readers(self) -> None:
+        desk, self._before = self._desk, None
+        desk.show_parts()
+        (desk if desk.list.isHidden() else desk.list.table).setFocus()  # else it goes to the notice, and the keys too
+        desk.check()
 
     def _restore(self) -> None:
         """Bring back the text as it was delivered; « Annuler » takes it away again."""

@@ -12,7 +12,7 @@ from secretariat.mailing.accounts import Account, kept_accounts
 from secretariat.mailing.rules.providers import host_at
 from secretariat.ui.mailing.desk_words import duration
 
-_DRAFTS, _CHOICE = "drafts", "sender"
+DRAFTS, _CHOICE = "drafts", "sender"
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +42,7 @@ class Senders:
 
     @property
     def prefers_drafts(self) -> bool:
-        return self._settings.ui.get(_CHOICE) == _DRAFTS
+        return self._settings.ui.get(_CHOICE) == DRAFTS
 
     @property
     def is_ready(self) -> bool:
@@ -52,7 +52,7 @@ class Senders:
     def options(self) -> list[tuple[str, str]]:
         """What can be chosen, by key."""
         found = [(each.address, each.name or each.address) for each in kept_accounts(self._settings)]
-        drafts = [(_DRAFTS, _("Drafts to send myself"))] if self.is_ready else []
+        drafts = [(DRAFTS, _("Drafts to send myself"))] if self.is_ready else []
         return [*found, *drafts] or [("", self._association.name if self._association else "")]
 
     def choose(self, key: str) -> None:
@@ -61,9 +61,8 @@ class Senders:
         self._settings.save()
 
     def follow_sheet(self) -> None:
-        """The sheet of the account was answered: without an address, drafts are preferred."""
-        accounts, self._untyped = kept_accounts(self._settings), ()
-        self.choose(accounts[0].address if accounts else _DRAFTS)
+        """The sheet of the account was answered, and has chosen the sender: its password is known."""
+        self._untyped = tuple(each for each in self._untyped if each.address != self.chosen())
 
     def chosen(self) -> str:
         """The key of the choice."""

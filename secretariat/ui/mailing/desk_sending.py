@@ -35,6 +35,10 @@ class Sending(QObject):
         self._desk, self._context = desk, desk.context
         self._job: Job | None = None
 
+    @property
+    def is_under_way(self) -> bool:
+        return self._job is not None
+
     def try_out(self) -> None:
         """Send what is on the screen to oneself."""
         desk, text, reader = self._desk, self._desk.text, self._desk.reader()
@@ -81,16 +85,15 @@ class Sending(QObject):
             return
         pages = passing(passing_folder("letters") / safe_file_name(f"{text.known_as}.pdf")) if letters else None
 
-        def work(progress: Progress) -> tuple[int, bytes]:
+        def work(progress: Progress) -> tuple[list[Path], int, bytes]:
             mailing_id = app.write_out(
                 text, chosen, enclosures=keys, sender=sender, letters_to=pages, held_s=HELD_S, progress=progress
             )
-            if folder is not None:
-                app.write_drafts(mailing_id, folder, progress)
-            return mailing_id, pages.read_bytes() if pages is not None else b""
+            drafts = app.write_drafts(mailing_id, folder, progress) if folder is not None else []
+            return drafts, mailing_id, pages.read_bytes() if pages is not None else b""
 
-        def taken(made: tuple[int, bytes]) -> None:
-            self._taken(text.known_as, emails, letters, folder, *made)
+        def taken(made: tuple[list[Path], int, bytes]) -> None:
+            self._taken(text.known_as, emails, letters, *made)
 
         self._begin(work, taken, _("Writing the messages"))
 
@@ -118,22 +121,24 @@ class Sending(QObject):
         self._job = None
 
     def _taken(
-        self, title: str, emails: int, letters: int, folder: Path | None, mailing_id: int, pages: bytes
+        self, title: str, emails: int, letters: int, drafts: list[Path], mailing_id: int, pages: bytes
     ) -> None:
         """The notice holds everything for a moment."""
-        context, come_back = self._context, self._desk.leave_sent()
+        context, come_back = self._context, self._desk.leave_sent(mailing_id)
         preview = show_pdf(context, self._desk.window(), title, f"{title}.pdf", pages) if pages else None
 
         def text_at(seconds: int) -> str:
-            return left_text(emails, letters, 0 if folder is not None else seconds)
+            return left_text(emails, letters, 0 if drafts else seconds)
 
         context.notices.posted.emit(
             Notice(text=text_at(HELD_S), is_undoable=True, action=_("Hold back"), seconds=HELD_S, text_at=text_at,
-                   written=folder and folder / title,
-                   on_action=lambda: self._hold_back(mailing_id, come_back, preview))
+                   written=drafts[0].with_name(safe_file_name(title)) if drafts else None,
+                   on_action=lambda: self._hold_back(mailing_id, drafts, come_back, preview))
         )  # fmt: skip
 
-    def _hold_back(self, mailing_id: int, come_back: Callable[[], object], preview: PrintPreview | None) -> None:
+    def _hold_back(
+        self, mailing_id: int, drafts: list[Path], come_back: Callable[[], object], preview: PrintPreview | None
+    ) -> None:
         """Nothing leaves, and all is as it was."""
         app, context = self._context.opened, self._context
         if preview is not None and isValid(preview):
@@ -143,4 +148,4 @@ class Sending(QObject):
             context.notify(_("Nothing has left: all of it is held back here."))
             come_back()
 
-        act(context, lambda _progress: app.outbox.take_back(mailing_id), on_done=back, owner=self._desk)
+        act(context, lambda _progress: app.hold_back(mailing_id, drafts), on_done=back, owner=self._desk)

@@ -69,7 +69,7 @@ class LettersPage(Page):
         """What goes with the text."""
         raise NotImplementedError
 
-    def leave_sent(self) -> Callable[[], object]:
+    def leave_sent(self, mailing_id: int) -> Callable[[], object]:
         """It was given to the outbox; what brings it back is called when it is held back."""
         raise NotImplementedError
 

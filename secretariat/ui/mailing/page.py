@@ -22,6 +22,7 @@ from secretariat.ui.mailing.account import AccountButton, open_kept_account
 from secretariat.ui.mailing.actions import MailingActions
 from secretariat.ui.mailing.card import LeavingCard
 from secretariat.ui.mailing.columns import mailing_columns
+from secretariat.ui.mailing.desk_drafts import BegunLetters
 from secretariat.ui.mailing.left import open_left
 from secretariat.ui.mailing.panel import WIDTH, MailingPanel
 from secretariat.ui.mailing.wordings import WordingList
@@ -69,6 +70,7 @@ class MailPage(Page):
         self.tabs.chosen.connect(lambda _key: self._show_part())
         self.setLayout(column(self.tabs, (self._parts, 1), spacing=0))
         self.live = Live(self, context, self._read, self._show)
+        Live(self, context, lambda app: app.outbox.mailing_ids(), self.begun.follow)
         self._connect()
 
     def _build_bar(self) -> None:
@@ -80,7 +82,8 @@ class MailPage(Page):
         self.write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
         self.bar = Toolbar()
         self.bar.add_left(self.search, 8, self.chips)
-        self.bar.add_right(self.write)
+        self.begun = BegunLetters(self.context)
+        self.bar.add_right(self.begun.button, self.write)
 
     def _build_list(self) -> None:
         self.card = LeavingCard(self.context.postman, self.context.opened.store.seat)
@@ -138,6 +141,7 @@ class MailPage(Page):
     # What the window asks
 
     def activate(self) -> None:
+        self.begun.show()
         if self._is_on_letter:
             self.letter.activate()
         else:
@@ -192,8 +196,9 @@ class MailPage(Page):
 
     def _show(self, rows: Sequence[MailingRow]) -> None:
         """What is leaving stands on the card too, unless something is searched."""
-        leaving = None if self.search.text().strip() else next(filter(words.is_on_card, reversed(rows)), None)
-        self.card.show_row(leaving)
+        waiting = () if self.search.text().strip() else filter(words.is_on_card, reversed(rows))
+        # What leaves by itself comes first: only the card can stop it.
+        self.card.show_row(min(waiting, key=lambda row: (not row.count(words.LEAVING), row.is_paused), default=None))
         self.model.replace(rows)
         self.chips.set_counts({key: sum(map(test, rows)) for key, test in _FILTERS.items()})
         for key in ("redo", "send", "post"):

@@ -126,7 +126,7 @@ class MailingPanel(SidePanel):
         def read(app: Application) -> Shown:
             return app.outbox.mailing(mailing_id), app.outbox.messages(mailing_id)
 
-        self._live.ask(read, self._show)
+        self._live.ask(read, self._show, on_refused=lambda _held_back: self.closed.emit())
 
     def _show(self, shown: Shown) -> None:
         self._row, self._messages = shown

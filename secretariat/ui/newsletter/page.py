@@ -262,17 +262,17 @@ class NewsletterPage(LettersPage):
     def do(self, call: Callable[[Application, date], object], then: Callable[[Any], object] | None = None) -> Job:
         """Change the letter of this week; the page shows it once all that was asked is done."""
         app, week = self.context.opened, self.issue.week
-
-        def refused(refusal: Refusal) -> None:
-            self._wish = None
-            self.context.notify(str(refusal), kind="refused")
-
         self._under_way += 1
         self._is_checked = False
         self.checking.stop()
-        job = act(self.context, lambda _progress: call(app, week), on_done=then, on_refused=refused, owner=self)
+        job = act(self.context, lambda _progress: call(app, week), on_done=then, on_refused=self.hold, owner=self)
         job.ended.connect(self._ended)
         return job
+
+    def hold(self, why: Refusal | str) -> None:
+        """Say what must be looked at: a sending that was asked for meanwhile does not take place."""
+        self._wish = None
+        self.context.notify(str(why), kind="refused")
 
     def _ended(self) -> None:
         self._under_way -= 1
@@ -293,7 +293,7 @@ class NewsletterPage(LettersPage):
         else:
             self.send()
 
-    def leave_sent(self) -> Callable[[], object]:
+    def leave_sent(self, mailing_id: int) -> Callable[[], object]:
         return lambda: self.context.go_to(WeeklyLetter())
 
     def _when_ready(self, call: Callable[[], object]) -> None:

@@ -8,7 +8,7 @@ from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QTextCursor
-from PySide6.QtWidgets import QApplication, QFrame, QWidget
+from PySide6.QtWidgets import QApplication, QFrame, QTextEdit, QWidget
 
 from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.ui.letters.sheet import LetterSheet
@@ -36,7 +36,9 @@ class _Sheet(LetterSheet):
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if isinstance(event, QKeyEvent) and event.type() == QEvent.Type.KeyPress:
             link = copied_link() if event.matches(QKeySequence.StandardKey.Paste) else ""
-            if link:
+            # After « Inscrivez-vous ici : » it belongs to the sentence.
+            cursor = watched.textCursor() if isinstance(watched, QTextEdit) else None
+            if link and not (cursor is not None and cursor.selectionStart() > cursor.block().position()):
                 self.link_pasted.emit(link)
                 return True
         return super().eventFilter(watched, event)

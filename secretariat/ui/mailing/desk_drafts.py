@@ -1,0 +1,101 @@
+"""Letters that were begun on the desk and have not left: one draft for each text and each choice of readers."""
+
+from __future__ import annotations
+
+from collections.abc import Container
+from functools import partial
+from hashlib import sha256
+
+from PySide6.QtWidgets import QPushButton
+
+from secretariat.base.i18n import _, ngettext
+from secretariat.directory.places import Place, WritingToMembers
+from secretariat.mailing.printing import Correspondence
+from secretariat.ui.context import UiContext
+from secretariat.ui.drafts import Draft, Drafts
+from secretariat.ui.widgets.basics import button, set_shown
+from secretariat.ui.widgets.plain import PlainMenu
+
+_LAST_SENT = "writing-sent"
+
+
+def named_readers(place: Place | None) -> list[int]:
+    """The ids of the members, or of the payments, that a place names."""
+    return sorted(getattr(place, "party_ids", None) or getattr(place, "payment_ids", None) or ())
+
+
+def name_of(place: Place | None, text: Correspondence) -> str:
+    """The name of a draft: what was written for one member is never offered for another."""
+    name, ids = f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}", named_readers(place)
+    return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}" if ids else name
+
+
+def typed_name(name: str) -> str:
+    """The name of what was typed in the editor for a draft, and not kept yet."""
+    return f"{name}:typed"
+
+
+def set_aside(drafts: Drafts, name: str, mailing_id: int) -> None:
+    """A draft became a mailing. The last one with words of its own is kept: the mailing may yet be held back."""
+    draft = drafts.get(name) or {}
+    if draft.get("text"):
+        drafts.keep(_LAST_SENT, {"name": name, "draft": draft, "mailing": mailing_id})
+    drafts.forget(name)
+
+
+def bring_back(drafts: Drafts, mailing_ids: Container[int]) -> None:
+    """Make a draft again of the last mailing if it is not among these any more, unless another text has its place."""
+    sent = drafts.get(_LAST_SENT)
+    if sent is not None and sent["mailing"] not in mailing_ids:
+        there = (drafts.get(sent["name"]) or {}).get("text")
+        if not there:
+            drafts.keep(sent["name"], sent["draft"])
+        if not there or there == sent["draft"]["text"]:
+            drafts.forget(_LAST_SENT)
+
+
+class BegunLetters:
+    """A ``button`` whose menu leads back to the letters to members; all others wait where they were begun."""
+
+    def __init__(self, context: UiContext) -> None:
+        self._context = context
+        self.button: QPushButton = button("")
+        self._menu = PlainMenu(self.button)
+        self.button.setMenu(self._menu)
+        self.button.hide()
+
+    def follow(self, mailing_ids: Container[int]) -> None:
+        """The mailings changed: one that was held back is a letter begun again."""
+        bring_back(self._context.drafts, mailing_ids)
+        self.show()
+
+    def show(self) -> None:
+        """List those that there are now."""
+        drafts = self._context.drafts
+        begun = {
+            name: draft
+            for name in drafts.names()
+            if "members" in (draft := drafts.get(name) or {}) and (draft.get("text") or drafts.get(typed_name(name)))
+        }
+        self._menu.clear()
+        for draft in begun.values():
+            place = WritingToMembers(tuple(draft["members"]), draft["kind"])
+            self._menu.addAction(draft["title"], partial(self._context.go_to, place))
+        self._menu.addSeparator()
+        for name, draft in begun.items():
+            self._menu.addAction(_("Discard “{title}”", title=draft["title"]), partial(self._discard, name))
+        self.button.setText(ngettext("{count} letter begun", "{count} letters begun", len(begun)))
+        set_shown(self.button, bool(begun))
+
+    def _discard(self, name: str) -> None:
+        drafts = self._context.drafts
+        gone = {each: draft for each in (name, typed_name(name)) if (draft := drafts.get(each))}
+        for each in gone:
+            drafts.forget(each)
+        self.show()
+        self._context.notify(_("Letter discarded"), action=_("Undo"), on_action=partial(self._keep_again, gone))
+
+    def _keep_again(self, gone: dict[str, Draft]) -> None:
+        for name, draft in gone.items():
+            self._context.drafts.keep(name, draft)
+        self.show()

@@ -1,0 +1,162 @@
+"""A letter that was begun is found again whole, and never stands ready for somebody else."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QLabel
+
+from secretariat.directory.places import Mail, Writing, WritingToMembers
+from secretariat.members.rules import Channel
+from secretariat.ui.mailing import desk_sending
+from secretariat.ui.mailing.account import open_account
+from secretariat.ui.mailing.desk import WritingPage
+from secretariat.ui.main_window import MainWindow
+from tests.ui.hands import Hands
+from tests.ui.test_mail_page import write_to
+
+
+class Office:
+    """A window without an account, and two members who read e-mails."""
+
+    def __init__(self, window: MainWindow, hands: Hands, folder: Path) -> None:
+        self.window, self.hands, self.folder = window, hands, folder
+        app = window.context.opened
+        everybody = app.member_letters.to([row.id for row in app.directory.rows()]).addressees
+        self.one, self.other = [
+            each.party_id for each in everybody if each.channel is Channel.EMAIL and not each.aside
+        ][:2]
+        window.settings.ui["sender"] = "drafts"
+
+    @property
+    def desk(self) -> WritingPage:
+        page = self.window.current_page()
+        assert isinstance(page, WritingPage)
+        return page
+
+    def go(self, place: Writing | Mail) -> None:
+        self.window.go_to(place)
+        self.hands.wait(300)
+
+    def write(self, words: str, *, keeps: bool = True) -> None:
+        """Courrier ▸ Écrire, a reader found by name, a file, some words."""
+        self.go(Writing())
+        self.desk.list.added.emit(self.one)
+        (self.folder / "devis.txt").write_text("12", encoding="utf-8")
+        self.desk.choices.join(self.folder / "devis.txt")
+        self.hands.wait(300)
+        self.desk.rewriting.open()
+        self.hands.wait(200)
+        self.hands.type(words)
+        self.hands.press(*(["Ctrl+Return"] if keeps else []))
+        self.hands.wait(500)
+
+    def send(self) -> None:
+        self.hands.press("Ctrl+Return")
+        self.hands.wait(300)
+
+    def choose(self, line: int) -> None:
+        """A line of « 1 lettre commencée »."""
+        self.go(Mail())
+        button = self.window.current_page().begun.button
+        assert button.isVisible()
+        button.menu().actions()[line].trigger()
+        self.hands.wait(300)
+
+    def assert_whole(self, words: str) -> None:
+        assert words in self.desk.text.body
+        assert [each.id for each in self.desk.readers.chosen()] == [self.one]
+        assert self.desk.keys() == ("devis.txt",)
+
+
+@pytest.fixture
+def office(opened: MainWindow, hands: Hands, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Office:
+    monkeypatch.setattr(desk_sending, "ask_folder", lambda *_asked: tmp_path)
+    return Office(opened, hands, tmp_path)
+
+
+def test_what_was_written_for_one_is_not_offered_for_another_and_is_found_again(office: Office) -> None:
+    office.write("Secret")
+    office.go(WritingToMembers((office.other,)))
+    assert ("Secret" in office.desk.text.body, office.desk.keys()) == (False, ())
+    office.choose(0)
+    office.assert_whole("Secret")
+
+
+def test_what_was_being_typed_is_found_again_the_next_day(office: Office) -> None:
+    office.write("Demain", keeps=False)
+    office.window.open_target(office.window.context.opened.store.target)
+    office.hands.wait()
+    office.choose(0)
+    assert office.desk.rewriting.is_open
+    office.assert_whole("Demain")
+
+
+def test_a_letter_that_is_held_back_comes_back_although_the_next_was_begun(office: Office) -> None:
+    office.write("Oups")
+    office.send()
+    office.go(Writing())
+    assert "Oups" not in office.desk.text.body
+    office.window.undo()
+    office.hands.wait(300)
+    office.assert_whole("Oups")
+    assert not list(office.folder.glob("*.eml"))
+
+
+def test_a_letter_that_is_held_back_from_the_outbox_is_begun_again_and_can_be_discarded(office: Office) -> None:
+    office.write("Oups")
+    office.send()
+    outbox = office.window.context.opened.outbox
+    outbox.take_back(max(outbox.mailing_ids()))
+    office.choose(0)
+    office.assert_whole("Oups")
+    office.desk.leave()
+    office.choose(-1)
+    office.go(WritingToMembers())
+    assert "Oups" not in office.desk.text.body
+
+
+def test_another_model_changes_the_text_and_ticks_no_file_again(office: Office) -> None:
+    office.write("Libre")
+    office.desk.options._boxes["devis.txt"].setChecked(False)
+    other = office.desk.text.kinds[1].name
+    office.desk.options.kind_chosen.emit(other)
+    office.hands.wait(300)
+    assert office.desk.text.kind == other != "letter"
+    assert "devis.txt" not in tuple(office.desk.keys())
+    office.desk.choices.join(office.folder / "devis.txt")
+    office.hands.wait()
+    assert "devis.txt" in tuple(office.desk.keys())
+
+
+def test_the_drafts_of_two_mailings_do_not_lie_in_one_folder(office: Office) -> None:
+    for words in ("Un", "Deux"):
+        office.write(words)
+        office.send()
+    assert len({file.parent for file in office.folder.rglob("*.eml")}) == 2
+
+
+def test_drafts_that_cannot_be_written_leave_no_mailing(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+    office.write("Un")
+    monkeypatch.setattr(desk_sending, "ask_folder", lambda *_asked: office.folder / "devis.txt")
+    office.send()
+    assert not office.window.context.opened.outbox.mailings()
+    office.assert_whole("Un")
+    assert any("e-mail seulement" in each.text() for each in office.desk.options.findChildren(QLabel))
+
+
+def test_drafts_that_are_chosen_for_want_of_a_password_are_drafts(office: Office) -> None:
+    office.window.settings.ui["sender"] = "bureau@asso.example"
+    sheet = open_account(office.window, office.window.context)
+    sheet.way.choose("drafts")
+    office.hands.click(sheet.prefer)
+    assert office.window.settings.ui["sender"] == "drafts"
+
+
+def test_what_leaves_can_be_stopped_although_older_drafts_wait(office: Office) -> None:
+    office.write("Un")
+    office.send()
+    write_to(office.window.context.opened, Channel.EMAIL, title="Urgent")
+    office.go(Mail())
+    assert any("Urgent" in each.text() for each in office.window.current_page().card.findChildren(QLabel))
