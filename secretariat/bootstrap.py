@@ -11,6 +11,7 @@ from secretariat.application import Application
 from secretariat.base.clock import Clock
 from secretariat.base.settings import Settings
 from secretariat.members.changes.states import begin_day
+from secretariat.store.backup import is_backup
 from secretariat.store.store import Store
 
 if TYPE_CHECKING:
@@ -30,7 +31,8 @@ def actor_of(settings: Settings) -> str:
 def open_association(
     target: str | Path, settings: Settings, *, clock: Clock | None = None, read_only: bool = False
 ) -> Application:
-    """Open an association's file or server; refusals and faults are sentences."""
+    """Open an association's file or server; refusals and faults are sentences. A backup is only read."""
+    read_only = read_only or is_backup(Path(target))
     store = Store.open(target, clock=clock, actor=actor_of(settings), seat=settings.seat, read_only=read_only)
     application = _seated(store, settings)
     if not read_only:

@@ -73,6 +73,12 @@ def is_earlier_copy(source: Path, target: Path) -> bool:
         return entry is not None and has_entry(connection, entry)
 
 
+def is_backup(file: Path) -> bool:
+    """Whether a file lies among the backups of an association: one day it is thinned out, so nobody works in it."""
+    folder = file.absolute().parent
+    return re.fullmatch(r".+-[0-9a-f]{16}", folder.name) is not None and file.absolute() in _backup_files(folder)
+
+
 def original_of(file: Path, known: Collection[str]) -> Path | None:
     """Which of the files known here a file is a copy of: it holds nothing that was not done there."""
     if str(file) in known:  # the usual start waits for no stick and no share

@@ -14,7 +14,6 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat import __version__
 from secretariat.base.collector import collect_due, keep_collector_still
-from secretariat.base.i18n import _
 from secretariat.base.settings import Settings
 from secretariat.ui.gestures import SecondClicks
 from secretariat.ui.main_window import MainWindow
@@ -88,9 +87,9 @@ def run_window(settings: Settings, target: str | None, **openers: Callable[..., 
         window = make_window(settings, **openers)
         _report_bugs(window)
         if settings.open_last and settings.last_file:
-            gone = _("“{name}” is no longer in its place. Put it back, or plug its disk in again, then try again.",
-                     name=Path(settings.last_file).name)  # fmt: skip
-            window.context.notify(gone, kind="warning")
+            from secretariat.ui.home.rescue import say_gone
+
+            say_gone(window, Path(settings.last_file))
         QTimer.singleShot(0, window, lambda: instance.listen(window))
     window.restore_place()
     window.show()

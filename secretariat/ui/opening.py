@@ -80,11 +80,11 @@ class Opening(QObject):
         self._window.overlay.notice.dismiss()
 
         def work(_progress: Progress) -> Opened:
-            from secretariat.store.backup import original_of
+            from secretariat.store.backup import is_backup, original_of
             from secretariat.store.faults import DamagedFile, WrongPassword
 
-            if original := original_of(Path(target), settings.recent_files):
-                raise _Copied(str(original))
+            if (original := original_of(Path(target), settings.recent_files)) or is_backup(Path(target)):
+                raise _Copied(str(original or ""))
             try:
                 return read_header(self.open_with(target, settings))
             except WrongPassword as fault:
@@ -104,7 +104,7 @@ class Opening(QObject):
 
                 offer_repair(self._window, Path(target))
             elif isinstance(refusal, _Copied):
-                if self._window.context.app is None:
+                if self._window.context.app is None and refusal.message:
                     self.open_target(refusal.message)
                 copy = Path(target)
                 words = _("“{name}” is a copy of your association, to be read only", name=copy.name)

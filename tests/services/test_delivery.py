@@ -375,7 +375,9 @@ def test_what_waited_in_a_copy_does_not_leave_a_second_time(
     elif way == "repaired":
         file.write_bytes(bytes(4096))
         repair_file(file, now=clock.now())
-    again = open_association(backup.path if way == "worked in" else file, Settings(), clock=clock)
+    elif way == "worked in":
+        file = backup.path.rename(file.with_stem("copie"))
+    again = open_association(file, Settings(), clock=clock)
     again.accounts = app.accounts
     again.deliver()
     assert states(again.outbox.messages(mailing)) == {"abeille": "accepted" if way == "only closed" else "uncertain"}

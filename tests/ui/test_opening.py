@@ -12,6 +12,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 from pytestqt.qtbot import QtBot
 
+from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.application.founding import Founding
 from secretariat.association.commands import CreateAssociation, SetWording
@@ -21,6 +22,7 @@ from secretariat.members.commands import SaveCollege
 from secretariat.store.faults import WrongPassword
 from secretariat.ui.act import act
 from secretariat.ui.home.assistant import NewAssociation
+from secretariat.ui.home.rescue import say_gone
 from secretariat.ui.home.safer_place import SaferPlace
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.association import IdentitySection
@@ -375,3 +377,29 @@ def test_nothing_is_opened_under_the_banner_of_a_copy(opened: MainWindow, home: 
     look.open_target(str(original))
     qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not before, timeout=20_000)
     settle(opened)
+
+
+def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_worked_in(
+    opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """She opened the backup itself, recorded a payment, and closing thinned out the file that she worked in."""
+    monkeypatch.setattr("secretariat.ui.home.safer_place.home_folder", lambda: home)
+    file, backup, notices = home / "demo.secretariat", opened.context.opened.copies.make(), []
+    before = backup.path.read_bytes()
+    opened.close_association()
+    settle(opened)
+    file.unlink()
+    opened.context.notices.posted.connect(notices.append)
+    say_gone(opened, file)
+    settle(opened)
+    notices[-1].on_action()
+    settle(opened)
+    (look,) = opened.looks
+    settle(look)
+    next(each for each in look.findChildren(QPushButton) if "Travailler" in each.text()).click()
+    qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not None, timeout=20_000)
+    settle(opened)
+    assert (opened.context.opened.store.file, str(file) in notices[-1].text) == (file, True)
+    by_command = bootstrap.open_association(backup.path, opened.settings)
+    by_command.close()
+    assert (by_command.store.is_read_only, backup.path.read_bytes()) == (True, before)

@@ -10,6 +10,7 @@ from PySide6.QtCore import Qt
 
 from secretariat.base.i18n import _
 from secretariat.base.settings import Settings
+from secretariat.ui.home.rescue import work_in
 from secretariat.ui.opened import Opened
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.notices import ResultStrip
@@ -41,8 +42,7 @@ def show_look(window: Any, opened: Opened, words: str, usable: Path | None = Non
 
         def work_in_it() -> None:
             look.close()
-            window.settings.remember_file(str(usable))
-            window.open_target(str(usable))
+            work_in(window, usable)
 
         banner.add_action(button(_("Work in this copy from now on"), "ghost", compact=True, on=work_in_it))
     look.show_banner(banner)
