@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cache
 from typing import Any, Literal
 
-from PySide6.QtCore import QCoreApplication, QEventLoop, QObject, Qt, QThreadPool, QTimer, Signal
+from PySide6.QtCore import QCoreApplication, QEventLoop, QObject, Qt, QThreadPool, QTimer, Signal, Slot
+from shiboken6 import isValid
 
 from secretariat.base.errors import Cancelled
 from secretariat.base.progress import Progress
@@ -14,6 +16,27 @@ Lane = Literal["database", "files"]
 Work = Callable[[Progress], Any]
 
 SLOW_MS = 600
+
+
+class _Courier(QObject):
+    """Carries calls from any thread to the GUI thread, in their order.
+
+    A job cannot do that for itself: the GUI thread connects to it and deletes it while the other is inside its signal.
+    """
+
+    sent = Signal(object, object)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.sent.connect(self._deliver, Qt.ConnectionType.QueuedConnection)
+
+    @Slot(object, object)
+    def _deliver(self, method: Any, given: tuple[object, ...]) -> None:
+        if isValid(method.__self__):
+            method(*given)
+
+
+_courier = cache(_Courier)
 
 
 class Job(QObject):
@@ -25,8 +48,6 @@ class Job(QObject):
     progressed = Signal(int, int, str)
     slow = Signal()
     ended = Signal()
-    _reported = Signal(int, int, str)
-    _returned = Signal(object, object)
 
     def __init__(self, work: Work, *, lane: Lane = "database", title: str = "", parent: QObject | None = None) -> None:
         super().__init__(parent)
@@ -34,9 +55,8 @@ class Job(QObject):
         self.lane = lane
         self._work: Work | None = work
         self._kept: tuple[object, ...] = ()
-        self._progress = Progress(self._reported.emit)
-        self._reported.connect(self.progressed, Qt.ConnectionType.QueuedConnection)
-        self._returned.connect(self._end, Qt.ConnectionType.QueuedConnection)
+        self._send = _courier().sent.emit
+        self._progress = Progress(lambda *told: self._send(self._report, told))
         self._clock = QTimer(self)
         self._clock.setSingleShot(True)
         self._clock.setInterval(SLOW_MS)
@@ -73,9 +93,12 @@ class Job(QObject):
         except BaseException as error:
             # Without this frame, so that whoever keeps the error does not keep the job beyond its deletion.
             trace = error.__traceback__
-            self._returned.emit(None, error.with_traceback(trace.tb_next if trace is not None else None))
+            self._send(self._end, (None, error.with_traceback(trace.tb_next if trace is not None else None)))
         else:
-            self._returned.emit(result, None)
+            self._send(self._end, (result, None))
+
+    def _report(self, done: int, total: int, text: str) -> None:
+        self.progressed.emit(done, total, text)
 
     def _end(self, result: object, error: BaseException | None) -> None:
         self._clock.stop()
