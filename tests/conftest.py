@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import faulthandler
 import gc
 import itertools
+import logging
 import os
 import shutil
 from collections.abc import Iterator
@@ -61,7 +63,11 @@ def _own_seat(_seats_folder: Path) -> Iterator[None]:
     home = _seats_folder / str(next(_seats))
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SECRETARIAT_HOME", str(home))
+        patch.setattr(faulthandler, "enable", lambda file: file.close())  # a crash is told here, not in a seat's log
         yield
+    for log in tuple(logging.getLogger("secretariat").handlers):  # of a command that ran in this process
+        logging.getLogger("secretariat").removeHandler(log)
+        log.close()
     while leftovers._notes:  # one open file for each seat, and a process may have a thousand
         os.close(leftovers._notes.popitem()[1])
     shutil.rmtree(home, ignore_errors=True)

@@ -23,7 +23,8 @@ class _LogFile(logging.Handler):
         if self._target is None:
             from logging.handlers import RotatingFileHandler
 
-            self._target = RotatingFileHandler(self._file, maxBytes=1_000_000, backupCount=3, encoding="utf-8")
+            # With delay, a folder that is gone is an error of the log, and not of whoever had something to say.
+            self._target = RotatingFileHandler(self._file, "a", 1_000_000, backupCount=3, encoding="utf-8", delay=True)
             self._target.setFormatter(self.formatter)
         self._target.emit(record)
 
