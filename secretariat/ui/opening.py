@@ -244,12 +244,12 @@ class Opening(QObject):
         def work(_progress: Progress) -> Path | SecretariatError:
             from secretariat.store.restoring import restore_backup, take_out
 
-            # Closing makes a backup and thins the old ones out, perhaps this one: it is put aside before.
             aside = passing(passing_folder("looks") / f"restore{SUFFIX}")
             try:
                 try:
                     take_out(backup, aside)
-                finally:  # also when it is damaged: the file is opened again, and gets a new backup at once
+                    app.let_go()  # what is given up is kept beside the file: as a backup it would thin this one out
+                finally:  # when the backup is damaged: the file is opened again, and gets a new backup at once
                     with suppress(EnvironmentFault):  # a damaged file gets none; it is kept beside the restored one
                         app.close()
                 return restore_backup(aside, file, now=window.context.local(app.clock.now())) or file

@@ -189,8 +189,8 @@ def test_windows_that_close_in_the_same_second_all_make_their_backup(
     for window in windows:
         window.join()
     assert not faults
-    close(3)  # each leaves its own in place; the next backup takes the earlier ones away
-    assert [each.made_at.second for each in list_backups(file)] == [3]
+    close(3)  # each leaves its own in place; the next backup takes those away that are not the first of their hour
+    assert [each.made_at.second for each in list_backups(file)] == [3, 1]
 
 
 def test_an_error_that_is_logged_shows_no_personal_data(empty_file: Path, tmp_path: Path) -> None:
