@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 from PySide6.QtCore import QObject, Signal
 
+from secretariat.association.rules.codes import begins_code
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.pause import pause
@@ -15,6 +16,7 @@ GAP_MS = 2_000
 
 _PUT_OFF_MS = 700
 _SHORTEST_NAME = 3
+_LONGEST_UNKNOWN = 5  # « capro », « perri »: the letters of a stranger's name up to the first that is no key
 
 TakeBack = Callable[[], object]
 
@@ -38,15 +40,19 @@ class Spelling(QObject):
     def spell(self, letter: str, *, is_key: bool, is_roll_call: bool) -> bool:
         """Whether this letter makes a word of the last ones; what they did is then taken back.
 
-        In a roll call keys follow one another without end: only those that begin a name belong to it.
+        In a roll call keys follow one another without end: only a letter that is none makes a word of them. In
+        doubt one key too many is taken back: it is pressed again, where one too few would stand as a false answer.
         """
+        if letter.isupper() and self._typed[-1:].islower():  # a card after a key: no word goes on in capitals
+            self.end()
         word = self._typed + letter
         is_name = not is_roll_call and len(word) >= _SHORTEST_NAME and self._begins_name(word)
         if is_key and self._waiting is None and not is_name:
             return False
-        starts = (at for at in range(len(self._typed)) if self._begins_name(word[at:]))
-        last = len(self._typed) if self._begins_name(letter) else max(len(self._typed) - 1, 0)
-        start = next(starts, last if is_roll_call else 0)
+        ends = [word[at:] for at in range(len(self._typed))]
+        codes = (end for end in ends if end.isupper() and begins_code(end))
+        name = max(next(filter(self._begins_name, ends), ""), word[-_LONGEST_UNKNOWN:], key=len)
+        start = len(word) - len(next(codes, name))
         for take_back in reversed(self._take_backs[start:]):
             take_back()
         self._waiting = None

@@ -217,7 +217,7 @@ def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
     page.show_record(sample.meeting_id)
     page.go("attend")
     view = page.attendance
-    for name in ("perdue", "doyenne", "abeille", "dupont", "roux"):
+    for name in ("perdue", "doyenne", "abeille", "dupont", "perrier", "adam", "roux"):
         view.search.clear()
         hands.wait(300)
         view.table.select_id(view.model.shown_rows()[0].id)

@@ -144,3 +144,42 @@ def test_hands_that_were_counted_are_no_secret_ballots(assembly: Held, hands: Ha
     sheet = assembly.app.voting.vote_sheet(resolution)
     assert (sheet.resolution.method, sheet.tally.total) == (VoteMethod.SECRET, 0)
     assert not assembly.page.vote.proclaim.isEnabled()
+
+
+@pytest.mark.parametrize("method", [None, VoteMethod.ROLL_CALL])
+def test_counting_goes_on_around_a_scanned_card(assembly: Held, hands: Hands, method: VoteMethod | None) -> None:
+    page, resolution, late = assembly.page, sit(assembly, hands, method), assembly.people["Abeille"]
+    hands.press("Return")
+    hands.type("c" if method else "c1c")
+    called = page.vote.voters.list.current_id()
+    hands.type(code(assembly, page.finder.elector(late).number))
+    hands.press("Return")
+    assert page.vote.voters.list.current_id() == called
+    hands.type("a" if method else "a1")
+    hands.wait(GAP_MS)
+    tally = assembly.app.voting.vote_sheet(resolution).tally
+    assert (page.live.is_there(late), tally.against_count, tally.total) == (True, 1, 2)
+
+
+def test_the_name_of_a_stranger_answers_for_nobody_in_a_roll_call(assembly: Held, hands: Hands) -> None:
+    resolution = sit(assembly, hands, VoteMethod.ROLL_CALL)
+    hands.press("Return")
+    hands.type("capron")
+    assert assembly.app.voting.vote_sheet(resolution).tally.total == 0
+
+
+def test_a_count_that_is_typed_while_the_vote_opens_is_that_count(assembly: Held, hands: Hands) -> None:
+    sit(assembly, hands)
+    with hands.slow_computer():
+        hands.type("p2c1")
+    assert [box.value for box in assembly.page.vote.boxes.values()][:2] == [2, 1]
+
+
+def test_a_card_that_is_scanned_into_a_note_arrives_and_the_note_goes_on(assembly: Held, hands: Hands) -> None:
+    sit(assembly, hands)
+    page, late = assembly.page, assembly.people["Abeille"]
+    page.new_record()
+    for typed in ("Il " + code(assembly, page.finder.elector(late).number), "dit"):
+        hands.type(typed)
+        hands.press("Return")
+    assert (page.live.is_there(late), [each.text for each in page.live.sheet.notes]) == (True, ["Il dit"])

@@ -135,6 +135,12 @@ def is_code(text: str) -> bool:
     return any(_BEGINNING.match(spelled) for spelled in _spellings(text.strip()))
 
 
+def split_code(text: str) -> tuple[str, str]:
+    """What stood in a field, and the code that was scanned behind it; that is empty where none was."""
+    start = len(text) - min((len(each) for each in _spellings(text) if _BEGINNING.match(each)), default=0)
+    return text[:start], text[start:]
+
+
 def begins_code(text: str) -> bool:
     """Whether a text is a code, or may still become one while a scanner types it."""
     typed = text.strip()

@@ -168,7 +168,13 @@ class AttendanceView(MeetingPart):
         if presence is Presence.REPRESENTED and not self.holder.text().strip():
             self._spelling.put_off(letter, partial(self.mark, presence))
         else:
-            self._spelling.note(letter, way_back(self._context, self))
+            undo, line = way_back(self._context, self), self.table.currentIndex().row()
+
+            def take_back() -> None:
+                undo()
+                self.table.selectRow(line)
+
+            self._spelling.note(letter, take_back)
             self.mark(presence)
 
     def _begins_name(self, text: str) -> bool:
@@ -199,7 +205,8 @@ class AttendanceView(MeetingPart):
             each.votes for each in rows if each.presence in (Presence.PRESENT, Presence.REMOTE, Presence.REPRESENTED)
         )
         title = self.header.subtitle.text().split(" · ")[0]
-        self.header.subtitle.setText(f"{title} · {ngettext('{count} vote', '{count} votes', votes)}")
+        counted = ngettext("{count} vote", "{count} votes", votes)
+        self.header.subtitle.setText(f"{title} · {counted}")
 
     def _filter(self, key: str) -> None:
         there = (Presence.PRESENT, Presence.REMOTE, Presence.REPRESENTED)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QEvent, Qt
+from PySide6.QtCore import QCoreApplication, QEvent, Qt
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
@@ -52,6 +52,7 @@ class SittingPage(Page):
         self.points: tuple[Point, ...] = ()
         self.current = ""
         self.focus_when_read = False
+        self.held_keys: list[QKeyEvent] | None = None
         self.heard = 0  # the last action of this seat; its notice comes before its answer
         self.screen_window: RoomScreen | None = None
         self.actions_of = SittingActions(self)
@@ -124,7 +125,7 @@ class SittingPage(Page):
         focus = self.focusWidget()
         if self.presence.door.is_busy:
             self.presence.door.end_departure()
-        elif self.centre.leave_aside():
+        elif self.presence.door.give_back() or self.centre.leave_aside():
             return
         elif isinstance(focus, (QLineEdit, QPlainTextEdit)) and self.live is not None and self.live.is_open:
             self.take_focus()
@@ -182,6 +183,14 @@ class SittingPage(Page):
             arrival = self.presence.door.arrival.field
             if not (self.focusWidget() is arrival and arrival.text()):  # the rest of a name would be keys of the vote
                 self.take_focus()
+            held, self.held_keys = self.held_keys or [], None
+            for key in held:
+                QCoreApplication.sendEvent(self.focusWidget() or self, key)
+
+    def hold_keys(self) -> None:
+        """A vote is being opened: what is typed meanwhile waits until its counts have the cursor."""
+        self.held_keys = []
+        self.setFocus()
 
     def _part_quorum(self, read: Read) -> QuorumNow | None:
         point = self.point()

@@ -257,6 +257,7 @@ class PersonPicker(QWidget):
         self.finder = Finder(())
         self.most_lines = 5
         self.takes_forms = False
+        self.has_keys = True  # a digit picks an answer
         self.keep: Callable[[int], bool] | None = None
         self.last: Callable[[], Collection[int]] = frozenset
         self.describe: Callable[[Elector], PersonLine] = plain_line
@@ -286,7 +287,7 @@ class PersonPicker(QWidget):
         found = self.found()
         lines = [self.describe(each) for each in found]
         keyed = [
-            line if at >= SHOWN else _with_key(line, str(at + 1) if len(lines) > 1 else "")
+            line if at >= SHOWN or not self.has_keys else _with_key(line, str(at + 1) if len(lines) > 1 else "")
             for at, line in enumerate(lines)
         ]
         self.answers.show_lines(keyed)
@@ -314,7 +315,7 @@ class PersonPicker(QWidget):
     def _takes(self, digit: int) -> bool:
         text = self.field.text()
         typed = f"{text}{digit}"
-        if not text or begins_code(typed):
+        if not text or not self.has_keys or begins_code(typed):
             return False
         return not self.finder.is_number_so_far(typed) and digit <= len(self.answers.lines())
 

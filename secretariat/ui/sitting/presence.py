@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
+from shiboken6 import isValid
 
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _, ngettext
@@ -140,6 +141,7 @@ class DoorPanel(Panel):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("surface", margins=(16, 10, 16, 8), spacing=8, parent=parent)
         self._undoes = 0
+        self._lender: QWidget | None = None  # what had the cursor when an arrival was begun there
         self._live: LiveSitting | None = None
         self._finder = Finder(())
         self._leaving: int | None = None
@@ -167,6 +169,7 @@ class DoorPanel(Panel):
     def _connect(self) -> None:
         self.arrival.picked.connect(self._arrive)
         self.arrival.nobody.connect(self._say_nobody)
+        self.arrival.nobody.connect(self.give_back)
         self.arrival.field.textEdited.connect(self._begin_looking)
         self.arrival.answers.selectionModel().currentChanged.connect(lambda *_places: self._offer_correction())
         self.correction.begun.connect(self._ask_reason)
@@ -203,6 +206,7 @@ class DoorPanel(Panel):
 
     def begin_arrival(self) -> None:
         """F2."""
+        self._lender, self.arrival.has_keys = None, True
         self.end_departure()
         self.arrival.field.setFocus()
         self.arrival.field.selectAll()
@@ -210,9 +214,25 @@ class DoorPanel(Panel):
     def begin_with(self, text: str) -> bool:
         """A name or a code was begun elsewhere and goes on here; false once the door is closed."""
         if self.isEnabled():
+            lender = self.window().focusWidget()
             self.begin_arrival()
+            self._lender, self.arrival.has_keys = lender, False  # « A2 » may still be meant as a count
             self.arrival.field.insert(text)
         return self.isEnabled()
+
+    def scan(self, code: str) -> None:
+        """A whole code was scanned into another field."""
+        if self.begin_with(code):
+            self.arrival.field.entered.emit(False)
+
+    def give_back(self) -> bool:
+        """Put the cursor back where an arrival was begun without F2, so that counting goes on; whether there is one."""
+        lender, self._lender, self.arrival.has_keys = self._lender, None, True
+        if lender is None or not isValid(lender) or not lender.isVisible():
+            return False
+        self.arrival.clear()
+        lender.setFocus()
+        return True
 
     def take_focus(self) -> None:
         """What the window asks of a search field."""
@@ -302,6 +322,7 @@ class DoorPanel(Panel):
         else:
             self.arrives.emit(party_id, mode, self._finder.card_number(self.arrival.field.text()))
         self.arrival.clear()
+        self.give_back()
         elector = live.elector(party_id)
         # Who came in without a vote may still pay at the door.
         self.correction.offer_for(elector)

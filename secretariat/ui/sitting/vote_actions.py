@@ -34,18 +34,25 @@ class VoteActions:
         self._app = page.app
 
     def open_vote(self, resolution_id: int) -> None:
-        def opened(_none: object) -> None:
-            self._page.focus_when_read = True
+        page = self._page
 
-        self._do(lambda: self._app.voting.open_vote(resolution_id), then=opened)
+        def read() -> None:
+            page.focus_when_read = True
+            page.load()
+
+        page.hold_keys()
+        act(self._context, lambda _progress: self._app.voting.open_vote(resolution_id), owner=page).ended.connect(read)
 
     def way_back(self) -> Callable[[], None]:
         """What undoes all that is asked from now on, counts that still wait to be recorded included."""
         undo = way_back(self._context, self._page)
+        called = self._page.vote.voters.list
+        line = called.currentIndex().row()
 
         def take_back() -> None:
             self._page.vote.keep_now()
             undo()
+            called.choose_line(line)
 
         return take_back
 

@@ -33,6 +33,7 @@ def connect(page: SittingPage) -> None:
     page.agenda.chosen.connect(page.choose_point)
     page.agenda.notes.kept.connect(actions.take_note)
     page.agenda.notes.field.textChanged.connect(page.keep_draft)
+    page.agenda.notes.scanned.connect(page.presence.door.scan)
     page.agenda.notes.left.connect(page.take_focus)
     page.agenda.add_asked.connect(actions.begin_resolution)
     page.centre.written.connect(actions.add_resolution)

@@ -17,7 +17,7 @@ from secretariat.meetings.rules import Ballot, MeetingState, Part
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveResolution
-from secretariat.meetings.voting.records import Election, Resolution
+from secretariat.meetings.voting.records import Election, NamedVote, Resolution, VoteCount
 from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.majority import MajorityRule, fraction_text
 from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
@@ -233,9 +233,11 @@ def change_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, met
     """Vote another way, from nothing: hands that were counted are no ballots. What was cast in advance stays."""
     refuse_method(unit, meeting, resolution, method)
     if method is not resolution.method:
-        for count in reads.count_records(unit.session, resolution.id):
-            if count.counted_as not in ADVANCE:
-                unit.delete(count)
+        counts, named = reads.count_records(unit.session, resolution.id), reads.named_votes(unit.session, resolution.id)
+        cast: list[VoteCount | NamedVote] = [*counts, *named.values()]
+        for each in cast:
+            if each.counted_as not in ADVANCE:
+                unit.delete(each)
     resolution.method = method
 
 
