@@ -197,10 +197,11 @@ class Writing(Place):
 
 @dataclass(frozen=True)
 class WritingToMembers(Writing):
-    """A letter to members; ``kind`` is the name of its wording."""
+    """A letter to members; ``kind`` is the name of its wording, ``draft`` tells those apart that name nobody."""
 
     party_ids: tuple[int, ...] = ()
     kind: str = "letter"
+    draft: str = ""
 
 
 @dataclass(frozen=True)

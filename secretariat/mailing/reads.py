@@ -64,10 +64,10 @@ def mailings(session: Session, search: str = "", mailing_id: int | None = None) 
     )
 
 
-def mailing_ids(session: Session) -> frozenset[int]:
-    """The ids of those that :func:`mailings` lists."""
+def held_back(session: Session) -> frozenset[int]:
+    """The ids of the mailings of which no message stands."""
     stands = exists().where(Message.mailing_id == Mailing.id, _stands())
-    return frozenset(session.scalars(select(Mailing.id).where(stands)))
+    return frozenset(session.scalars(select(Mailing.id).where(~stands)))
 
 
 def _written_to(session: Session, words: Iterable[str]) -> frozenset[int]:

@@ -97,7 +97,7 @@ def test_a_letter_that_is_held_back_comes_back_although_the_next_was_begun(offic
     office.write("Oups")
     office.send()
     office.go(Writing())
-    assert "Oups" not in office.desk.text.body
+    assert ("Oups" in office.desk.text.body, office.desk.readers.all) == (False, {})
     office.window.undo()
     office.hands.wait(300)
     office.assert_whole("Oups")
@@ -108,13 +108,12 @@ def test_a_letter_that_is_held_back_from_the_outbox_is_begun_again_and_can_be_di
     office.write("Oups")
     office.send()
     outbox = office.window.context.opened.outbox
-    outbox.take_back(max(outbox.mailing_ids()))
+    outbox.take_back(outbox.mailings()[0].id)
     office.choose(0)
     office.assert_whole("Oups")
     office.desk.leave()
     office.choose(-1)
-    office.go(WritingToMembers())
-    assert "Oups" not in office.desk.text.body
+    assert not office.window.current_page().begun.button.isVisible()
 
 
 def test_another_model_changes_the_text_and_ticks_no_file_again(office: Office) -> None:
@@ -160,3 +159,12 @@ def test_what_leaves_can_be_stopped_although_older_drafts_wait(office: Office) -
     write_to(office.window.context.opened, Channel.EMAIL, title="Urgent")
     office.go(Mail())
     assert any("Urgent" in each.text() for each in office.window.current_page().card.findChildren(QLabel))
+
+
+def test_two_letters_are_begun_side_by_side(office: Office) -> None:
+    for words in ("Premier", "Second"):
+        office.write(words)
+    assert "Premier" not in office.desk.text.body
+    for line, words in enumerate(("Premier", "Second")):
+        office.choose(line)
+        office.assert_whole(words)

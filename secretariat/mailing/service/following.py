@@ -131,10 +131,10 @@ class FollowingActions(OutboxPart):
             raise WrongDay(N_("This day is still to come: say it once it has happened."))
         return on or today
 
-    def mailing_ids(self) -> frozenset[int]:
-        """The ids of all mailings; one that was held back whole is not among them."""
+    def held_back(self) -> frozenset[int]:
+        """The ids of the mailings that were held back whole."""
         with self._store.read() as unit:
-            return reads.mailing_ids(unit.session)
+            return reads.held_back(unit.session)
 
     def take_report(self, content: bytes) -> MessageRow | None:
         """Read a failure report: the message that it speaks of, now refused; nothing when it quotes none of ours."""

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from uuid import uuid4
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
@@ -13,7 +14,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
-from secretariat.directory.places import OneMember, PageBefore, Place, Writing
+from secretariat.directory.places import OneMember, PageBefore, Place, Writing, WritingToMembers
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.mailing import desk_drafts
@@ -86,6 +87,8 @@ class WritingPage(LettersPage):
     def go_to(self, place: Place) -> None:
         """Write to whom a place says; what was changed there before is still as it was."""
         if isinstance(place, Writing) and (place != self.place or self.text is None):
+            if type(place) is Writing:  # « Écrire » begins another letter each time
+                place = WritingToMembers(draft=uuid4().hex)
             self.begin(place, reading(place))
         self.list.table.setFocus()
 
@@ -154,7 +157,7 @@ class WritingPage(LettersPage):
     def _show(self, found: Opened) -> None:
         text = found.text
         drafts, before = self.context.drafts, self.text
-        desk_drafts.bring_back(drafts, found.mailing_ids)
+        desk_drafts.bring_back(drafts, found.held_back)
         kept = drafts.get(desk_drafts.name_of(self.place, text)) or {}
         if before is None and kept.get("added") and not self.added:
             self.added = tuple(kept["added"])
@@ -205,8 +208,8 @@ class WritingPage(LettersPage):
             names = [each.addressee.name for each in self.readers.chosen()]
             whom = names[0] if len(names) == 1 else ngettext("{count} reader", "{count} readers", len(names))
             kept |= {"members": desk_drafts.named_readers(self.place), "added": list(self.added), "kind": text.kind,
-                     "title": f"{text.known_as} · {whom}"}
-        self.context.drafts.keep(self.draft_name(), kept)
+                     "title": f"{text.known_as} · {whom}", "draft": getattr(self.place, "draft", "")}
+        desk_drafts.keep(self.context.drafts, self.draft_name(), kept)
 
     def leave_sent(self, mailing_id: int) -> Callable[[], object]:
         """Back to the page one came from; the next text begins anew."""

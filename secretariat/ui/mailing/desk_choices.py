@@ -11,11 +11,12 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 
 from secretariat.base.i18n import _
-from secretariat.directory.places import Writing, WritingToGuests, WritingToMembers
+from secretariat.directory.places import WritingToGuests, WritingToMembers
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rows import File
 from secretariat.ui.act import act
 from secretariat.ui.mailing.desk_compose import enclosures, read_file
+from secretariat.ui.mailing.desk_drafts import has_words
 from secretariat.ui.mailing.desk_origins import may_add, reading
 from secretariat.ui.mailing.desk_readers import Ways
 
@@ -51,8 +52,8 @@ class Choices(QObject):
         """Write another text to the same readers."""
         desk = self._desk
         desk.keep_draft()
-        if type(desk.place) is Writing:
-            desk.place = WritingToMembers()
+        if not has_words(desk.context.drafts, desk.draft_name()):
+            desk.context.drafts.forget(desk.draft_name())  # its readers go on to the other text
         if isinstance(desk.place, (WritingToMembers, WritingToGuests)):
             desk.place = replace(desk.place, kind=kind)
             desk.read = reading(desk.place)

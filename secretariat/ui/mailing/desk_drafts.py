@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Iterable
 from functools import partial
 from hashlib import sha256
 
@@ -16,7 +16,7 @@ from secretariat.ui.drafts import Draft, Drafts
 from secretariat.ui.widgets.basics import button, set_shown
 from secretariat.ui.widgets.plain import PlainMenu
 
-_LAST_SENT = "writing-sent"
+_SENT, _MOST_SENT = "writing-sent:", 10
 
 
 def named_readers(place: Place | None) -> list[int]:
@@ -27,7 +27,7 @@ def named_readers(place: Place | None) -> list[int]:
 def name_of(place: Place | None, text: Correspondence) -> str:
     """The name of a draft: what was written for one member is never offered for another."""
     name, ids = f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}", named_readers(place)
-    return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}" if ids else name
+    return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}" if ids else name + getattr(place, "draft", "")
 
 
 def typed_name(name: str) -> str:
@@ -35,23 +35,36 @@ def typed_name(name: str) -> str:
     return f"{name}:typed"
 
 
+def has_words(drafts: Drafts, name: str) -> bool:
+    """Whether anything was written in a draft, kept or only typed."""
+    return bool((drafts.get(name) or {}).get("text") or drafts.get(typed_name(name)))
+
+
+def keep(drafts: Drafts, name: str, draft: Draft) -> None:
+    """Keep a draft, but for a letter to nobody that says nothing."""
+    if draft.get("draft") and not (draft["added"] or draft["text"] or drafts.get(typed_name(name))):
+        drafts.forget(name)
+    else:
+        drafts.keep(name, draft)
+
+
 def set_aside(drafts: Drafts, name: str, mailing_id: int) -> None:
-    """A draft became a mailing. The last one with words of its own is kept: the mailing may yet be held back."""
-    draft = drafts.get(name) or {}
+    """A draft became a mailing. The last ones with words of their own are kept: a mailing may yet be held back."""
+    draft, sent = drafts.get(name) or {}, f"{_SENT}{mailing_id}"
+    for old in (name, sent, *[each for each in drafts.names() if each.startswith(_SENT)][: 1 - _MOST_SENT]):
+        drafts.forget(old)
     if draft.get("text"):
-        drafts.keep(_LAST_SENT, {"name": name, "draft": draft, "mailing": mailing_id})
-    drafts.forget(name)
+        drafts.keep(sent, {"name": name, "draft": draft})
 
 
-def bring_back(drafts: Drafts, mailing_ids: Container[int]) -> None:
-    """Make a draft again of the last mailing if it is not among these any more, unless another text has its place."""
-    sent = drafts.get(_LAST_SENT)
-    if sent is not None and sent["mailing"] not in mailing_ids:
-        there = (drafts.get(sent["name"]) or {}).get("text")
-        if not there:
-            drafts.keep(sent["name"], sent["draft"])
-        if not there or there == sent["draft"]["text"]:
-            drafts.forget(_LAST_SENT)
+def bring_back(drafts: Drafts, held_back: Iterable[int]) -> None:
+    """Make drafts again of these mailings; one whose place another text has taken waits until that is gone."""
+    for name in (f"{_SENT}{each}" for each in held_back):
+        if (sent := drafts.get(name)) is not None:
+            there = (drafts.get(sent["name"]) or {}).get("text")
+            if not there or there == sent["draft"]["text"]:
+                drafts.keep(sent["name"], sent["draft"])
+                drafts.forget(name)
 
 
 class BegunLetters:
@@ -64,9 +77,9 @@ class BegunLetters:
         self.button.setMenu(self._menu)
         self.button.hide()
 
-    def follow(self, mailing_ids: Container[int]) -> None:
+    def follow(self, held_back: Iterable[int]) -> None:
         """The mailings changed: one that was held back is a letter begun again."""
-        bring_back(self._context.drafts, mailing_ids)
+        bring_back(self._context.drafts, held_back)
         self.show()
 
     def show(self) -> None:
@@ -75,11 +88,11 @@ class BegunLetters:
         begun = {
             name: draft
             for name in drafts.names()
-            if "members" in (draft := drafts.get(name) or {}) and (draft.get("text") or drafts.get(typed_name(name)))
+            if "members" in (draft := drafts.get(name) or {}) and (draft["added"] or has_words(drafts, name))
         }
         self._menu.clear()
         for draft in begun.values():
-            place = WritingToMembers(tuple(draft["members"]), draft["kind"])
+            place = WritingToMembers(tuple(draft["members"]), draft["kind"], draft["draft"])
             self._menu.addAction(draft["title"], partial(self._context.go_to, place))
         self._menu.addSeparator()
         for name, draft in begun.items():

@@ -93,13 +93,13 @@ class Opened:
     association: AssociationSheet
     members: tuple[PayerRow, ...]
     untyped: tuple[Account, ...]
-    mailing_ids: frozenset[int]
+    held_back: frozenset[int]
 
     @classmethod
     def of(cls, app: Application, text: Correspondence) -> Opened:
         """Read beside a text what stands around it."""
-        readers, written = readers_of(text.addressees), app.outbox.mailing_ids()
-        return cls(text, readers, app.association.sheet(), app.dues.payers(), untyped(app), written)
+        readers, held_back = readers_of(text.addressees), app.outbox.held_back()
+        return cls(text, readers, app.association.sheet(), app.dues.payers(), untyped(app), held_back)
 
 
 def untyped(app: Application) -> tuple[Account, ...]:

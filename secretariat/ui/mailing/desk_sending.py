@@ -60,7 +60,7 @@ class Sending(QObject):
             preview_print(
                 self._context, desk, lambda target, progress: text.write_pages(target, chosen, keys, progress),
                 title=ngettext("Proof of {count} letter", "Proof of {count} letters", len(chosen)),
-                file_name=f"{_('Proof')} {text.known_as}.pdf", waiting=_("Writing the messages"),
+                file_name=_("Proof") + f" {text.known_as}.pdf", waiting=_("Writing the messages"),
             )  # fmt: skip
 
     def send(self) -> None:

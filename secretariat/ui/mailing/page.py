@@ -70,7 +70,7 @@ class MailPage(Page):
         self.tabs.chosen.connect(lambda _key: self._show_part())
         self.setLayout(column(self.tabs, (self._parts, 1), spacing=0))
         self.live = Live(self, context, self._read, self._show)
-        Live(self, context, lambda app: app.outbox.mailing_ids(), self.begun.follow)
+        Live(self, context, lambda app: app.outbox.held_back(), self.begun.follow)
         self._connect()
 
     def _build_bar(self) -> None:
