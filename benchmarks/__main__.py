@@ -79,4 +79,5 @@ def _rounded(result: Result) -> dict[str, object]:
 
 
 if __name__ == "__main__":
+    sys.stdout.reconfigure(encoding="utf-8")  # type: ignore[union-attr]  # a pipe of Windows has no « ✓ »
     sys.exit(main())

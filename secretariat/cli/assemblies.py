@@ -205,7 +205,7 @@ def list_decisions(context: CommandContext, arguments: Any) -> None:
                 " ".join(row.text.split()),
                 row.responsible,
                 short_date(row.due_on) if row.due_on else "",
-                f"{_(row.state.label)}, {_('late')}" if row.is_late else _(row.state.label),
+                _(row.state.label) + ", " + _("late") if row.is_late else _(row.state.label),
             )
             for row in rows
         ],

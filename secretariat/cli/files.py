@@ -194,7 +194,7 @@ def show_history(context: CommandContext, arguments: Any) -> None:
                 row.id,
                 f"{short_date(row.at.astimezone(zone).date())} {time_text(row.at.astimezone(zone).time())}",
                 row.actor,
-                _told(row.kind, row.label) + (f" ({_('undone')})" if row.is_undone else ""),
+                _told(row.kind, row.label) + (" (" + _("undone") + ")" if row.is_undone else ""),
             )
             for row in rows
         ],

@@ -162,7 +162,7 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges):
         self._rule.show()
         self._day = None
         self.header.show_association(name, year, is_demonstration=is_demonstration)
-        mark = f" ({_('Demonstration')})" if is_demonstration else ""
+        mark = " (" + _("Demonstration") + ")" if is_demonstration else ""
         self.setWindowTitle(f"{name}{mark} — Secrétariat")
         self.settings.remember_file(app.store.target)
         self.settings.save()

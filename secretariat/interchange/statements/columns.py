@@ -276,7 +276,8 @@ class Judge:
     def _shown(self, at: int) -> str:
         """A column as the user finds it: its header, or its place, and what it holds."""
         header = self._headers[at] if self._headers else ""
-        return f"{header or _('Column {number}', number=at + 1)} ({', '.join(self._columns[at][:_SHOWN])}…)"
+        name = header or _("Column {number}", number=at + 1)
+        return f"{name} ({', '.join(self._columns[at][:_SHOWN])}…)"
 
 
 def _no_statement() -> UnreadableFile:

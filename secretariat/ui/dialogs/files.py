@@ -89,9 +89,9 @@ def file_dialog(
     dialog = QFileDialog(parent or QApplication.activeWindow(), title, str(resource("theme")))
     if sys.platform.startswith("linux"):
         dialog.setOption(QFileDialog.Option.DontUseNativeDialog)
-        # The two that Qt's own catalogue leaves in English.
-        dialog.setLabelText(QFileDialog.DialogLabel.LookIn, _("Folder:"))
-        dialog.setLabelText(QFileDialog.DialogLabel.FileType, _("Kind:"))
+    # The two that Qt's own catalogue leaves in English.
+    dialog.setLabelText(QFileDialog.DialogLabel.LookIn, _("Folder:"))
+    dialog.setLabelText(QFileDialog.DialogLabel.FileType, _("Kind:"))
     icons = PlainIcons()
     dialog.setIconProvider(icons)
     dialog.destroyed.connect(lambda _dialog=None, kept=icons: None)  # Qt does not keep it

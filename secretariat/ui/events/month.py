@@ -357,7 +357,8 @@ class MonthView(QWidget):
         menu = PlainMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         for entry in self.entries_on(day):
-            action = menu.addAction(f"{entry.hour or _('day')}   {entry.title}")
+            when = entry.hour or _("day")
+            action = menu.addAction(f"{when}   {entry.title}")
             action.triggered.connect(lambda _checked=False, chosen=entry.id: self.entry_chosen.emit(chosen))
         menu.popup(place)
 

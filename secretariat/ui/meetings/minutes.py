@@ -165,7 +165,8 @@ class MinutesView(MeetingPart):
         if sheet is None:
             return
         self.keep()
-        name = f"{sheet.today.isoformat()} {_('Minutes {reference}', reference=sheet.reference)}.pdf"
+        called = _("Minutes {reference}", reference=sheet.reference)
+        name = f"{sheet.today.isoformat()} {called}.pdf"
         target = self._context.ask_save(self, _("Export as PDF"), name, pdf_kinds())
         if target is None:
             return

@@ -107,7 +107,7 @@ class SealsView(MeetingPart):
 
         preview_print(
             self._context, self, work, title=_("Register of minutes"),
-            file_name=f"{self._context.today().isoformat()} {_('Register of minutes')}.pdf",
+            file_name=f"{self._context.today().isoformat()} " + _("Register of minutes") + ".pdf",
             waiting=_("Writing the list"),
         )  # fmt: skip
 

@@ -209,7 +209,7 @@ class MemberActions(QObject):
     def export_records(self, rows: Sequence[MemberRow]) -> None:
         """Write all that is known of members, for a mail merge or another program."""
         context, directory, ids = self.page.context, self.page.app.directory, {row.id for row in rows}
-        name = safe_file_name(f"{_('Members')} {context.today().isoformat()}.xlsx")
+        name = safe_file_name(_("Members") + f" {context.today().isoformat()}.xlsx")
         kinds = (*table_kinds(), (_("Contact cards"), "*.vcf"))
         target = context.ask_save(self.page, _("Export whole records"), name, kinds)
         if target is not None:
