@@ -91,6 +91,8 @@ def calendar_year(text: str) -> int:
 
 def whole_number(text: str) -> int:
     """A number from 1 as it is typed; anything else is a wrong use of the command."""
+    if text.isdigit() and len(text) > 9:  # what a database's integer always holds
+        raise argparse.ArgumentTypeError(_("a number of nine digits at most is expected"))
     if not (text.isascii() and text.isdigit() and int(text) > 0):
         raise argparse.ArgumentTypeError(_("a whole number above zero is expected"))
     return int(text)

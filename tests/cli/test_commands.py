@@ -286,6 +286,13 @@ def test_what_is_no_number_is_a_wrong_use(run: Run, command: tuple[str, ...]) ->
     assert "un nombre entier supérieur à zéro est attendu" in ran.err
 
 
+@pytest.mark.parametrize("command", [("undo",), ("history", "--limit"), ("mail", "show"), ("demo", "--members")])
+def test_a_number_that_no_file_can_hold_is_a_wrong_use(run: Run, command: tuple[str, ...]) -> None:
+    ran = run(*command, "9" * 30)
+    assert ran.code == 2
+    assert "un nombre de neuf chiffres au plus est attendu" in ran.err
+
+
 def test_a_payment_that_exceeds_the_dues_names_the_option_that_keeps_the_rest(run: Run, demo: Path) -> None:
     rows = json.loads(run("--db", demo, "members", "list", "--json").out)
     late = next(row for row in rows if row["standing"] == "late" and row["status"] == "active")
