@@ -38,7 +38,7 @@ from secretariat.meetings.writing.rules.numbers import (
     year_in_letters,
 )
 from secretariat.meetings.writing.rules.people import Named, named, of
-from secretariat.meetings.writing.rules.quorum import quorum_rule
+from secretariat.meetings.writing.rules.quorum import quorum_numbers, quorum_rule
 from secretariat.meetings.writing.rules.votes import resolution_blocks, result_sentence
 from secretariat.members.rules import Channel, Gender
 
@@ -538,3 +538,12 @@ def test_an_organisation_agrees_as_a_man_does() -> None:
 )
 def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_strict: bool, rule: str) -> None:
     assert quorum_rule(replace(QUORUM, fraction=fraction, is_strict=is_strict)) == f"Le quorum est fixé {rule}."
+
+
+@pytest.mark.parametrize(("by_votes", "with_proxies", "said"), [
+    (False, False, "présent"), (False, True, "présent ou représenté"),
+    (True, False, "voix présente"), (True, True, "voix présente ou représentée"),
+])  # fmt: skip
+def test_one_alone_in_the_room_is_in_the_singular(by_votes: bool, with_proxies: bool, said: str) -> None:
+    alone = replace(LOST, counted=1, counts_votes=by_votes, counts_represented=with_proxies)
+    assert quorum_numbers(alone).startswith(f"1 {said} sur 178")

@@ -181,7 +181,8 @@ class Figures(QWidget):
         self.assembly.set_figure(left, sentence, tone)
         parts = (
             BarPart(
-                value=figures.present_count, token="info_fill", text=_("{count} present", count=figures.present_count)
+                value=figures.present_count, token="info_fill",
+                text=ngettext("{count} present", "{count} present", figures.present_count),
             ),
             BarPart(
                 value=figures.proxy_weight,

@@ -25,14 +25,18 @@ def quorum_rule(quorum: QuorumFact) -> str:
 
 def quorum_numbers(quorum: QuorumFact) -> str:
     """« 39 présents ou représentés sur 178, pour 45 requis »."""
-    values = {"there": quorum.counted, "base": quorum.base, "threshold": quorum.threshold or 0}
+    count, values = quorum.counted, {"base": quorum.base, "threshold": quorum.threshold or 0}
     if quorum.counts_votes:
         if quorum.counts_represented:
-            return _("{there} votes present or represented of {base}, {threshold} required", **values)
-        return _("{there} votes present of {base}, {threshold} required", **values)
+            return ngettext("{count} vote present or represented of {base}, {threshold} required",
+                            "{count} votes present or represented of {base}, {threshold} required", count, **values)
+        return ngettext("{count} vote present of {base}, {threshold} required",
+                        "{count} votes present of {base}, {threshold} required", count, **values)
     if quorum.counts_represented:
-        return _("{there} present or represented of {base}, {threshold} required", **values)
-    return _("{there} present of {base}, {threshold} required", **values)
+        return ngettext("{count} present or represented of {base}, {threshold} required",
+                        "{count} present or represented of {base}, {threshold} required", count, **values)
+    return ngettext("{count} present of {base}, {threshold} required",
+                    "{count} present of {base}, {threshold} required", count, **values)
 
 
 def quorum_again(quorum: QuorumFact, *, is_another: bool = False) -> str:
