@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Callable, Iterator
 from datetime import datetime
 from pathlib import Path
@@ -131,16 +132,18 @@ def test_what_changes_while_an_answer_is_on_its_way_is_asked_for_again(
 
 
 def test_nobody_waits_for_the_answer_of_a_page_that_was_left(context: UiContext, settle: Settle) -> None:
-    view, steps = View(context), list[str]()
+    view, steps, is_left = View(context), list[str](), threading.Event()
     view.show()
 
     def read(app: Application) -> None:
         for step in ("first", "second", "third"):
             steps.append(step)
+            is_left.wait(60)
             app.members.categories()
 
     view.live.ask(read, view.answers.append)
     view.hide()
+    is_left.set()
     settle()
     assert steps != ["first", "second", "third"]
     assert not view.answers
