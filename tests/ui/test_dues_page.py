@@ -700,3 +700,14 @@ def test_calls_are_written_until_they_left_or_their_day_has_passed(
     screen.settle()
     assert screen.page.campaign.card.write.isHidden()
     screen.close()
+
+
+def test_a_form_that_is_asked_for_right_after_its_row_stays(screen: Screen) -> None:
+    """A slow computer hands over ↓ and F2 together; the panel then followed the row, over the form."""
+    view = screen.page.campaign
+    view.list.table.step(1)
+    view.edit_record()
+    screen.settle()
+    assert isinstance(view._split.form(), SideForm)
+    view.step_back()
+    assert view.payment.payer.text().startswith("Caillou & Fils")

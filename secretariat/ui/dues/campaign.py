@@ -284,6 +284,9 @@ class CampaignView(QWidget):
         self.list.table.setFocus()
 
     def _open(self, form: SideForm) -> None:
+        if self._follow.isActive():  # later, it would take the place of the form
+            self._follow.stop()
+            self._follow_current()
         self._split.open_form(form)
         form.closed.connect(self._leave_form)
         form.recorded.connect(self._carry_out)
