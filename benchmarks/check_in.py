@@ -80,12 +80,15 @@ def keys_of(finder: Finder, wanted: Elector, there: frozenset[int]) -> str:
     best = wanted.number + "\n"
     for typed in ways:
         for length in range(1, 8):
-            answers = [each.party_id for each in finder.find(typed[:length], last=there)[:SHOWN]]
+            found = finder.find(typed[:length], last=there)
+            answers = [each.party_id for each in found[:SHOWN]]
             if wanted.party_id in answers:
                 place = answers.index(wanted.party_id)
-                sequence = typed[:length] + ("\n" if place == 0 else str(place + 1))
+                awaited = [each for each in found if each.party_id not in there]
+                by_enter = place == 0 and not finder.shared_name(typed[:length], awaited)
+                sequence = typed[:length] + ("\n" if by_enter else str(place + 1))
                 # A digit goes on with a number that begins so; a user then takes the whole number.
-                if (place == 0 or not finder.is_number_so_far(sequence)) and len(sequence) < len(best):
+                if (by_enter or not finder.is_number_so_far(sequence)) and len(sequence) < len(best):
                     best = sequence
                 break
     return best

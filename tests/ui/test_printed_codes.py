@@ -13,10 +13,15 @@ import zxingcpp
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
+from secretariat.bodies.commands import SaveBody, SaveMandate
+from secretariat.bodies.rules import BodyKind, Function
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.events.rules import RegistrationState
+from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.rules import Presence
+from secretariat.meetings.sitting.service.door import NotExpected
 from secretariat.members.commands import AddContact, NewContact
 from secretariat.ui.context import UiContext
 from secretariat.ui.events.page import EventsPage
@@ -225,3 +230,16 @@ def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
         hands.type(name)
         assert view.search.text() == name
         assert not any(row.presence for row in app.meetings.attendance(sample.meeting_id)), name
+
+
+def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(app: Application, sample: Sample) -> None:
+    abeille, paul = sample.members["Abeille"], NewContact(first_name="Paul", last_name="Martin")
+    app.members.add_contact(AddContact(organisation_id=abeille, contact=paul))
+    person = next(each.person_id for each in app.members.member(abeille).contacts if each.name == "Paul Martin")
+    board = app.bodies.save_body(SaveBody(name="Conseil", kind=BodyKind.BOARD, seats=5))
+    app.bodies.save_mandate(SaveMandate(body_id=board, person_id=person, function=Function.MEMBER, starts_on=app.today))
+    meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(15)))
+    his = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
+    assert app.sitting.bearer_of(meeting, his) == (person, "")
+    with pytest.raises(NotExpected, match="Abeille"):
+        app.sitting.bearer_of(meeting, his[:-3])

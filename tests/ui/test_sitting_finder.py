@@ -135,3 +135,16 @@ def test_only_a_genuine_code_names_its_member(code: str, found: list[int]) -> No
     """EVENTS-04"""
     finder = Finder([elector(1, "Nacelle", "0151"), elector(2, "Zinc", "1510")], CODES)
     assert [each.party_id for each in finder.find(code)] == found
+
+
+@pytest.mark.parametrize(
+    ("typed", "shared"),
+    [("le goff", "Yann Le Goff"), ("dupont", "Anne Dupont"), ("alpha", ""), ("7", ""), ("yves", ""), ("durand", "")],
+)
+def test_a_name_that_two_answers_bear_is_told(typed: str, shared: str) -> None:
+    finder = Finder([
+        elector(1, "Yann Le Goff", "7"), elector(2, "Yann Legoff", "70"), elector(3, "Yves Durand"),
+        elector(4, "Alpha", representative="Anne Dupont"), elector(5, "Alphabet", representative="Anne DUPONT"),
+        elector(6, "Zoé Durand"),
+    ])  # fmt: skip
+    assert finder.shared_name(typed, finder.find(typed)) == shared

@@ -4,15 +4,19 @@
 from __future__ import annotations
 
 from datetime import date
+from itertools import product
 
 import pytest
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.association.rules.codes import card_code
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.members.commands import AddContact, EditMember, NewContact
+from secretariat.ui.sitting.digits import CountField
 from secretariat.ui.sitting.page import SittingPage
+from secretariat.ui.sitting.people import PersonField
 from secretariat.ui.spelling import GAP_MS
 from tests.ui.hands import Hands
 from tests.ui.held_assembly import assembly, come  # noqa: F401  (a fixture)
@@ -183,3 +187,54 @@ def test_a_card_that_is_scanned_into_a_note_arrives_and_the_note_goes_on(assembl
         hands.type(typed)
         hands.press("Return")
     assert (page.live.is_there(late), [each.text for each in page.live.sheet.notes]) == (True, ["Il dit"])
+
+
+@pytest.mark.parametrize("place", ["opening", "officers", "resolution", "correction"])
+def test_no_field_of_a_sitting_keeps_a_card_that_is_scanned_into_it(assembly: Held, hands: Hands, place: str) -> None:
+    """Nor does it lose what stood there, selected or not."""
+    page, late = assembly.page, assembly.people["Abeille"]
+    page.activateWindow()
+    if place != "opening":
+        sit(assembly, hands)
+    door = page.presence.door
+    ways = {"officers": page.show_officers, "resolution": page.actions_of.begin_resolution}
+    if place == "correction":
+        door.correction.offer_for(page.finder.elector(assembly.people["Brume"]))
+        door.correction.begin()
+    ways.get(place, hands.wait)()
+    hands.wait()
+    fields = [each for kind in (QLineEdit, QPlainTextEdit) for each in page.findChildren(kind) if each.isVisible()]
+    fields = [each for each in fields if not isinstance(each, (PersonField, CountField))]
+    assert fields
+    for field, is_selected in product(fields, (False, True)):
+        field.setFocus()
+        field.clear()
+        hands.type("Léa")
+        if is_selected:
+            field.selectAll()
+        hands.type(code(assembly, page.finder.elector(late).number))
+        hands.press("Return")
+        assert (field.text() if isinstance(field, QLineEdit) else field.toPlainText()) == "Léa"
+        assert field.hasFocus()
+        assert page.live.is_there(late)
+        assembly.app.undo()
+        hands.wait()
+
+
+def test_entree_takes_neither_of_two_who_bear_one_name(assembly: Held, hands: Hands) -> None:
+    app, page = assembly.app, assembly.page
+    one, other = (app.members.member(assembly.people[name]) for name in ("Abeille", "Tramontane"))
+    for each in (one, other):
+        app.members.edit_member(EditMember(party_id=each.id, version=each.version, name="Martin Conseil"))
+    page.activateWindow()
+    hands.wait()
+    door = page.presence.door
+    hands.type("martin", into=door.arrival.field)
+    hands.press("Return")
+    assert not page.live.there()
+    assert "Martin Conseil" in door.arrival.said.text()
+    hands.press("Down", "Down", "Return")
+    assert list(page.live.there()) == [other.id]
+    hands.type("martin", into=door.arrival.field)
+    hands.press("Return")  # one of them is in: it is the other
+    assert set(page.live.there()) == {one.id, other.id}

@@ -6,10 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from PySide6.QtCore import QSize, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QTextCursor
+from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractButton, QFrame, QLayout, QPlainTextEdit, QWidget
 
-from secretariat.association.rules.codes import split_code
 from secretariat.base.i18n import _, pgettext
 from secretariat.meetings.rows import AgendaRow
 from secretariat.meetings.rules import Ballot
@@ -216,7 +215,6 @@ class NotesCard(QFrame):
     """The latest note of the point, and the field for another (Ctrl+N)."""
 
     kept = Signal(str)
-    scanned = Signal(str)
     left = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -253,15 +251,8 @@ class NotesCard(QFrame):
         self.field.setVisible(bool(text))
 
     def _keep(self, _text: str) -> None:
-        text, at = self.field.toPlainText(), self.field.textCursor().position()
-        words, code = split_code(text[:at])
-        if code:  # this Entrée was the scanner's: the note goes on
-            self.field.setPlainText(words + text[at:])
-            self.field.moveCursor(QTextCursor.MoveOperation.End)
-            self.scanned.emit(code)
-        else:
-            self.keep_typed()
-            self.left.emit()
+        self.keep_typed()
+        self.left.emit()
 
     def _give_up(self) -> None:
         # What was typed stays in the field for the next Ctrl+N.

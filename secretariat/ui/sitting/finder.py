@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from bisect import bisect_left
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from secretariat.association.rules.codes import (
@@ -128,6 +128,17 @@ class Finder:
         ]
         found.sort()
         return tuple(self._entries[at].elector for _rank, at in found[:limit])
+
+    def shared_name(self, text: str, found: Sequence[Elector]) -> str:
+        """The name by which a text found the first answer, where another bears it too; a number tells them apart."""
+        if not found or self.card_number(text):
+            return ""
+        first, typed = found[0], sorted(search_words(text), key=len, reverse=True)
+        own = [words(first.name)]
+        is_by_own = all(_take(own, piece) for piece in typed)
+        name = first.name if is_by_own else first.representative or first.name
+        borne = {bare_folded(fold(each)) for other in found[1:] for each in (other.name, other.representative)}
+        return name if bare_folded(fold(name)) in borne else ""
 
     def _begun_numbers(self, typed: str) -> set[int]:
         found: set[int] = set()

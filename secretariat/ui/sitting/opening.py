@@ -16,7 +16,7 @@ from secretariat.ui.sitting.people import PersonPicker
 from secretariat.ui.sitting.resolution import plain_text
 from secretariat.ui.sitting.result_file import ways_in_advance
 from secretariat.ui.sitting.state import LiveSitting
-from secretariat.ui.widgets.basics import KeyCap, Pill, button, label, row, spaced
+from secretariat.ui.widgets.basics import KeyCap, Pill, button, column, label, row, spaced
 from secretariat.ui.widgets.fields import FieldRow
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card
@@ -47,7 +47,7 @@ class OpeningCard(Card):
         spaced(grid, spacing=12)
         self.chair_row = FieldRow(_("Chair of the sitting"), self.chair.field)
         grid.addWidget(self.chair_row, 0, 0, 1, 2)
-        grid.addWidget(self.chair.answers, 1, 0, 1, 2)
+        grid.addLayout(column(self.chair.said, self.chair.answers, spacing=4), 1, 0, 1, 2)
         grid.addWidget(FieldRow(_("Secretary of the sitting"), self.secretary), 2, 0)
         grid.addWidget(FieldRow(_("Tellers"), self.tellers), 2, 1)
         self.strip = ResultStrip()

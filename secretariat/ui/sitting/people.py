@@ -294,7 +294,12 @@ class PersonPicker(QWidget):
         self.answers.setVisible(bool(keyed))
         if keyed:
             self.answers.setFixedHeight(min(len(keyed), self.most_lines) * self.answers.sizeHintForRow(0) + 1)
-            self.answers.choose_line(0)
+            self.answers.choose_line(-1 if self._shared_name(found) else 0)
+
+    def _shared_name(self, found: Sequence[Elector]) -> str:
+        """The name that keeps Entrée from taking the first answer; who is listed last is no rival."""
+        last = self.last() if len(found) > 1 else ()
+        return self.finder.shared_name(self.field.text(), [each for each in found if each.party_id not in last])
 
     def say(self, text: str) -> None:
         """Say something of what is typed, until it changes."""
@@ -333,6 +338,9 @@ class PersonPicker(QWidget):
         if found:
             current = self.answers.current_id()
             is_among = current is not None and any(each.party_id == current for each in found)
+            if not is_among and (name := self._shared_name(found)):
+                self.say(_("Several answer to “{name}”: choose with ↓, then Enter.", name=name))
+                return
             wanted = current if is_among and not is_code(text) else found[0].party_id
             self._pick(wanted or found[0].party_id, with_control=with_control)
         else:
@@ -367,7 +375,7 @@ class PersonPicker(QWidget):
     def _go_down(self) -> None:
         if self.answers.lines():
             self.answers.setFocus()
-            self.answers.choose_line(min(1, len(self.answers.lines()) - 1))
+            self.answers.step(1)
 
 
 def plain_line(elector: Elector) -> PersonLine:

@@ -221,9 +221,11 @@ class DoorPanel(Panel):
         return self.isEnabled()
 
     def scan(self, code: str) -> None:
-        """A whole code was scanned into another field."""
-        if self.begin_with(code):
+        """A whole code was scanned into another field, where the typing goes on."""
+        if self.isEnabled():
+            self.arrival.field.setText(code)
             self.arrival.field.entered.emit(False)
+            self.arrival.clear()
 
     def give_back(self) -> bool:
         """Put the cursor back where an arrival was begun without F2, so that counting goes on; whether there is one."""
@@ -323,9 +325,8 @@ class DoorPanel(Panel):
             self.arrives.emit(party_id, mode, self._finder.card_number(self.arrival.field.text()))
         self.arrival.clear()
         self.give_back()
-        elector = live.elector(party_id)
-        # Who came in without a vote may still pay at the door.
-        self.correction.offer_for(elector)
+        if not self.correction.is_asking:  # who came in without a vote may still pay at the door
+            self.correction.offer_for(live.elector(party_id))
 
     def _choose_leaver(self, party_id: int, _with_control: bool) -> None:
         live = self._live

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from secretariat.ui.sitting.scans import StrayScans
+
 if TYPE_CHECKING:
     from secretariat.ui.sitting.page import SittingPage
 
@@ -18,6 +20,7 @@ def connect(page: SittingPage) -> None:
     page.header.close_asked.connect(actions.close)
     page.header.agenda_asked.connect(page.toggle_agenda)
     page.header.officers_asked.connect(page.show_officers)
+    StrayScans(page).scanned.connect(page.presence.door.scan)
     page.presence.door.arrives.connect(actions.check_in)
     page.presence.door.leaves.connect(actions.check_out)
     page.presence.door.arrival.field.left_out.connect(page.step_back)
@@ -33,7 +36,6 @@ def connect(page: SittingPage) -> None:
     page.agenda.chosen.connect(page.choose_point)
     page.agenda.notes.kept.connect(actions.take_note)
     page.agenda.notes.field.textChanged.connect(page.keep_draft)
-    page.agenda.notes.scanned.connect(page.presence.door.scan)
     page.agenda.notes.left.connect(page.take_focus)
     page.agenda.add_asked.connect(actions.begin_resolution)
     page.centre.written.connect(actions.add_resolution)

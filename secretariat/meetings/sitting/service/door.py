@@ -92,12 +92,22 @@ class DoorActions(SittingPart):
             return party_id
 
     def bearer_of(self, meeting_id: int, text: str) -> tuple[int, str]:
-        """The member of a scanned card, and the name on it where it is a contact's; raises as :meth:`party_of`."""
+        """Whom a scanned card checks in: its member and, where it is a contact's, the name on it; in a body, the
+        contact who sits there. Raises as :meth:`party_of`, and :class:`NotExpected` for a stranger to the meeting."""
         party_id = self.party_of(meeting_id, text, takes_forms=False)
         with self._store.read() as unit:
-            code = reads.code_reader(unit.session, unit.get(Meeting, meeting_id), self._today(unit)).read(text)
+            meeting = unit.get(Meeting, meeting_id)
+            code = reads.code_reader(unit.session, meeting, self._today(unit)).read(text)
             contact = member_reads.contact_numbered(unit.session, party_id, code.number if code else text.strip())
-        return party_id, contact.name if contact else ""
+            expected = {entry.party_id for entry in self._roll(unit, meeting).entries}
+            if party_id in expected:
+                return party_id, contact.name if contact else ""
+            if contact is not None and contact.person_id in expected:
+                return contact.person_id, ""
+            raise NotExpected(
+                N_("This is the card of {name}, who is not expected here: look for the name, or add a guest."),
+                name=contact.name if contact else unit.get(Party, party_id).name,
+            )
 
     def check_out(self, command: CheckOut) -> int:
         """Record a departure, and the pouvoir given on leaving; the id of the movement."""
