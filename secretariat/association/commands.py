@@ -137,11 +137,15 @@ class SetStatute:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetWording:
-    """Change the text of a letter and its subject; what is empty is as it was delivered."""
+    """Change the text of a letter and its subject; what is empty is as it was delivered.
+
+    One that ``is_new`` takes the place of no other.
+    """
 
     name: str
     body: str
     subject: str = ""
+    is_new: bool = False
 
 
 def _check_identity(check: FieldCheck, territory: Territory) -> None:

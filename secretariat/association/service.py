@@ -145,6 +145,8 @@ class AssociationService(Actions):
                     unit.delete(row)
             elif row is None:
                 unit.add(Wording(name=command.name, body=body, subject=subject))
+            elif command.is_new and (row.body, row.subject) != (body, subject):
+                raise Refusal(N_("Another model is called so already: change the subject, or keep no model."))
             else:
                 row.body, row.subject = body, subject
 

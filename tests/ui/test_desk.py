@@ -10,7 +10,8 @@ import pytest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from secretariat.directory.phrases import own_letters
+from secretariat.association.commands import SetWording
+from secretariat.directory.phrases import OWN, own_letters
 from secretariat.directory.places import Members, Writing, WritingToGuests
 from secretariat.documents.letter_parts import Letter, Words
 from secretariat.events.commands import CreateEvent, Register
@@ -298,6 +299,22 @@ def test_a_free_letter_is_kept_as_a_model_by_its_subject(opened: MainWindow, han
     text = app.member_letters.to([app.directory.rows()[0].id], kind.name)
     assert "Nos bureaux déménagent" in text.body
     assert kind in text.kinds
+
+
+def test_a_new_model_takes_the_place_of_no_other(opened: MainWindow, hands: Hands) -> None:
+    app, desk = opened.context.opened, write_to(opened, hands, 2)
+    theirs = SetWording(name=f"{OWN}Vœux", subject="Vœux", body="Le texte d’une collègue.")
+    app.association.set_wording(theirs)
+    desk.rewriting.open()
+    hands.wait(200)
+    editor = desk.rewriting.editor
+    editor.rewrite("Vœux", "Bonne année.")
+    hands.wait(600)
+    hands.click(editor.for_next)
+    hands.press("Ctrl+Return")
+    assert desk.rewriting.is_open
+    assert editor.fault.isVisible()
+    assert app.association.wording(theirs.name) == theirs.body
 
 
 def test_nothing_leaves_before_every_text_was_read(desk: WritingPage, hands: Hands) -> None:

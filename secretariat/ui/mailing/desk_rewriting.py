@@ -170,7 +170,7 @@ class Rewriting(QObject):
             self.close()
             return
         name = f"{OWN}{text.known_as}" if is_model else text.kind
-        command = SetWording(name=name, body=text.body, subject=text.subject)
+        command = SetWording(name=name, body=text.body, subject=text.subject, is_new=is_model)
         act(
             self._context, lambda _progress: app.association.set_wording(command),
             on_done=lambda _none: self.close() if is_model else self._kept_for_next(),
