@@ -48,12 +48,8 @@ def write_reminders(context: CommandContext, arguments: Any) -> None:
 
 def write_receipts(context: CommandContext, arguments: Any) -> None:
     """``receipts``: of the payments received in a year."""
-    app, year = context.app, arguments.year or context.app.today.year
-    if arguments.certificate:
-        _write(context, app.dues_letters.certificates(year), arguments)
-        return
-    payments = [row.id for row in app.dues.payments() if row.paid_on.year == year]
-    _write(context, app.dues_letters.receipts(payments), arguments)
+    letters, year = context.app.dues_letters, arguments.year or context.app.today.year
+    _write(context, letters.certificates(year) if arguments.certificate else letters.receipts_of(year), arguments)
 
 
 def _write(context: CommandContext, letters: Correspondence, arguments: Any) -> None:

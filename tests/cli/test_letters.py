@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 
 import pypdf
+import pytest
 
 from tests.cli.conftest import Run
 
@@ -55,3 +56,16 @@ def test_a_letter_needs_a_file_a_member_and_dues(run: Run, demo: Path, tmp_path:
     assert "9999" in run("--db", demo, "reminders", "--member", "9999", "--dry-run").err
     assert "2031" in run("--db", demo, "calls", "--year", "2031", "--dry-run").err
     assert run("--db", demo, "receipts", tmp_path / "liste.txt").code == 1
+
+
+@pytest.mark.parametrize("words", [("calls",), ("reminders",), ("receipts",), ("receipts", "--certificate")])
+def test_a_command_that_is_given_twice_writes_to_nobody_twice(
+    run: Run, demo: Path, tmp_path: Path, words: tuple[str, ...]
+) -> None:
+    def waiting() -> list[str]:
+        rows = json.loads(run("--db", demo, *words, "--dry-run", "--json").out)
+        return [row["number"] for row in rows if not row["left_out"]]
+
+    first, *others = waiting()
+    assert run("--db", demo, *words, "--send", "--member", first, tmp_path / "lettres.pdf").code == 0
+    assert waiting() == others

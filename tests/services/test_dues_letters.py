@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from functools import partial
 
 import pytest
 
@@ -212,6 +213,20 @@ def test_a_receipt_printed_again_has_the_same_number(app: Application, members: 
     pay(app, members["Awa"], "60")
     ids = [row.id for row in app.dues.payments()]
     assert read(app.dues_letters.receipts(ids), members["Awa"]) == read(app.dues_letters.receipts(ids), members["Awa"])
+
+
+def test_who_was_sent_a_receipt_is_left_out_until_he_pays_again(app: Application, members: dict[str, int]) -> None:
+    awa = members["Awa"]
+    pay(app, awa, "60")
+    (first,) = (row.id for row in app.dues.payments())
+    for letters in (partial(app.dues_letters.receipts, [first]), partial(app.dues_letters.receipts_of, 2027)):
+        assert aside(letters(), awa) == ""
+        app.write_out(letters(), {awa: [Channel.EMAIL]}, enclosures=())
+        assert aside(letters(), awa) == "le même courrier reste à partir"
+        assert addressee(letters(), awa).may_be_included
+    pay(app, awa, "60")
+    assert aside(app.dues_letters.receipts_of(2027), awa) == ""
+    assert aside(app.dues_letters.receipts([first]), awa) != ""
 
 
 def test_a_certificate_is_given_to_who_has_paid_all_of_the_year(app: Application, members: dict[str, int]) -> None:

@@ -86,7 +86,7 @@ def owed_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -
     """Whether what a mailing asks of these members has changed since it was written: paid, promised, cancelled…"""
     if mailing.kind not in (CALL, REMINDER, NOTICE):
         return False
-    return any(_changed_since(session, mailing, kind, kind.party_id.in_(party_ids)) for kind in (Due, Payment))
+    return any(_changed_since(session, mailing.id, kind, kind.party_id.in_(party_ids)) for kind in (Due, Payment))
 
 
 def unpaid_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
@@ -95,13 +95,18 @@ def unpaid_since(session: Session, mailing: Mailing, party_ids: Collection[int])
         return False
     for_them = select(Allocation.payment_id).join(Due).where(Due.party_id.in_(party_ids))
     theirs = Payment.party_id.in_(party_ids) | Payment.id.in_(for_them)
-    return _changed_since(session, mailing, Payment, theirs & Payment.cancelled_on.is_not(None))
+    return _changed_since(session, mailing.id, Payment, theirs & Payment.cancelled_on.is_not(None))
 
 
-def _changed_since(session: Session, mailing: Mailing, kind: type[Record], which: ColumnElement[bool]) -> bool:
+def paid_since(session: Session, mailing_id: int, payer: Payer) -> bool:
+    """Whether one of a payer's payments was recorded or changed since a mailing was written."""
+    return _changed_since(session, mailing_id, Payment, Payment.id.in_([each.id for each in payer.payments]))
+
+
+def _changed_since(session: Session, mailing_id: int, kind: type[Record], which: ColumnElement[bool]) -> bool:
     change = journal_change.c
     taken = select(change.entry_id).where(
-        change.table_name == Mailing.__tablename__, change.first_id == mailing.id, change.operation == "insert"
+        change.table_name == Mailing.__tablename__, change.first_id == mailing_id, change.operation == "insert"
     )
     since = select(change.id).where(
         change.entry_id > taken.scalar_subquery(),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import date
 from typing import Any
 
@@ -18,7 +18,7 @@ from secretariat.dues import reads
 from secretariat.dues.phrases.wordings import CERTIFICATE, DUES_CALL, DUES_REMINDER, FORMAL_NOTICE, RECEIPT
 from secretariat.dues.printing.letters import CallLetters, NoticeLetters, ReminderLetters
 from secretariat.dues.printing.receipts import CertificateLetters, ReceiptLetters
-from secretariat.dues.reads.debtors import debtors, payers, reminders_stamp
+from secretariat.dues.reads.debtors import debtors, paid_since, payers, reminders_stamp
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Campaign, Due, Payment
@@ -99,15 +99,29 @@ class DuesLettersService(WritingActions):
     def receipts(self, payment_ids: Collection[int]) -> ReceiptLetters:
         """The receipts of these payments, one for each member."""
         with self._store.read() as unit:
-            found = payers(unit.session, self._today(unit), payment_ids)
-            return ReceiptLetters(
-                **self._frame(unit, RECEIPT, [each.reader for each in found]),
-                title=_("Receipts of payments"),
-                about_table=Payment.__tablename__,
-                about_id=next(iter(payment_ids)) if len(payment_ids) == 1 else None,
-                payers={each.reader.party_id: each for each in found},
-                addressees=tuple(addressee(each.reader) for each in found),
-            )
+            about_id = next(iter(payment_ids)) if len(payment_ids) == 1 else None
+            return self._receipts(unit, payment_ids, Payment.__tablename__, about_id)
+
+    def receipts_of(self, year: int) -> ReceiptLetters:
+        """The receipts of all that was paid in a calendar year, one for each member."""
+        with self._store.read() as unit:
+            paid = select(Payment.id).where(Payment.paid_on.between(date(year, 1, 1), date(year, 12, 31)))
+            return self._receipts(unit, unit.session.scalars(paid).all(), *_about(unit.session, year))
+
+    def _receipts(
+        self, unit: ReadUnit, payment_ids: Collection[int], about_table: str, about_id: int | None
+    ) -> ReceiptLetters:
+        session, on = unit.session, self._today(unit)
+        found = payers(session, on, payment_ids)
+        had = already(session, RECEIPT.name, about_table, about_id, on) if about_id is not None else {}
+        return ReceiptLetters(
+            **self._frame(unit, RECEIPT, [each.reader for each in found]),
+            title=_("Receipts of payments"),
+            about_table=about_table,
+            about_id=about_id,
+            payers={each.reader.party_id: each for each in found},
+            addressees=tuple(addressee(each.reader, aside=_had(session, each, had)) for each in found),
+        )
 
     def certificates(self, year: int, party_ids: Collection[int] = ()) -> CertificateLetters:
         """What says that the dues of a year are paid, for these members or for all who paid some of them."""
@@ -116,11 +130,18 @@ class DuesLettersService(WritingActions):
             if party_ids:
                 query = query.where(Due.party_id.in_(party_ids))
             found = payers(unit.session, self._today(unit), set(unit.session.scalars(query)), are_debtors=True)
+            about_table, about_id = _about(unit.session, year)
+            had = already(unit.session, CERTIFICATE.name, about_table, about_id, self._today(unit))
             return CertificateLetters(
                 **self._frame(unit, CERTIFICATE, [each.reader for each in found]),
                 title=_("Certificates of membership and payment"),
                 payers={each.reader.party_id: each for each in found},
-                addressees=tuple(addressee(each.reader, aside=_not_paid(each, year)) for each in found),
+                about_table=about_table,
+                about_id=about_id,
+                addressees=tuple(
+                    addressee(each.reader, aside=_not_paid(each, year) or _had(unit.session, each, had))
+                    for each in found
+                ),
                 year=year,
             )
 
@@ -181,6 +202,21 @@ def _no_call(debtor: Debtor, had: MessageRow | None, due: DueRow) -> Reason | No
     if due.standing is Standing.LATE:
         return N_("late since {date}: send a reminder instead"), {"date": date_text(due.due_on)}
     return None
+
+
+def _about(session: Session, year: int) -> tuple[str, int | None]:
+    """Table and id of what the letters of a whole year speak of: its campaign."""
+    return Campaign.__tablename__, session.scalar(select(Campaign.id).where(Campaign.year == year))
+
+
+def _had(session: Session, payer: Payer, had: Mapping[int | str, MessageRow]) -> Reason | None:
+    """Why a member is not written the same again: he was, and none of these payments has changed since."""
+    message = had.get(payer.reader.party_id)
+    if message is None or message.state in NEVER_ARRIVED or paid_since(session, message.mailing_id, payer):
+        return None
+    if message.sent_on is None:
+        return N_("the same letter is still to leave"), {}
+    return N_("was sent the same letter on {date}"), {"date": date_text(message.sent_on)}
 
 
 def _not_paid(payer: Payer, year: int) -> Reason | None:
