@@ -130,6 +130,15 @@ def about(folder: Path) -> dict[str, Any]:
     return {}
 
 
+def was_elsewhere(file: Path) -> bool:
+    """Whether the last backup that this seat made of the association of a file was that of another file."""
+    before = about(backups_folder(file)).get("file", file)
+    try:
+        return not file.samefile(before)
+    except OSError:
+        return True
+
+
 def tell_about(folder: Path, **news: str) -> None:
     """Keep something in mind beside the backups."""
     known = about(folder)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import sqlite3
 import threading
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from datetime import timedelta
 from pathlib import Path
 
@@ -25,6 +26,7 @@ from secretariat.mailing.rows import File, Round
 from secretariat.mailing.rules import Halt, Trouble
 from secretariat.members.commands import EditMember
 from secretariat.store.changes import Changes
+from secretariat.store.plain import raw_connection
 from secretariat.store.repair import repair_file
 from secretariat.store.restoring import restore_backup
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, Behaviour, MailServer, mail_server
@@ -360,13 +362,17 @@ def test_delivering_is_in_nobodys_history_but_other_seats_see_it(app: Applicatio
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-@pytest.mark.parametrize("way", ["restored", "repaired", "worked in", "only closed"])
+@pytest.mark.parametrize("way", ["restored", "repaired", "worked in", "copied by hand", "only closed"])
 def test_what_waited_in_a_copy_does_not_leave_a_second_time(
     app: Application, serve: Serve, clock: FixedClock, way: str
 ) -> None:
     server, file = serve(), Path(app.store.target)
     mailing, backup = write_to(app, "abeille"), app.backup_now()
     assert backup is not None
+    by_hand = file.with_stem("asso - Copie")
+    with raw_connection(file) as open_one, closing(sqlite3.connect(by_hand)) as copy:
+        open_one.backup(copy)
+        copy.execute("PRAGMA journal_mode=WAL")  # as the file manager leaves it
     if way != "only closed":
         app.deliver()
     app.let_go()
@@ -377,6 +383,8 @@ def test_what_waited_in_a_copy_does_not_leave_a_second_time(
         repair_file(file, now=clock.now())
     elif way == "worked in":
         file = backup.path.rename(file.with_stem("copie"))
+    elif way == "copied by hand":
+        file = by_hand
     again = open_association(file, Settings(), clock=clock)
     again.accounts = app.accounts
     again.deliver()
