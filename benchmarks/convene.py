@@ -9,6 +9,6 @@ from benchmarks.papers import against_typst
 def measure(bench: Bench) -> tuple[Result, ...]:
     """An association as most are, and a large one."""
     return (
-        against_typst(bench, "convene", members=bench.size(184, 20), target=4),
-        against_typst(bench, "convene", members=bench.size(1_000, 60), target=10),
+        against_typst(bench, "convene", members=bench.size(184, 60), target=4),
+        against_typst(bench, "convene", members=bench.size(1_000, 184), target=10),
     )

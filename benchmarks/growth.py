@@ -22,7 +22,7 @@ WORKS = ("import", "campaign", "roll", "letters", "copy")
 
 def measure(bench: Bench) -> tuple[Result, ...]:
     """All works in one process for each size, in turns."""
-    few, many = bench.size(10_000, 500), bench.size(100_000, 2_000)
+    few, many = bench.size(10_000, 60), bench.size(100_000, 184)
     found: dict[int, list[dict[str, float]]] = {few: [], many: []}
 
     def work(members: int) -> float:

@@ -20,7 +20,7 @@ def measure(bench: Bench) -> Result:
     typst = shutil.which("typst")
     if typst is None:
         raise NotMeasured("typst is missing; conda-forge has it (micromamba install -c conda-forge typst)")
-    members, sample = bench.size(1_000, 30), bench.size(100, 5)
+    members, sample = bench.size(1_000, 60), bench.size(100, 5)
     file, asked, data = demonstration(bench, members), bench.folder / "sent.secretariat", bench.folder / "mailing.json"
     bench.child("benchmarks.ours.papers:convene", file, data)
     template = Path(shutil.copy(BASELINES / "convene.typ", bench.folder))

@@ -10,7 +10,7 @@ from benchmarks.measure import Bench, Result
 
 def measure(bench: Bench) -> Result:
     """What a process takes more once it gives everybody's convocation to the outbox, each with its paper."""
-    few, many = bench.size(500, 30), bench.size(5_000, 60)
+    few, many = bench.size(500, 60), bench.size(5_000, 184)
 
     def written(members: int) -> tuple[float, float]:
         file = shutil.copy(demonstration(bench, members), bench.folder / "written.secretariat")

@@ -99,7 +99,7 @@ class Bench:
 
 def processor_seconds() -> float:
     """What this process and those that it waited for took of the processors, whatever else was at work."""
-    return sum(os.times()[:4])
+    return time.process_time() + sum(os.times()[2:4])  # its own to the microsecond: small works take no tick
 
 
 def resident_mib() -> float:

@@ -13,7 +13,7 @@ from benchmarks.measure import Bench, Result
 
 def measure(bench: Bench) -> Result:
     """Both associations open in one process, in turns."""
-    few, many = bench.size(1_000, 50), bench.size(100_000, 1_000)
+    few, many = bench.size(1_000, 60), bench.size(100_000, 184)
     files = [str(demonstration(bench, members)) for members in (few, many)]
     answer = bench.child("benchmarks.one_record:sheets", files, bench.size(200, 20)).answer
     among_few, among_many = map(median, answer)
