@@ -65,7 +65,7 @@ def _write(context: CommandContext, letters: Correspondence, arguments: Any) -> 
         target = document(arguments.target, ending=".pdf") if arguments.target else None
         if arguments.send:
             keys = [each.key for each in letters.enclosures if each.is_on]
-            said = send_letters(context.app, letters, chosen, keys, target if len(emails) < len(chosen) else None)
+            said = send_letters(context.app, letters, chosen, keys, target)
         elif target is not None:
             letters.write_pages(target, chosen, (), ConsoleProgress())
     if arguments.json:
@@ -95,8 +95,9 @@ def send_letters(
     sender = next((account.address for account in app.accounts()), "")
     ways = {each.party_id: (each.channel,) for each in chosen}
     count = sum(each.channel is Channel.EMAIL for each in chosen)
+    pages = target if count < len(chosen) else None
     mailing_id = app.write_out(
-        letters, ways, enclosures=keys, sender=sender, letters_to=target, held_s=0, progress=ConsoleProgress()
+        letters, ways, enclosures=keys, sender=sender, letters_to=pages, held_s=0, progress=ConsoleProgress()
     )
     if sender or not count:
         waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)

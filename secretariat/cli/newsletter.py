@@ -64,7 +64,7 @@ def send(context: CommandContext, arguments: Any) -> None:
     if not arguments.dry_run:
         if on_paper and not arguments.target:
             raise Refusal(N_("Name the PDF to write, or ask with --dry-run who would get a letter."))
-        target = document(arguments.target, ending=".pdf") if on_paper else None
+        target = document(arguments.target, ending=".pdf") if arguments.target else None
         said = send_letters(app, letters, chosen, [each.name for each in letters.joined], target)
     if arguments.json:
         say_json([{"number": each.number, "name": each.name, "person": each.person, "channel": each.channel,
