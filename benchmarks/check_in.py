@@ -84,8 +84,7 @@ def keys_of(finder: Finder, wanted: Elector, there: frozenset[int]) -> str:
             answers = [each.party_id for each in found[:SHOWN]]
             if wanted.party_id in answers:
                 place = answers.index(wanted.party_id)
-                awaited = [each for each in found if each.party_id not in there]
-                by_enter = place == 0 and not finder.shared_name(typed[:length], awaited)
+                by_enter = place == 0 and not finder.is_shared(typed[:length], found)
                 sequence = typed[:length] + ("\n" if by_enter else str(place + 1))
                 # A digit goes on with a number that begins so; a user then takes the whole number.
                 if (by_enter or not finder.is_number_so_far(sequence)) and len(sequence) < len(best):

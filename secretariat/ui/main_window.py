@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QMainWindow, QStackedWidget, QVBoxLayout, QWidget
 from secretariat.base.i18n import _, set_language
 from secretariat.base.settings import Settings
 from secretariat.ui.page import Page
+from secretariat.ui.scans import TakesScans, watch_scans
 from secretariat.ui.waiting import WaitingPage
 from secretariat.ui.widgets.basics import fill
 from secretariat.ui.window_changes import WindowChanges
@@ -29,7 +30,7 @@ SMALLEST = (900, 500)
 WATCH_MS = 3_000
 
 
-class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges):
+class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesScans):
     """``openers`` open and create associations; they are called away from the GUI thread.
 
     :meth:`wait_for` shows an empty window at once, :meth:`build` makes everything else: what it imports and creates
@@ -79,6 +80,7 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges):
         self._watch.timeout.connect(self._look_around)
         self._build()
         self._last_typed = LastTyped(self)
+        watch_scans()
         self.context.feed.changed.connect(self._changed)
         self.context.notices.posted.connect(self._notice)
         self._is_built = True
@@ -171,6 +173,12 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges):
         self.show_tab("home")
         self.context.runner.after_reading(lambda: load_ahead(self, self.context, app))
         self.context.runner.after_reading(self.context.postman.begin)
+
+    def take_scan(self, code: str) -> bool:
+        """No part of the window took it: say where codes are read."""
+        said = _("Nothing was recorded of this scan: codes are read at the door of an event or of a meeting.")
+        self.context.notify(said, kind="warning")
+        return True
 
     def show_banner(self, banner: QWidget) -> None:
         """Say something above every page of this window."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 
 from PySide6.QtCore import QObject, Signal
@@ -17,6 +18,7 @@ GAP_MS = 2_000
 _PUT_OFF_MS = 700
 _SHORTEST_NAME = 3
 _LONGEST_UNKNOWN = 5  # « capro », « perri »: the letters of a stranger's name up to the first that is no key
+_SAME_KEYS = re.compile(r"^(.)\1*(?=\1)")  # no name begins with one letter again and again
 
 TakeBack = Callable[[], object]
 
@@ -51,7 +53,8 @@ class Spelling(QObject):
             return False
         ends = [word[at:] for at in range(len(self._typed))]
         codes = (end for end in ends if end.isupper() and begins_code(end))
-        name = max(next(filter(self._begins_name, ends), ""), word[-_LONGEST_UNKNOWN:], key=len)
+        unknown = _SAME_KEYS.sub("", word[-_LONGEST_UNKNOWN:])
+        name = max(next(filter(self._begins_name, ends), ""), unknown, key=len)
         start = len(word) - len(next(codes, name))
         for take_back in reversed(self._take_backs[start:]):
             take_back()

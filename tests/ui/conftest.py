@@ -17,6 +17,7 @@ from sqlalchemy import Engine, event
 from secretariat.base.collector import keep_collector_still
 from secretariat.ui import theme
 from secretariat.ui.jobs import JobRunner
+from secretariat.ui.scans import watch_scans
 from secretariat.ui.theme import Theme
 from tests.ui.hands import Hands
 from tests.ui.windows import demonstration, home, opened, window  # noqa: F401  (fixtures)
@@ -38,6 +39,7 @@ def look(qapp: QApplication) -> Theme:
     QStandardPaths.setTestModeEnabled(True)
     made = Theme("light")
     made.apply()
+    watch_scans()
     return made
 
 

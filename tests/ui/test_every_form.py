@@ -493,3 +493,25 @@ def test_a_paper_that_is_asked_for_twice_is_given_once(opened: MainWindow, hands
     shown = [each for each in QApplication.topLevelWidgets() if isinstance(each, QDialog) and each.isVisible()]
     assert len(shown) == 1
     close_dialogs(opened)
+
+
+@pytest.mark.parametrize("tab", WAYS)
+def test_no_form_keeps_a_card_that_is_scanned_into_it(opened: MainWindow, hands: Hands, tab: str) -> None:
+    """Nor does the scanner's Entrée send it, or go on to the next field."""
+    app = opened.context.opened
+    for made_in, open_it in WAYS[tab]:
+        opened.show_tab(tab.partition(",")[0])
+        settle(opened)
+        open_it(opened)
+        settle(opened)
+        form = open_form(opened)
+        form.window().activateWindow()
+        field = next((each for each in form.findChildren(QLineEdit) if each.isVisible() and each.isEnabled()), None)
+        if field is not None:
+            field.setFocus()
+            field.selectAll()
+            before = field.text(), True, app.history(limit=1)
+            hands.type("ASSO1|M")
+            hands.press("Return")
+            assert (field.text(), field.hasFocus(), app.history(limit=1)) == before, made_in
+        close_dialogs(opened)

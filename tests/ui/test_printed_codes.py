@@ -241,5 +241,77 @@ def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(app: Application, 
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(15)))
     his = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
     assert app.sitting.bearer_of(meeting, his) == (person, "")
-    with pytest.raises(NotExpected, match="Abeille"):
+    named = app.members.member(abeille).contacts[0]
+    with pytest.raises(NotExpected, match=named.name):
         app.sitting.bearer_of(meeting, his[:-3])
+    seat = SaveMandate(body_id=board, person_id=named.person_id, function=Function.MEMBER, starts_on=app.today)
+    app.bodies.save_mandate(seat)
+    assert app.sitting.bearer_of(meeting, his[:-3]) == (named.person_id, "")
+
+
+def test_keys_that_marked_lines_stay_when_a_name_follows_them(
+    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample
+) -> None:
+    page = shown(MeetingsPage)
+    hands.wait()
+    page.show_record(sample.meeting_id)
+    page.go("attend")
+    hands.wait()
+    page.attendance.table.select_id(page.attendance.model.shown_rows()[0].id)
+    page.attendance.table.setFocus()
+    hands.type("ppppjarry")
+    assert sum(row.presence is not None for row in app.meetings.attendance(sample.meeting_id)) == 3
+
+
+@pytest.mark.parametrize("where", ["guest", "holder"])
+def test_a_card_that_is_scanned_beside_the_attendance_list_is_no_name(
+    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample, tmp_path: Path, where: str
+) -> None:
+    page, abeille = shown(MeetingsPage), sample.members["Abeille"]
+    hands.wait()
+    page.show_record(sample.meeting_id)
+    page.go("attend")
+    hands.wait()
+    hands.type(card(app, tmp_path, abeille), into=getattr(page.attendance, where))
+    hands.press("Return")
+    assert [row.party_id for row in app.meetings.attendance(sample.meeting_id) if row.presence] == [abeille]
+    assert getattr(page.attendance, where).text() == ""
+
+
+@pytest.mark.parametrize("stray", ["31/02/2027", "form at the date", "form at the holder"])
+def test_the_desk_records_no_proxy_over_what_it_did_not_understand(
+    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample, tmp_path: Path, stray: str
+) -> None:
+    page = shown(MeetingsPage)
+    hands.wait()
+    page.show_record(sample.meeting_id)
+    page.go("proxies")
+    hands.wait()
+    desk = page.proxies
+    hands.type("tram", into=desk.giver.field)
+    hands.press("Return", *(() if "holder" in stray else ("Return",)))
+    day = desk.dated.text()
+    hands.type(pouvoir(app, tmp_path, "2027-AGO-01", sample.members["Abeille"]) if "form" in stray else stray)
+    hands.press("Return")
+    assert not app.proxies.desk(sample.meeting_id).rows
+    assert desk.said.isVisible()
+    if "form" in stray:
+        assert "terminez le pouvoir commencé" in desk.said.text.text()
+        assert (desk.dated.text(), desk.holder.field.text()) == (day, "")
+
+
+def test_a_card_that_is_scanned_over_the_month_arrives_at_the_event_beside_it(
+    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample, tmp_path: Path
+) -> None:
+    abeille = sample.members["Abeille"]
+    event_id = app.events.create_event(
+        CreateEvent(title="Accueil", starts_on=app.today, starts=time(17), ends_on=app.today, ends=time(19))
+    )
+    app.events.register(Register(event_id=event_id, organisation_id=abeille, name="Claire Aubert"))
+    events = shown(EventsPage)
+    events.show_record(event_id)
+    hands.wait()
+    events.month.setFocus()
+    hands.type(card(app, tmp_path, abeille))
+    hands.press("Return")
+    assert {row.state for row in app.events.registrations(event_id)} == {RegistrationState.PRESENT}

@@ -16,6 +16,7 @@ from secretariat.bodies.rules import BodyKind, Origin
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.records import Candidate, Election
 from secretariat.meetings.voting.rules.words import ElectionKind, RoundState
+from secretariat.ui.sitting.election_words import judged
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
 
@@ -275,3 +276,8 @@ def test_an_election_left_open_by_a_sitting_that_is_over_is_ended_from_its_windo
     view.act()
     held.settle()
     assert held.app.voting.election(election).is_closed
+
+
+@pytest.mark.parametrize(("votes", "tone"), [((0, 0), "warn"), ((6, 4), "warn"), ((6, 5), "info")])
+def test_ballots_that_name_nobody_are_not_said_to_agree(votes: tuple[int, ...], tone: str) -> None:
+    assert judged(31, 11, votes, present=31, marked=0, preview=None)[1] == tone

@@ -138,13 +138,14 @@ def test_only_a_genuine_code_names_its_member(code: str, found: list[int]) -> No
 
 
 @pytest.mark.parametrize(
-    ("typed", "shared"),
-    [("le goff", "Yann Le Goff"), ("dupont", "Anne Dupont"), ("alpha", ""), ("7", ""), ("yves", ""), ("durand", "")],
+    ("typed", "is_shared"),
+    [("le goff", True), ("dup", True), ("durand", True), ("dur", False), ("alpha", False), ("7", False)],
 )
-def test_a_name_that_two_answers_bear_is_told(typed: str, shared: str) -> None:
+def test_a_name_that_two_answers_bear_is_told(typed: str, is_shared: bool) -> None:
     finder = Finder([
         elector(1, "Yann Le Goff", "7"), elector(2, "Yann Legoff", "70"), elector(3, "Yves Durand"),
         elector(4, "Alpha", representative="Anne Dupont"), elector(5, "Alphabet", representative="Anne DUPONT"),
         elector(6, "Zoé Durand"),
     ])  # fmt: skip
-    assert finder.shared_name(typed, finder.find(typed)) == shared
+    assert len(finder.find(typed)) == 2
+    assert finder.is_shared(typed, finder.find(typed)) == is_shared

@@ -232,9 +232,25 @@ def test_entree_takes_neither_of_two_who_bear_one_name(assembly: Held, hands: Ha
     hands.type("martin", into=door.arrival.field)
     hands.press("Return")
     assert not page.live.there()
-    assert "Martin Conseil" in door.arrival.said.text()
+    assert "Plusieurs répondent" in door.arrival.said.text()
     hands.press("Down", "Down", "Return")
     assert list(page.live.there()) == [other.id]
     hands.type("martin", into=door.arrival.field)
-    hands.press("Return")  # one of them is in: it is the other
+    hands.press("Return")  # perhaps only to see whether he is in
+    assert list(page.live.there()) == [other.id]
+    hands.type("1")
     assert set(page.live.there()) == {one.id, other.id}
+
+
+@pytest.mark.parametrize("by_card", [True, False])
+def test_who_comes_to_the_box_again_is_told_and_stays_ticked(assembly: Held, hands: Hands, by_card: bool) -> None:
+    page, resolution = assembly.page, sit(assembly, hands, VoteMethod.SECRET)
+    hands.press("Return")
+    picker, voter = page.vote.voters.picker, page.finder.elector(assembly.people["Tramontane"])
+    for _twice in range(2):
+        picker.field.setFocus()
+        hands.type(code(assembly, voter.number) if by_card else "tram")
+        hands.press("Return")
+        voters = assembly.app.voting.vote_sheet(resolution).voters
+        assert [each.name for each in voters if each.has_voted] == [voter.name]
+    assert "a déjà voté" in picker.said.text()

@@ -13,6 +13,7 @@ from secretariat.events.rows import PersonChoice, RegistrationRow
 from secretariat.events.rules import RegistrationState
 from secretariat.ui import draw, theme
 from secretariat.ui.icons import icon
+from secretariat.ui.scans import read_codes
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import Picture, button, column, label, row
 from secretariat.ui.widgets.plain import PlainMenu
@@ -26,6 +27,7 @@ class ScanField(QLineEdit):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         set_prop(self, large=True)
+        read_codes(self)
         self._scan = self.addAction(icon("scan", "text2", 18), QLineEdit.ActionPosition.LeadingPosition)
         theme.current().changed.connect(self._recolour)
 

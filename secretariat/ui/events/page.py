@@ -33,13 +33,14 @@ from secretariat.ui.events.panel import EventPanel
 from secretariat.ui.events.views import EventViews
 from secretariat.ui.live import Live
 from secretariat.ui.page import Page
+from secretariat.ui.scans import TakesScans
 from secretariat.ui.shown_list import ShownList, list_of
 from secretariat.ui.widgets.basics import column, stacked
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.split import PanelSplit
 
 
-class EventsPage(Page):
+class EventsPage(Page, TakesScans):
     """The page the main window shows; it reads and writes through the application only."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
@@ -101,6 +102,14 @@ class EventsPage(Page):
         """The search of the year's events, which shows them as a list."""
         self.bar.segment.choose("list")
         return self.bar.open_search()
+
+    def take_scan(self, code: str) -> bool:
+        """At the door of the event that is shown; over the list, the letters of a code may have chosen another."""
+        door = self.panel.door
+        is_open = door.field.isVisible() and door.field.isEnabled() and not self.list.hasFocus()
+        if is_open:
+            door.desk.identify(code)
+        return is_open
 
     def new_record(self) -> None:
         """Type a new event, on the day the keyboard is on."""

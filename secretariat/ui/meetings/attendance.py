@@ -20,6 +20,7 @@ from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.meetings.part import MeetingPart
+from secretariat.ui.scans import TakesScans, read_codes
 from secretariat.ui.spelling import Spelling, way_back
 from secretariat.ui.widgets.basics import KeyCap, boxed, button, fill, label, named_line, row
 from secretariat.ui.widgets.chips import ChipBar
@@ -82,7 +83,7 @@ def _columns() -> tuple[Column, ...]:
     )  # fmt: skip
 
 
-class AttendanceView(MeetingPart):
+class AttendanceView(MeetingPart, TakesScans):
     """Marks the chosen lines; letters act on the table only."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
@@ -91,6 +92,7 @@ class AttendanceView(MeetingPart):
         super().__init__(_("Attendance"), parent=parent)
         self._live = Live(self, context)
         self.search = SearchField(_("Type three letters, then Enter…"), widths=(120, 248))
+        read_codes(self.search)
         self.chips = ChipBar()
         for key, text in (
             ("all", pgettext("attendance", "Expected")),
@@ -123,6 +125,9 @@ class AttendanceView(MeetingPart):
 
     def open_meeting(self, sheet: MeetingSheet) -> None:
         """Show the attendance of a meeting."""
+        if sheet.id != self._meeting_id:
+            self.holder.clear()
+            self.guest.clear()
         self._meeting_id = sheet.id
         self.header.set_texts(_("Attendance"), sheet.title)
         self._live.ask(lambda app: app.meetings.attendance(sheet.id), self._show)
@@ -215,19 +220,25 @@ class AttendanceView(MeetingPart):
 
     def _leave_search(self) -> None:
         """What was scanned checks its bearer in; what was typed leads to the lines found."""
-        text, meeting_id = self.search.text(), self._meeting_id
-        if not is_code(text):
+        text = self.search.text()
+        if is_code(text):
+            self.search.clear()  # free at once for the next card
+            self.take_scan(text)
+        else:
             self._into_table()
-            return
-        self.search.clear()  # free at once for the next card
+
+    def take_scan(self, code: str) -> bool:
+        """Check the bearer of a card in."""
+        meeting_id = self._meeting_id
 
         def check_in(_progress: object) -> None:
-            party_id, bearer = self._app.sitting.bearer_of(meeting_id, text)
+            party_id, bearer = self._app.sitting.bearer_of(meeting_id, code)
             self._app.meetings.record_presence(
                 RecordPresence(meeting_id=meeting_id, presence=Presence.PRESENT, party_id=party_id, organisation=bearer)
             )
 
         act(self._context, check_in, owner=self)
+        return True
 
     def _into_table(self) -> None:
         self.table.setFocus()

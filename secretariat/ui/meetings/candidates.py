@@ -163,13 +163,18 @@ class CandidatesDialog(SheetDialog):
             self.person.completer().complete()
         if doubt or election_command is None:
             return
+        try:
+            received_on = self.received.checked_value()
+        except Refusal as refusal:
+            self.fault.set_result("bad", str(refusal))
+            return
         voting = self._app.voting
         candidate = SaveCandidate(
             election_id=0,  # known once the election is recorded
             person_id=chosen.person_id if chosen is not None else None,
             organisation_id=chosen.organisation_id if chosen is not None else None,
             name="" if chosen is not None else typed,
-            received_on=self.received.value(),
+            received_on=received_on,
         )
 
         def work(given: tuple[SaveElection, SaveCandidate]) -> int:

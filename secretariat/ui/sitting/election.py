@@ -361,7 +361,7 @@ class ElectionView(QWidget):
             is_enabled, tone, text, detail = judged(
                 self.ballots.number,
                 expressed,
-                max((field.number for field in self._fields.values()), default=0),
+                [field.number for field in self._fields.values()],
                 present=live.moment.votes,
                 marked=round_.voted_votes,
                 preview=self._preview,

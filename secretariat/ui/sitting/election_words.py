@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.voting.rows import ElectionRow
@@ -10,11 +12,11 @@ from secretariat.ui.sitting.reading import Preview
 
 
 def judged(
-    ballots: int, expressed: int, most: int, *, present: int, marked: int, preview: Preview | None
+    ballots: int, expressed: int, votes: Sequence[int], *, present: int, marked: int, preview: Preview | None
 ) -> tuple[bool, str, str, str]:
     """Whether an open round may be closed with its counts, the tone, what is said and its detail.
 
-    ``most`` are the votes of the first candidate, ``marked`` those on the list of who voted.
+    ``votes`` are those of each candidate, ``marked`` those on the list of who voted.
     """
     if not ballots:
         return False, "neutral", _("Round open"), _("Type the ballots, then the votes of each candidate.")
@@ -23,7 +25,7 @@ def judged(
         return False, "warn", text, ""
     if expressed < 0:
         return False, "warn", _("More blank and null ballots than ballots: count again."), ""
-    if most > expressed:
+    if max(votes, default=0) > expressed:
         return False, "warn", _("A candidate has more votes than were cast: count again."), ""
     if preview is not None and preview.obstacle:
         return False, "warn", preview.obstacle, ""
@@ -32,6 +34,10 @@ def judged(
     if marked and ballots > marked:
         text = _("{ballots} ballots for {marked} on the list of those who voted: count again.",
                  ballots=ballots, marked=votes_text(marked))  # fmt: skip
+        return True, "warn", text, _("The round can be closed all the same.")
+    if sum(votes) < expressed:
+        text = _("The candidates have {total} in all, for {cast} cast: count again.",
+                 total=votes_text(sum(votes)), cast=expressed)  # fmt: skip
         return True, "warn", text, _("The round can be closed all the same.")
     missing = present - ballots
     detail = ngettext("{count} vote present is not in the box.", "{count} votes present are not in the box.", missing)

@@ -15,7 +15,7 @@ from secretariat.association.rules.codes import (
     is_card_number,
     member_numbers,
 )
-from secretariat.base.text import bare_folded, fold, search_words, words
+from secretariat.base.text import bare, bare_folded, fold, search_words, words
 from secretariat.meetings.sitting.rules import Elector
 
 SHOWN = 9
@@ -129,16 +129,17 @@ class Finder:
         found.sort()
         return tuple(self._entries[at].elector for _rank, at in found[:limit])
 
-    def shared_name(self, text: str, found: Sequence[Elector]) -> str:
-        """The name by which a text found the first answer, where another bears it too; a number tells them apart."""
-        if not found or self.card_number(text):
-            return ""
+    def is_shared(self, text: str, found: Sequence[Elector]) -> bool:
+        """Whether another answer bears the name by which a text found the first: all of it, or all words typed."""
+        if len(found) < 2 or self.card_number(text):
+            return False
         first, typed = found[0], sorted(search_words(text), key=len, reverse=True)
         own = [words(first.name)]
-        is_by_own = all(_take(own, piece) for piece in typed)
-        name = first.name if is_by_own else first.representative or first.name
-        borne = {bare_folded(fold(each)) for other in found[1:] for each in (other.name, other.representative)}
-        return name if bare_folded(fold(name)) in borne else ""
+        name = first.name if all(_take(own, piece) for piece in typed) else first.representative or first.name
+        others = [each for other in found[1:] for each in (other.name, other.representative)]
+        if bare(name) in map(bare, others):
+            return True
+        return set(typed) <= set(words(name)) and any(set(typed) <= set(words(each)) for each in others)
 
     def _begun_numbers(self, typed: str) -> set[int]:
         found: set[int] = set()

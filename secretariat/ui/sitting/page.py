@@ -16,6 +16,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.page import Page
 from secretariat.ui.pause import pause
+from secretariat.ui.scans import TakesScans
 from secretariat.ui.sitting.actions import SittingActions
 from secretariat.ui.sitting.agenda import AgendaColumn, Point, points_of
 from secretariat.ui.sitting.centre import Centre
@@ -35,7 +36,7 @@ NARROW, LOW = 1200, 640
 LEFT, NARROW_LEFT = 336, 304
 
 
-class SittingPage(Page):
+class SittingPage(Page, TakesScans):
     """The window shows it without its tabs; everything answers the keyboard."""
 
     has_own_frame = True
@@ -113,6 +114,12 @@ class SittingPage(Page):
     def edit_record(self) -> None:
         """F2: somebody arrives."""
         self.presence.door.begin_arrival()
+
+    def take_scan(self, code: str) -> bool:
+        """Somebody arrives, unless the door is closed; the typing goes on where it was."""
+        if self.presence.door.isEnabled():
+            self.presence.door.arrival.enter(code)
+        return self.presence.door.isEnabled()
 
     def new_record(self) -> None:
         """Ctrl+N: a note for the minutes."""

@@ -22,6 +22,7 @@ from secretariat.base.i18n import _
 from secretariat.meetings.sitting.rules import Elector
 from secretariat.ui import theme
 from secretariat.ui.icons import icon, icon_pixmap
+from secretariat.ui.scans import read_codes
 from secretariat.ui.sitting.finder import SHOWN, Finder
 from secretariat.ui.widgets.basics import column, label
 
@@ -214,6 +215,7 @@ class PersonField(QLineEdit):
         super().__init__(parent)
         self.setPlaceholderText(hint)
         self.setAccessibleName(hint)
+        read_codes(self)
         self.takes_digit: Callable[[int], bool] = lambda _digit: False
         if large:
             self.setProperty("large", True)
@@ -278,7 +280,7 @@ class PersonPicker(QWidget):
 
     def found(self) -> tuple[Elector, ...]:
         """The answers to what is typed."""
-        if self._form_of(self.field.text()) is not None:
+        if self.form_of(self.field.text()) is not None:
             return ()
         return self.finder.find(self.field.text(), last=self.last(), keep=self.keep)
 
@@ -294,17 +296,19 @@ class PersonPicker(QWidget):
         self.answers.setVisible(bool(keyed))
         if keyed:
             self.answers.setFixedHeight(min(len(keyed), self.most_lines) * self.answers.sizeHintForRow(0) + 1)
-            self.answers.choose_line(-1 if self._shared_name(found) else 0)
-
-    def _shared_name(self, found: Sequence[Elector]) -> str:
-        """The name that keeps Entrée from taking the first answer; who is listed last is no rival."""
-        last = self.last() if len(found) > 1 else ()
-        return self.finder.shared_name(self.field.text(), [each for each in found if each.party_id not in last])
+            self.answers.choose_line(-1 if self.finder.is_shared(self.field.text(), found) else 0)
 
     def say(self, text: str) -> None:
         """Say something of what is typed, until it changes."""
         self.said.setText(text)
         self.said.show()
+
+    def enter(self, code: str) -> None:
+        """Take a whole code that was scanned elsewhere."""
+        self.field.setText(code)
+        self._enter(with_control=False)
+        if self.field.text() == code:
+            self.clear()
 
     def clear(self) -> None:
         """Nothing is typed any more."""
@@ -338,8 +342,8 @@ class PersonPicker(QWidget):
         if found:
             current = self.answers.current_id()
             is_among = current is not None and any(each.party_id == current for each in found)
-            if not is_among and (name := self._shared_name(found)):
-                self.say(_("Several answer to “{name}”: choose with ↓, then Enter.", name=name))
+            if not is_among and self.finder.is_shared(text, found):
+                self.say(_("Several answer to “{name}”: choose with ↓, then Enter.", name=text))
                 return
             wanted = current if is_among and not is_code(text) else found[0].party_id
             self._pick(wanted or found[0].party_id, with_control=with_control)
@@ -347,7 +351,7 @@ class PersonPicker(QWidget):
             self.field.selectAll()  # the next card, or the name mended, is typed over it
             self.nobody.emit(self._nobody_text(text))
 
-    def _form_of(self, text: str) -> str | None:
+    def form_of(self, text: str) -> str | None:
         """Whose pouvoir was scanned where none is taken."""
         code = None if self.takes_forms else self.finder.codes.read(text)
         if code is None or code.refusal is not None or not code.meeting:
@@ -356,7 +360,7 @@ class PersonPicker(QWidget):
         return giver.name if giver is not None else code.number
 
     def _nobody_text(self, text: str) -> str:
-        giver, code = self._form_of(text), self.finder.codes.read(text)
+        giver, code = self.form_of(text), self.finder.codes.read(text)
         if giver is not None:
             return _("This is the proxy form of {name}: record it under “Proxies”. Scan a card or type a name here.",
                      name=giver)  # fmt: skip

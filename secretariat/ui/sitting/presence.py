@@ -220,13 +220,6 @@ class DoorPanel(Panel):
             self.arrival.field.insert(text)
         return self.isEnabled()
 
-    def scan(self, code: str) -> None:
-        """A whole code was scanned into another field, where the typing goes on."""
-        if self.isEnabled():
-            self.arrival.field.setText(code)
-            self.arrival.field.entered.emit(False)
-            self.arrival.clear()
-
     def give_back(self) -> bool:
         """Put the cursor back where an arrival was begun without F2, so that counting goes on; whether there is one."""
         lender, self._lender, self.arrival.has_keys = self._lender, None, True

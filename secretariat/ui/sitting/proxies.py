@@ -15,7 +15,7 @@ from secretariat.application import Application
 from secretariat.base.dates import Tense
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text, time_text
-from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.base.text import search_key
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.proxies.rows import DeskSheet, ProxyRow
@@ -27,6 +27,7 @@ from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.meetings.part import MeetingPart
+from secretariat.ui.scans import TakesScans
 from secretariat.ui.sitting.entry import said
 from secretariat.ui.sitting.finder import Finder
 from secretariat.ui.sitting.people import PersonPicker
@@ -38,6 +39,8 @@ from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card, framed
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
+
+_UNFINISHED = N_("This scan was not taken: finish the proxy that is begun, then scan again.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,7 +58,7 @@ def _read(app: Application, meeting_id: int) -> _Read:
     )
 
 
-class ProxiesView(MeetingPart):
+class ProxiesView(MeetingPart, TakesScans):
     """Fills itself with :meth:`open_meeting`; everything answers the keyboard."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
@@ -120,7 +123,7 @@ class ProxiesView(MeetingPart):
         self.holder.picked.connect(self._choose_holder)
         self.target.picked.connect(self._give)
         for picker in (self.giver, self.holder, self.target):
-            picker.nobody.connect(lambda text: self._say("warn", text))
+            picker.nobody.connect(partial(self._say_nobody, picker))
             picker.field.left_out.connect(self.left)
         self.giver.field.textEdited.connect(lambda _text: self._forget("giver"))
         self.holder.field.textEdited.connect(lambda _text: self._forget("holder"))
@@ -210,6 +213,22 @@ class ProxiesView(MeetingPart):
 
     # Typing
 
+    def take_scan(self, code: str) -> bool:
+        """The next form, once the last one is recorded."""
+        if self._giver is None:
+            self.giver.enter(code)
+        else:
+            self._say("warn", _(_UNFINISHED))
+        return True
+
+    def _say_nobody(self, picker: PersonPicker, text: str) -> None:
+        if picker.form_of(picker.field.text()) is None:
+            self._say("warn", text)
+        else:
+            code = picker.field.text()
+            picker.clear()
+            self.take_scan(code)
+
     def _choose_giver(self, party_id: int, _with_control: bool) -> None:
         if not party_id:
             return
@@ -248,7 +267,7 @@ class ProxiesView(MeetingPart):
                 meeting_id=self._meeting_id,
                 giver_id=self._giver,
                 holder_id=self._holder,
-                dated_on=self.dated.value(),
+                dated_on=self.dated.checked_value(),
             )
         except Refusal as refusal:
             self._say("warn", str(refusal))

@@ -147,6 +147,8 @@ class VotersCard(Card):
         self.list.choose_line(at)
         if self.is_calling:
             self.list.setFocus()  # P, C or A follows
+        elif self._rows[at].has_voted:  # the tick is taken back in the list only
+            self.picker.say(_("{name} has voted already.", name=self._rows[at].name))
         else:
             self._choose(party_id)
 

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from secretariat.ui.sitting.scans import StrayScans
-
 if TYPE_CHECKING:
     from secretariat.ui.sitting.page import SittingPage
 
@@ -20,7 +18,6 @@ def connect(page: SittingPage) -> None:
     page.header.close_asked.connect(actions.close)
     page.header.agenda_asked.connect(page.toggle_agenda)
     page.header.officers_asked.connect(page.show_officers)
-    StrayScans(page).scanned.connect(page.presence.door.scan)
     page.presence.door.arrives.connect(actions.check_in)
     page.presence.door.leaves.connect(actions.check_out)
     page.presence.door.arrival.field.left_out.connect(page.step_back)

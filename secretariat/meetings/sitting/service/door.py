@@ -26,6 +26,7 @@ from secretariat.meetings.sitting.rules import Mode, MovementKind
 from secretariat.meetings.sitting.service.base import SittingPart, VoteDecided, WrongMoment, clock_text, locked
 from secretariat.members import reads as member_reads
 from secretariat.members.records import Party
+from secretariat.members.rules import Role
 from secretariat.store.units import WriteUnit
 
 
@@ -102,6 +103,9 @@ class DoorActions(SittingPart):
             expected = {entry.party_id for entry in self._roll(unit, meeting).entries}
             if party_id in expected:
                 return party_id, contact.name if contact else ""
+            if contact is None:  # the member's own card bears the name of who represents it
+                people = member_reads.contacts(unit.session, self._today(unit), organisation_ids=[party_id])
+                contact = next((each for each in people if Role.REPRESENTATIVE in each.roles), None)
             if contact is not None and contact.person_id in expected:
                 return contact.person_id, ""
             raise NotExpected(
