@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.base.clock import Clock
 from secretariat.base.settings import Settings
 from secretariat.members.changes.states import begin_day
-from secretariat.store.backup import is_backup, was_elsewhere
+from secretariat.store.backup import former_files, is_backup
 from secretariat.store.store import Store
 
 if TYPE_CHECKING:
@@ -36,8 +36,9 @@ def open_association(
     store = Store.open(target, clock=clock, actor=actor_of(settings), seat=settings.seat, read_only=read_only)
     application = _seated(store, settings)
     if not read_only:
-        if store.was_copy or (store.file is not None and was_elsewhere(store.file)):
-            application.outbox.doubt_waiting()
+        others = former_files(store.file) if store.file is not None else None
+        if store.was_copy or others is not None:  # one that was only moved, or is new, goes on with this seat's own
+            application.outbox.doubt_waiting(but_own=not (store.was_copy or others))
         begin_day(store)
     return application
 

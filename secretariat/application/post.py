@@ -9,6 +9,7 @@ from contextlib import closing
 from contextvars import Context
 from datetime import datetime, timedelta
 
+from secretariat.application.sent import Sent
 from secretariat.base.clock import Clock
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
@@ -79,7 +80,7 @@ class _Delivery:
     ) -> None:
         self._outbox, self._account, self._clock, self._progress = outbox, account, clock, progress
         self._pace_s = pace_s
-        self._sent = 0
+        self._sent, self._left = 0, Sent()
         self._ended: Ended | None = None  # what is still to be written down
         self._host = host_at(account.server)
         self._room = self._allowed()
@@ -137,6 +138,9 @@ class _Delivery:
         return self._pace_s <= _SLOWEST_S
 
     def _send(self, line: Line, due: DueMessage) -> None:
+        if due.number in self._left:  # from a copy of this file
+            self._ended = due.number, MessageState.UNCERTAIN, ""
+            return
         try:
             content = mail_bytes(as_mail(due, self._account, self._clock.now()))
             reader = network_address(due.content.address)
@@ -147,6 +151,8 @@ class _Delivery:
         except LineFault as fault:
             self._outbox.put_back(due.number, lets_others_pass=fault.fault is Fault.BUSY)
             raise
+        if answer.outcome in (Outcome.ACCEPTED, Outcome.UNCERTAIN):
+            self._left.add(due.number)
         self._ended = due.number, MessageState(answer.outcome.value), answer.reply
         self._sent += answer.outcome is Outcome.ACCEPTED
 

@@ -56,6 +56,11 @@ def cache_folder() -> Path:
     return (home / "cache") if home else Path(_dirs().user_cache_dir)
 
 
+def sent_notes() -> Path:
+    """Where this seat writes down which e-mails left it."""
+    return (_home() or Path(_dirs().user_data_dir)) / "sent.txt"
+
+
 def passing_notes() -> Path:
     """Where the processes of this seat write down what they will not keep."""
     home = _home()

@@ -9,7 +9,7 @@ import re
 import shutil
 import sqlite3
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 from typing import Any
@@ -22,7 +22,7 @@ from secretariat.base.writing import replacing
 from secretariat.store.copying import AlteredFile, copy_database, is_intact, refuse_itself
 from secretariat.store.engine import SUFFIX
 from secretariat.store.faults import DamagedFile, WrongFile, obstacle_of
-from secretariat.store.lineage import Entry, has_entry, identity_of, last_entry, marks_of
+from secretariat.store.lineage import Entry, entry_numbered, has_entry, identity_of, last_entry, marks_of
 from secretariat.store.plain import raw_connection
 
 DAYS, WEEKS, MONTHS = 7, 4, 12
@@ -38,6 +38,7 @@ class Backup:
     ``is_by_hand``: the user asked for it, so that the program never deletes it.
     ``is_whole``: it was read again and compared with the original. Those of the first versions were only counted.
     ``is_damaged``: it was found to be no longer what was written then.
+    ``original``: the file that it was made of, where that is known.
     """
 
     path: Path
@@ -48,6 +49,7 @@ class Backup:
     is_whole: bool = True
     is_damaged: bool = False
     last: Entry | None = None
+    original: str = ""
 
 
 def copy_elsewhere(source: Path, target: Path) -> None:
@@ -113,7 +115,7 @@ def _folder_of_damaged(home: Path, file: Path) -> Path:
     }
     for folder in sorted(known, key=lambda each: len(known[each] & left), reverse=True):
         is_stranger = left and known[folder]
-        if known[folder] & left or (about(folder).get("file") == str(file) and not is_stranger):
+        if known[folder] & left or (not is_stranger and str(file) in _originals(folder)):
             return folder
     return home / file.stem
 
@@ -130,13 +132,18 @@ def about(folder: Path) -> dict[str, Any]:
     return {}
 
 
-def was_elsewhere(file: Path) -> bool:
-    """Whether the last backup that this seat made of the association of a file was that of another file."""
-    before = about(backups_folder(file)).get("file", file)
-    try:
-        return not file.samefile(before)
-    except OSError:
-        return True
+def _originals(folder: Path) -> set[str]:
+    """The files that the backups of a folder were made of."""
+    return {about(folder).get("file", ""), *(each.original for each in _read_folder(folder))} - {""}
+
+
+def former_files(file: Path) -> list[Path] | None:
+    """The other files of its association that this seat made backups of; ``None`` when it made one of this file."""
+    known = _originals(backups_folder(file))
+    if str(file) in known:
+        return None
+    there = [Path(each) for each in known if os.path.exists(each)]
+    return None if any(map(file.samefile, there)) else there
 
 
 def tell_about(folder: Path, **news: str) -> None:
@@ -177,7 +184,7 @@ def make_backup(file: Path, *, now: datetime, member_count: int, is_by_hand: boo
     tell_about(folder, file=str(file))
     target = folder / f"{now.strftime(STAMP)}{SUFFIX}"
     made = Backup(path=target, made_at=now, size=0, member_count=member_count, is_by_hand=is_by_hand)
-    return keep_backup(file, made)
+    return keep_backup(file, replace(made, original=str(file)))
 
 
 def keep_backup(source: Path, made: Backup) -> Backup:
@@ -187,7 +194,7 @@ def keep_backup(source: Path, made: Backup) -> Backup:
     # A window that closed just after may have kept its own instead, and taken this one away.
     with contextlib.suppress(FileNotFoundError, sqlite3.OperationalError), raw_connection(target) as connection:
         notes = {"at": made.made_at.isoformat(), "members": made.member_count, "is_by_hand": made.is_by_hand}
-        _note(target.with_suffix(".json"), notes | {"last": last_entry(connection)})
+        _note(target.with_suffix(".json"), notes | {"last": last_entry(connection), "file": made.original})
         made = read_backup(target)
         _thin_out(target.parent, made, connection)
     return made
@@ -200,7 +207,7 @@ def list_backups(file: Path) -> list[Backup]:
 
 def intact_backup(file: Path) -> Backup | None:
     """The newest backup of a file that is still what was written: each is read whole before it is relied on."""
-    for each in (each for each in list_backups(file) if each.is_whole):
+    for each in _own(file, [each for each in list_backups(file) if each.is_whole]):
         try:
             if is_intact(each.path):
                 return each
@@ -209,6 +216,22 @@ def intact_backup(file: Path) -> Backup | None:
                 continue  # out of reach now, which says nothing of its contents
         _mark_damaged(each.path)
     return None
+
+
+def _own(file: Path, backups: list[Backup]) -> list[Backup]:
+    """Without those of a copy that went its own way; where the file cannot tell, those made of another come last."""
+    own, unsure = list[Backup](), list[Backup]()
+    for each in backups:
+        is_of_it = each.original in ("", str(file))
+        try:
+            with raw_connection(file) as connection:
+                found = entry_numbered(connection, each.last[0]) if each.last else None
+        except sqlite3.Error:
+            (own if is_of_it else unsure).append(each)
+        else:
+            if found == each.last or (found is None and is_of_it):
+                own.append(each)
+    return own + unsure
 
 
 @contextlib.contextmanager
@@ -264,6 +287,7 @@ def read_backup(path: Path) -> Backup:
         is_whole="last" in notes and not notes.get("is_damaged"),
         is_damaged=bool(notes.get("is_damaged")),
         last=(int(last[0]), str(last[1]), str(last[2])) if last else None,
+        original=str(notes.get("file", "")),
     )
 
 

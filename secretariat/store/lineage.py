@@ -21,7 +21,7 @@ _FOUNDED = "SELECT id, at, seat FROM journal_entry ORDER BY id LIMIT 1"
 _LAST = "SELECT id, at, seat FROM journal_entry ORDER BY id DESC LIMIT 1"
 _MARK = re.compile(rb"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6}|[0-9a-f]{64}")
 _LARGEST = 1 << 30  # read into memory
-_SAME = "SELECT 1 FROM journal_entry WHERE id = ? AND at = ? AND seat = ?"
+_NUMBERED = "SELECT id, at, seat FROM journal_entry WHERE id = ?"
 
 
 def identity_of(file: Path) -> str:
@@ -78,4 +78,10 @@ def last_entry(connection: sqlite3.Connection) -> Entry | None:
 
 def has_entry(connection: sqlite3.Connection, entry: Entry | None) -> bool:
     """Whether a file holds an action of another; all files hold « none »."""
-    return entry is None or connection.execute(_SAME, entry).fetchone() is not None
+    return entry is None or entry_numbered(connection, entry[0]) == entry
+
+
+def entry_numbered(connection: sqlite3.Connection, number: int) -> Entry | None:
+    """The action that a file holds under a number: in a copy that went its own way it is another."""
+    found = connection.execute(_NUMBERED, (number,)).fetchone()
+    return tuple(found) if found is not None else None

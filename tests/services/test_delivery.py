@@ -361,10 +361,15 @@ def test_delivering_is_in_nobodys_history_but_other_seats_see_it(app: Applicatio
         assert set(states(other.outbox.messages(mailing)).values()) == {"accepted"}
 
 
+STILL_ITS_OWN = ("only closed", "renamed", "its copy was worked in")
+
+
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-@pytest.mark.parametrize("way", ["restored", "repaired", "worked in", "copied by hand", "only closed"])
+@pytest.mark.parametrize(
+    "way", ["restored", "repaired", "worked in", "copied by hand", "put back", "other computer", *STILL_ITS_OWN]
+)
 def test_what_waited_in_a_copy_does_not_leave_a_second_time(
-    app: Application, serve: Serve, clock: FixedClock, way: str
+    app: Application, serve: Serve, clock: FixedClock, way: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server, file = serve(), Path(app.store.target)
     mailing, backup = write_to(app, "abeille"), app.backup_now()
@@ -373,7 +378,7 @@ def test_what_waited_in_a_copy_does_not_leave_a_second_time(
     with raw_connection(file) as open_one, closing(sqlite3.connect(by_hand)) as copy:
         open_one.backup(copy)
         copy.execute("PRAGMA journal_mode=WAL")  # as the file manager leaves it
-    if way != "only closed":
+    if way not in STILL_ITS_OWN:
         app.deliver()
     app.let_go()
     if way == "restored":
@@ -385,9 +390,21 @@ def test_what_waited_in_a_copy_does_not_leave_a_second_time(
         file = backup.path.rename(file.with_stem("copie"))
     elif way == "copied by hand":
         file = by_hand
-    again = open_association(file, Settings(), clock=clock)
+    elif way == "put back":
+        by_hand.replace(file)
+    elif way == "other computer":
+        monkeypatch.setenv("SECRETARIAT_HOME", str(file.with_name("ailleurs")))
+        file = by_hand
+    elif way == "renamed":
+        file = file.rename(file.with_stem("nouveau nom"))
+    elif way == "its copy was worked in":
+        clock.instant += timedelta(hours=2)
+        trial = open_association(by_hand, Settings(), clock=clock)
+        trial.backup_now()
+        trial.let_go()
+    again = open_association(file, Settings(seat="other" if way == "other computer" else app.store.seat), clock=clock)
     again.accounts = app.accounts
     again.deliver()
-    assert states(again.outbox.messages(mailing)) == {"abeille": "accepted" if way == "only closed" else "uncertain"}
+    assert states(again.outbox.messages(mailing)) == {"abeille": "accepted" if way in STILL_ITS_OWN else "uncertain"}
     assert len(server.readers) == 1
     again.let_go()

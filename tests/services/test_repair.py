@@ -12,7 +12,7 @@ import pytest
 
 from secretariat.base.errors import SecretariatError
 from secretariat.members.records import Category
-from secretariat.store.backup import list_backups, make_backup
+from secretariat.store.backup import intact_backup, list_backups, make_backup
 from secretariat.store.copying import AlteredFile, copy_database
 from secretariat.store.engine import is_sound
 from secretariat.store.faults import DamagedFile, WrongFile
@@ -262,3 +262,23 @@ def test_another_programs_file_is_not_repaired(tmp_path: Path) -> None:
     sqlite3.connect(foreign).execute("CREATE TABLE a (b)").connection.close()
     with pytest.raises(WrongFile):
         repair_file(foreign, now=NOW)
+
+
+@pytest.mark.parametrize("fate", ["damaged", "emptied", "gone"])
+def test_the_backup_of_a_copy_that_went_its_own_way_never_stands_for_the_file(file: Path, fate: str) -> None:
+    trial = Path(shutil.copy(file, file.with_stem("essai")))
+    for at, each in enumerate((file, trial)):
+        _add(each, each.stem)
+        make_backup(each, now=NOW + timedelta(hours=at), member_count=0)
+    if fate == "gone":
+        file.unlink()
+        found = intact_backup(file)
+        assert found is not None
+        shutil.copy(found.path, file)
+    else:
+        content = file.read_bytes()
+        pages = range(len(content) // PAGE)
+        for page in (each for each in pages if fate == "emptied" or b"amis" in content[each * PAGE :][:PAGE]):
+            _zero(file, page=page)
+        repair_file(file, now=NOW)
+    assert _names(file) & {"amis", "essai"} == {"amis"}

@@ -101,10 +101,14 @@ class PostActions(OutboxPart):
             self.end(number, MessageState.UNCERTAIN)
         return len(numbers)
 
-    def doubt_waiting(self) -> None:
-        """The file comes from a copy: what waited then may have left since, or been held back. A person decides."""
+    def doubt_waiting(self, *, but_own: bool = False) -> None:
+        """The file comes from a copy: what waited then may have left since, or been held back. A person decides.
+
+        ``but_own`` leaves alone what was written at this seat.
+        """
+        waiting = select(Message.number).join(Mailing).where(Message.state.in_(BY_ITSELF))
         with self._store.read() as unit:
-            numbers = set(unit.session.scalars(select(Message.number).where(Message.state.in_(BY_ITSELF))))
+            numbers = set(unit.session.scalars(waiting.where(Mailing.seat != self._store.seat) if but_own else waiting))
         if numbers:
             with self._store.write("") as unit:
                 for number in numbers:
