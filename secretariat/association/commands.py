@@ -139,13 +139,13 @@ class SetStatute:
 class SetWording:
     """Change the text of a letter and its subject; what is empty is as it was delivered.
 
-    One that ``is_new`` takes the place of no other.
+    ``over`` are the subject and the text that were in force when the typing began: no others are replaced.
     """
 
     name: str
     body: str
     subject: str = ""
-    is_new: bool = False
+    over: tuple[str, str] | None = None
 
 
 def _check_identity(check: FieldCheck, territory: Territory) -> None:

@@ -140,15 +140,21 @@ class AssociationService(Actions):
         body, subject = (text if text.strip() else "" for text in (command.body, command.subject))
         with self._store.write(N_("Wording of the letters changed")) as unit:
             row = unit.session.scalar(select(Wording).where(Wording.name == command.name))
+            if command.over is not None and row is not None:
+                now = reads.subject(unit.session, row.name), reads.wording(unit.session, row.name)
+                if now not in (command.over, (subject, body)):
+                    raise WordingChanged(N_("This model was changed since you began"))
             if not body and not subject:
                 if row is not None:
                     unit.delete(row)
             elif row is None:
                 unit.add(Wording(name=command.name, body=body, subject=subject))
-            elif command.is_new and (row.body, row.subject) != (body, subject):
-                raise Refusal(N_("Another model is called so already: change the subject, or keep no model."))
             else:
                 row.body, row.subject = body, subject
+
+
+class WordingChanged(Refusal):
+    """A text would take the place of another than the one that it was typed over."""
 
 
 class NotAnImage(Refusal):

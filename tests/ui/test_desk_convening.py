@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QApplication
 from sqlalchemy import update
 
 from secretariat.application import Application
+from secretariat.association.commands import SetWording
 from secretariat.base.clock import FixedClock
 from secretariat.base.settings import Settings
 from secretariat.directory.places import Convening
@@ -204,6 +205,19 @@ def test_a_text_that_is_kept_for_the_next_ones_too_is_used_from_then_on(
     assert desk.list.isVisible()
     assert app.association.wording("convocation").startswith("Chers amis")
     assert context.drafts.names() == ()
+
+
+def test_a_text_for_the_next_ones_replaces_that_of_a_colleague_only_once_she_agreed(
+    desk: WritingPage, app: Application, context: UiContext, hands: Hands
+) -> None:
+    open_text(desk, hands)
+    hands.type("Mien ")
+    app.association.set_wording(SetWording(name="convocation", body="Sien " + app.association.wording("convocation")))
+    hands.click(desk.rewriting.editor.for_next)
+    for agrees, words in ((False, "Sien"), (True, "Mien")):
+        context.ask = lambda *_question, answer=agrees, **_words: answer
+        hands.press("Ctrl+Return")
+        assert app.association.wording("convocation").startswith(words)
 
 
 def test_a_text_that_is_left_comes_back_as_a_draft(desk: WritingPage, app: Application, hands: Hands) -> None:

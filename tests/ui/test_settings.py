@@ -720,10 +720,13 @@ def test_the_colleges_say_whether_their_weights_make_the_whole(
     assert section.weights.text() == "Les poids font l’entier."
 
 
+@pytest.mark.parametrize("is_heard_of", [True, False])
 def test_a_model_that_a_colleague_saved_meanwhile_is_replaced_only_once_she_agreed(
-    opened: MainWindow, settings: SettingsDialog
+    opened: MainWindow, settings: SettingsDialog, is_heard_of: bool
 ) -> None:
     section, texts = _section(settings, opened, "letters"), opened.context.opened.association
+    if not is_heard_of:
+        section.subject.setFocus()  # nothing is read again under the cursor
     QTest.keyClicks(section.text.editors()[0], "Mien")
     texts.set_wording(SetWording(name="convocation", body="Sien" + texts.wording("convocation")))
     for agrees, words in ((False, "Sien"), (True, "Mien")):

@@ -11,12 +11,14 @@ from PySide6.QtCore import QObject, QTimer
 
 from secretariat.association.commands import SetWording
 from secretariat.association.phrases import delivered_subject, delivered_wording
+from secretariat.association.service import WordingChanged
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.directory.phrases import LETTER, OWN
 from secretariat.mailing.phrases.wordings import field_named
 from secretariat.mailing.printing import Correspondence
 from secretariat.ui.act import act
+from secretariat.ui.letters.replacing import may_replace
 from secretariat.ui.mailing.desk_drafts import typed_name
 from secretariat.ui.mailing.desk_origins import may_add, place_of
 from secretariat.ui.mailing.desk_text import TextEditor
@@ -34,6 +36,7 @@ class Rewriting(QObject):
         super().__init__(desk)
         self._desk, self._context = desk, desk.context
         self._before: Correspondence | None = None
+        self._in_force = "", ""  # the subject and the body of the association, as they were read before typing
         self._own: dict[str, tuple[str, str]] = {}  # subject and body that were kept for this sending, by kind
 
     @cached_property
@@ -87,6 +90,8 @@ class Rewriting(QObject):
 
     def join(self, text: Correspondence) -> Correspondence:
         """What was read, in the words of this sending; what is being typed goes on, to the readers of now."""
+        if not self.is_open:
+            self._in_force = text.subject, text.body
         if text.kind in self._own:
             text = _reworded(text, *self._own[text.kind])
         if self._before is None or self._before.kind != text.kind:
@@ -154,7 +159,7 @@ class Rewriting(QObject):
         """Go on with this text, for this sending; where it is wished, for the next ones of its kind too. A free letter
         is written for one occasion: its text becomes a model of its own, called by its subject."""
         self._typed()
-        text, app = self._desk.text, self._context.opened
+        text = self._desk.text
         if text is None or not self.editor.fault.isHidden():
             return
         is_kept, is_model = self.editor.for_next.isChecked(), text.kind == LETTER.name
@@ -169,12 +174,23 @@ class Rewriting(QObject):
         if not is_kept:
             self.close()
             return
-        name = f"{OWN}{text.known_as}" if is_model else text.kind
-        command = SetWording(name=name, body=text.body, subject=text.subject, is_new=is_model)
+        name, over = (f"{OWN}{text.known_as}", ("", "")) if is_model else (text.kind, self._in_force)
+        self._record(SetWording(name=name, body=text.body, subject=text.subject, over=over), is_model=is_model)
+
+    def _record(self, command: SetWording, *, is_model: bool) -> None:
+        def refused(refusal: Refusal) -> None:
+            if not isinstance(refusal, WordingChanged):
+                self.editor.show_fault(str(refusal))
+            elif is_model:
+                self.editor.show_fault(_("Another model is called so already: change the subject, or keep no model."))
+            elif may_replace(self._context, self.editor, refusal):
+                self._record(replace(command, over=None), is_model=False)
+
+        app = self._context.opened
         act(
             self._context, lambda _progress: app.association.set_wording(command),
             on_done=lambda _none: self.close() if is_model else self._kept_for_next(),
-            on_refused=lambda refusal: self.editor.show_fault(str(refusal)), owner=self.editor,
+            on_refused=refused, owner=self.editor,
         )  # fmt: skip
 
     def _kept_for_next(self) -> None:

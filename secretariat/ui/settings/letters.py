@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from PySide6.QtWidgets import QVBoxLayout
@@ -10,14 +11,18 @@ from secretariat.application import Application
 from secretariat.application.wordings import WORDINGS, example, wording_named
 from secretariat.association.commands import SetWording
 from secretariat.association.phrases import delivered_subject
+from secretariat.association.service import WordingChanged
+from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.directory.phrases import LETTER, OWN, own_letters
 from secretariat.mailing.phrases.passages import parse
 from secretariat.mailing.phrases.wordings import WordingKind, WrongWording, check_wording
+from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.drafts import wording_draft
 from secretariat.ui.letters.fields import FieldList
 from secretariat.ui.letters.paragraph_text import ParagraphText
+from secretariat.ui.letters.replacing import may_replace
 from secretariat.ui.letters.sheet import LetterSheet
 from secretariat.ui.settings.section import Section
 from secretariat.ui.widgets.basics import Pill, boxed, button, column, fill, label, line, named, row, set_shown
@@ -112,15 +117,19 @@ class LettersSection(Section):
             except WrongWording as wrong:
                 self.refuse(wrong)
                 return
-        if self._typed_over() != list(self._recorded) and not self.context.ask(
-            self,
-            _("This model was changed since you began"),
-            _("Your text would take the place of the one that was saved meanwhile."),
-            verb=_("Save my text in its place"),
-        ):
-            return
-        command = SetWording(name=self._kind.name, body=text, subject=subject)
-        self.change(lambda app: app.association.set_wording(command), then=lambda _result: self._forget())
+        former_subject, former_text = self._typed_over()
+        self._record(SetWording(name=self._kind.name, body=text, subject=subject, over=(former_subject, former_text)))
+
+    def _record(self, command: SetWording) -> None:
+        def refused(refusal: Refusal) -> None:
+            if not isinstance(refusal, WordingChanged):
+                self.refuse(refusal)
+            elif may_replace(self.context, self, refusal):
+                self._record(replace(command, over=None))
+
+        app = self.app
+        act(self.context, lambda _progress: app.association.set_wording(command),
+            on_done=self._done(lambda _result: self._forget()), on_refused=refused, owner=self)  # fmt: skip
 
     def _bundled(self) -> None:
         command = SetWording(name=self._kind.name, body="")
