@@ -48,8 +48,13 @@ def write_reminders(context: CommandContext, arguments: Any) -> None:
 
 def write_receipts(context: CommandContext, arguments: Any) -> None:
     """``receipts``: of the payments received in a year."""
-    letters, year = context.app.dues_letters, arguments.year or context.app.today.year
-    _write(context, letters.certificates(year) if arguments.certificate else letters.receipts_of(year), arguments)
+    app, year = context.app, arguments.year or context.app.today.year
+    again = not (arguments.send or arguments.dry_run)  # what is only printed is a duplicate
+    if arguments.certificate:
+        _write(context, app.dues_letters.certificates(year, again=again), arguments)
+        return
+    payments = [row.id for row in app.dues.payments() if row.paid_on.year == year]
+    _write(context, app.dues_letters.receipts(payments, again=again), arguments)
 
 
 def _write(context: CommandContext, letters: Correspondence, arguments: Any) -> None:
@@ -59,6 +64,8 @@ def _write(context: CommandContext, letters: Correspondence, arguments: Any) -> 
         raise NotFound(N_("There is nothing to write to the member “{number}” about."), number=min(unknown))
     chosen = [each for each in asked if each.aside is None]
     if not arguments.dry_run:
+        if asked and not chosen:
+            raise Refusal(N_("Not written to: {name} ({reason})"), name=asked[0].name, reason=_reason(asked[0]))
         emails = [each for each in chosen if arguments.send and each.channel is Channel.EMAIL]
         if not arguments.target and len(emails) < len(chosen):
             raise Refusal(N_("Name the PDF to write, or ask with --dry-run who would get a letter."))

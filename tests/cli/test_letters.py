@@ -69,4 +69,7 @@ def test_a_command_that_is_given_twice_writes_to_nobody_twice(
     first, *others = waiting()
     assert run("--db", demo, *words, "--send", "--member", first, tmp_path / "lettres.pdf").code == 0
     assert waiting() == others
+    again = run("--db", demo, *words, "--send", "--member", first, tmp_path / "lettres.pdf")
+    assert again.code == 1
+    assert "(" in again.err, "the reason is told"
     assert len([*tmp_path.glob("*/*.eml"), *tmp_path.glob("*.pdf")]) == 1, "what is written lies where it was asked"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import date
-from functools import partial
 
 import pytest
 
@@ -215,17 +214,27 @@ def test_a_receipt_printed_again_has_the_same_number(app: Application, members: 
     assert read(app.dues_letters.receipts(ids), members["Awa"]) == read(app.dues_letters.receipts(ids), members["Awa"])
 
 
-def test_who_was_sent_a_receipt_is_left_out_until_he_pays_again(app: Application, members: dict[str, int]) -> None:
+@pytest.mark.parametrize("with_others", [False, True])
+def test_who_was_sent_a_receipt_is_left_out_until_he_pays_again(
+    app: Application, members: dict[str, int], with_others: bool
+) -> None:
     awa = members["Awa"]
     pay(app, awa, "60")
     (first,) = (row.id for row in app.dues.payments())
-    for letters in (partial(app.dues_letters.receipts, [first]), partial(app.dues_letters.receipts_of, 2027)):
-        assert aside(letters(), awa) == ""
-        app.write_out(letters(), {awa: [Channel.EMAIL]}, enclosures=())
-        assert aside(letters(), awa) == "le même courrier reste à partir"
-        assert addressee(letters(), awa).may_be_included
+    pay(app, members["Écume"], "200")
+
+    def of_all() -> Correspondence:
+        return app.dues_letters.receipts([row.id for row in app.dues.payments()])
+
+    assert aside(of_all(), awa) == ""
+    sent = of_all() if with_others else app.dues_letters.receipts([first])
+    app.write_out(sent, {awa: [Channel.EMAIL]}, enclosures=())
+    for letters in (of_all(), app.dues_letters.receipts([first])):
+        assert aside(letters, awa) == "le même courrier reste à partir"
+        assert addressee(letters, awa).may_be_included
+    assert aside(app.dues_letters.receipts([first], again=True), awa) == aside(of_all(), members["Écume"]) == ""
     pay(app, awa, "60")
-    assert aside(app.dues_letters.receipts_of(2027), awa) == ""
+    assert aside(of_all(), awa) == ""
     assert aside(app.dues_letters.receipts([first]), awa) != ""
 
 

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable
 from datetime import date
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, exists, func, select
@@ -98,9 +100,31 @@ def unpaid_since(session: Session, mailing: Mailing, party_ids: Collection[int])
     return _changed_since(session, mailing.id, Payment, theirs & Payment.cancelled_on.is_not(None))
 
 
-def paid_since(session: Session, mailing_id: int, payer: Payer) -> bool:
-    """Whether one of a payer's payments was recorded or changed since a mailing was written."""
-    return _changed_since(session, mailing_id, Payment, Payment.id.in_([each.id for each in payer.payments]))
+def acknowledged(
+    session: Session, kind: str, people: Iterable[Payer], campaign_id: int | None = None
+) -> dict[int, date | None]:
+    """Those who were written a letter of this kind since each of their payments last changed, with the day it left.
+
+    A receipt that speaks of one payment answers for that one only, a certificate for its ``campaign_id``.
+    """
+    replaced = select(Message.replaces_id).where(Message.replaces_id.is_not(None))
+    stands = Message.state.not_in(NEVER_ARRIVED | {MessageState.WITHDRAWN}) & Message.id.not_in(replaced)
+    query = select(Message.party_id, Mailing.id, Mailing.about_id, Message.sent_on).join(Mailing)
+    written: dict[int | None, list[Any]] = defaultdict(list)
+    for row in session.execute(query.where(Mailing.kind == kind, stands).order_by(Message.id.desc())):
+        written[row.party_id].append(row)
+
+    def letter_for(party_id: int, payment_id: int) -> Any:
+        about = (campaign_id,) if campaign_id is not None else (None, payment_id)
+        last = next((each for each in written[party_id] if each.about_id in about), None)
+        return None if last is None or _changed_since(session, last.id, Payment, Payment.id == payment_id) else last
+
+    had = {}
+    for payer in people:
+        letters = [letter_for(payer.reader.party_id, each.id) for each in payer.payments]
+        if letters and None not in letters:
+            had[payer.reader.party_id] = max(letters, key=lambda each: each.id).sent_on
+    return had
 
 
 def _changed_since(session: Session, mailing_id: int, kind: type[Record], which: ColumnElement[bool]) -> bool:

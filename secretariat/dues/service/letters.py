@@ -18,7 +18,7 @@ from secretariat.dues import reads
 from secretariat.dues.phrases.wordings import CERTIFICATE, DUES_CALL, DUES_REMINDER, FORMAL_NOTICE, RECEIPT
 from secretariat.dues.printing.letters import CallLetters, NoticeLetters, ReminderLetters
 from secretariat.dues.printing.receipts import CertificateLetters, ReceiptLetters
-from secretariat.dues.reads.debtors import debtors, paid_since, payers, reminders_stamp
+from secretariat.dues.reads.debtors import acknowledged, debtors, payers, reminders_stamp
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Campaign, Due, Payment
@@ -96,51 +96,40 @@ class DuesLettersService(WritingActions):
                 article=statutes.articles.get("days_to_pay", ""),
             )
 
-    def receipts(self, payment_ids: Collection[int]) -> ReceiptLetters:
-        """The receipts of these payments, one for each member."""
+    def receipts(self, payment_ids: Collection[int], *, again: bool = False) -> ReceiptLetters:
+        """The receipts of these payments, one for each member; who had his is set aside, unless ``again``."""
         with self._store.read() as unit:
-            about_id = next(iter(payment_ids)) if len(payment_ids) == 1 else None
-            return self._receipts(unit, payment_ids, Payment.__tablename__, about_id)
+            found = payers(unit.session, self._today(unit), payment_ids)
+            had = {} if again else acknowledged(unit.session, RECEIPT.name, found)
+            return ReceiptLetters(
+                **self._frame(unit, RECEIPT, [each.reader for each in found]),
+                title=_("Receipts of payments"),
+                about_table=Payment.__tablename__,
+                about_id=next(iter(payment_ids)) if len(payment_ids) == 1 else None,
+                payers={each.reader.party_id: each for each in found},
+                addressees=tuple(addressee(each.reader, aside=_had(each, had)) for each in found),
+            )
 
-    def receipts_of(self, year: int) -> ReceiptLetters:
-        """The receipts of all that was paid in a calendar year, one for each member."""
+    def certificates(self, year: int, party_ids: Collection[int] = (), *, again: bool = False) -> CertificateLetters:
+        """What says that the dues of a year are paid, for these members or for all who paid some of them.
+
+        Who had his is set aside, unless ``again``.
+        """
         with self._store.read() as unit:
-            paid = select(Payment.id).where(Payment.paid_on.between(date(year, 1, 1), date(year, 12, 31)))
-            return self._receipts(unit, unit.session.scalars(paid).all(), *_about(unit.session, year))
-
-    def _receipts(
-        self, unit: ReadUnit, payment_ids: Collection[int], about_table: str, about_id: int | None
-    ) -> ReceiptLetters:
-        session, on = unit.session, self._today(unit)
-        found = payers(session, on, payment_ids)
-        had = already(session, RECEIPT.name, about_table, about_id, on) if about_id is not None else {}
-        return ReceiptLetters(
-            **self._frame(unit, RECEIPT, [each.reader for each in found]),
-            title=_("Receipts of payments"),
-            about_table=about_table,
-            about_id=about_id,
-            payers={each.reader.party_id: each for each in found},
-            addressees=tuple(addressee(each.reader, aside=_had(session, each, had)) for each in found),
-        )
-
-    def certificates(self, year: int, party_ids: Collection[int] = ()) -> CertificateLetters:
-        """What says that the dues of a year are paid, for these members or for all who paid some of them."""
-        with self._store.read() as unit:
-            query = select(Allocation.payment_id).join(Due).join(Campaign).where(Campaign.year == year, counts())
+            campaign_id = unit.session.scalar(select(Campaign.id).where(Campaign.year == year))
+            query = select(Allocation.payment_id).join(Due).where(Due.campaign_id == campaign_id, counts())
             if party_ids:
                 query = query.where(Due.party_id.in_(party_ids))
             found = payers(unit.session, self._today(unit), set(unit.session.scalars(query)), are_debtors=True)
-            about_table, about_id = _about(unit.session, year)
-            had = already(unit.session, CERTIFICATE.name, about_table, about_id, self._today(unit))
+            had = {} if again else acknowledged(unit.session, CERTIFICATE.name, found, campaign_id)
             return CertificateLetters(
                 **self._frame(unit, CERTIFICATE, [each.reader for each in found]),
                 title=_("Certificates of membership and payment"),
+                about_table=Campaign.__tablename__,
+                about_id=campaign_id,
                 payers={each.reader.party_id: each for each in found},
-                about_table=about_table,
-                about_id=about_id,
                 addressees=tuple(
-                    addressee(each.reader, aside=_not_paid(each, year) or _had(unit.session, each, had))
-                    for each in found
+                    addressee(each.reader, aside=_not_paid(each, year) or _had(each, had)) for each in found
                 ),
                 year=year,
             )
@@ -204,19 +193,14 @@ def _no_call(debtor: Debtor, had: MessageRow | None, due: DueRow) -> Reason | No
     return None
 
 
-def _about(session: Session, year: int) -> tuple[str, int | None]:
-    """Table and id of what the letters of a whole year speak of: its campaign."""
-    return Campaign.__tablename__, session.scalar(select(Campaign.id).where(Campaign.year == year))
-
-
-def _had(session: Session, payer: Payer, had: Mapping[int | str, MessageRow]) -> Reason | None:
-    """Why a member is not written the same again: he was, and none of these payments has changed since."""
-    message = had.get(payer.reader.party_id)
-    if message is None or message.state in NEVER_ARRIVED or paid_since(session, message.mailing_id, payer):
+def _had(payer: Payer, had: Mapping[int, date | None]) -> Reason | None:
+    """Why a member is not written the same again, if he is not."""
+    if payer.reader.party_id not in had:
         return None
-    if message.sent_on is None:
+    sent_on = had[payer.reader.party_id]
+    if sent_on is None:
         return N_("the same letter is still to leave"), {}
-    return N_("was sent the same letter on {date}"), {"date": date_text(message.sent_on)}
+    return N_("was sent the same letter on {date}"), {"date": date_text(sent_on)}
 
 
 def _not_paid(payer: Payer, year: int) -> Reason | None:
