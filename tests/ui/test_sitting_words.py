@@ -16,7 +16,7 @@ from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.members.commands import AddContact, EditMember, NewContact
 from secretariat.ui.sitting.digits import CountField
 from secretariat.ui.sitting.page import SittingPage
-from secretariat.ui.sitting.people import PersonField
+from secretariat.ui.sitting.picker import PersonField
 from secretariat.ui.spelling import GAP_MS
 from tests.ui.hands import Hands
 from tests.ui.held_assembly import assembly, come  # noqa: F401  (a fixture)

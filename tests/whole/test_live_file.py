@@ -32,6 +32,7 @@ ROOT = Path(__file__).resolve().parents[2]
 
 # Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
 OPENERS = {
+    "application/sent.py": "the numbers of what left this seat, in its own folder",
     "association/phrases.py": "the texts of the program",
     "base/apart.py": "the lines between two processes",
     "base/catalogues.py": "the catalogues of the program",

@@ -12,7 +12,7 @@ from secretariat.meetings.sitting.commands import OpenSitting
 from secretariat.ui.sitting import words
 from secretariat.ui.sitting.agenda import Point
 from secretariat.ui.sitting.finder import Finder
-from secretariat.ui.sitting.people import PersonPicker
+from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.sitting.resolution import plain_text
 from secretariat.ui.sitting.result_file import ways_in_advance
 from secretariat.ui.sitting.state import LiveSitting

@@ -13,7 +13,8 @@ from secretariat.meetings.sitting.rules import Elector, Mode
 from secretariat.ui.sitting import words
 from secretariat.ui.sitting.digits import CountField
 from secretariat.ui.sitting.finder import Finder
-from secretariat.ui.sitting.people import PeopleList, PersonLine, PersonPicker
+from secretariat.ui.sitting.people import PeopleList, PersonLine
+from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.widgets.basics import KeyCap, Pill, boxed, button, column, label, line, row
 from secretariat.ui.widgets.charts import Gauge, Legend

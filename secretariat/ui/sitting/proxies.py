@@ -30,7 +30,7 @@ from secretariat.ui.meetings.part import MeetingPart
 from secretariat.ui.scans import TakesScans
 from secretariat.ui.sitting.entry import said
 from secretariat.ui.sitting.finder import Finder
-from secretariat.ui.sitting.people import PersonPicker
+from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.sitting.proxy_lines import GOOD, proxy_columns
 from secretariat.ui.widgets.basics import button, column, fill, label, named, row
 from secretariat.ui.widgets.chips import ChipBar

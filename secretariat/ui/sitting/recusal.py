@@ -12,7 +12,7 @@ from secretariat.meetings.voting.rows import ResolutionRow, VoteSheet
 from secretariat.meetings.voting.rules.words import METHOD_LABELS, VoteMethod
 from secretariat.ui.sitting.digits import CountField
 from secretariat.ui.sitting.finder import Finder
-from secretariat.ui.sitting.people import PersonPicker
+from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.widgets.basics import boxed, button, clear, column, label, named_line, row
 from secretariat.ui.widgets.panels import Card

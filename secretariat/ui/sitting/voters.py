@@ -16,7 +16,8 @@ from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.words import CHOICE_LABELS, Choice, CountedAs, ResolutionState, VoteMethod
 from secretariat.ui.sitting.boxes import TOKENS
 from secretariat.ui.sitting.finder import Finder
-from secretariat.ui.sitting.people import PeopleList, PersonLine, PersonPicker
+from secretariat.ui.sitting.people import PeopleList, PersonLine
+from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.widgets.basics import label, row
 from secretariat.ui.widgets.panels import Card
 
