@@ -73,7 +73,7 @@ def _copy_whole(source: Path, target: Path, *, is_checked: bool, seals: bool) ->
                 raise EnvironmentFault(_DIFFERENT, name=target.name)
         if not is_sound.result():
             raise AlteredFile(_ALTERED, name=source.name)
-        put_in_place(partial, target)
+        put_database(partial, target)
     except OSError as error:
         raise writing_fault(error, target) from error
     except sqlite3.Error as error:
@@ -81,6 +81,14 @@ def _copy_whole(source: Path, target: Path, *, is_checked: bool, seals: bool) ->
     finally:
         with contextlib.suppress(OSError):
             partial.unlink(missing_ok=True)
+
+
+def put_database(ready: Path, target: Path) -> None:
+    """Give a finished file its name. The journals that a deleted file left there would be played over it."""
+    if not target.exists():
+        for ending in ("-wal", "-shm", "-journal"):
+            Path(f"{target}{ending}").unlink(missing_ok=True)
+    put_in_place(ready, target)
 
 
 def _copy(source: Path, partial: Path, *, is_checked: bool, seals: bool) -> int:

@@ -12,9 +12,9 @@ from pathlib import Path
 from secretariat.base.i18n import N_
 from secretariat.base.leftovers import passing
 from secretariat.base.paths import free_file
-from secretariat.base.writing import put_in_place, writing_fault
+from secretariat.base.writing import writing_fault
 from secretariat.store.backup import STAMP, noticing_damage
-from secretariat.store.copying import AlteredFile, copy_database, refuse_itself
+from secretariat.store.copying import AlteredFile, copy_database, put_database, refuse_itself
 from secretariat.store.engine import check_file, refuse_open_file
 from secretariat.store.faults import WrongFile
 from secretariat.store.lineage import are_strangers
@@ -63,7 +63,7 @@ def exchange(ready: Path, target: Path, word: str, now: datetime) -> Path | None
             if Path(f"{target}-wal").exists():  # of a file too damaged to take its journal in
                 os.replace(f"{target}-wal", f"{kept}-wal")
             Path(f"{target}-shm").unlink(missing_ok=True)
-        put_in_place(ready, target)
+        put_database(ready, target)
     except OSError as error:
         raise writing_fault(error, target) from error
     return kept

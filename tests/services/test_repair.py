@@ -5,7 +5,9 @@ from __future__ import annotations
 import shutil
 import sqlite3
 from collections.abc import Callable
+from contextlib import closing
 from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -17,7 +19,7 @@ from secretariat.store.copying import AlteredFile, copy_database
 from secretariat.store.engine import is_sound
 from secretariat.store.faults import DamagedFile, WrongFile
 from secretariat.store.repair import can_be_repaired, repair_file
-from secretariat.store.restoring import restore_backup
+from secretariat.store.restoring import restore_backup, take_out
 from secretariat.store.seal import seal
 from secretariat.store.store import Store
 
@@ -282,3 +284,17 @@ def test_the_backup_of_a_copy_that_went_its_own_way_never_stands_for_the_file(fi
             _zero(file, page=page)
         repair_file(file, now=NOW)
     assert _names(file) & {"amis", "essai"} == {"amis"}
+
+
+@pytest.mark.parametrize("way", [take_out, copy_database, partial(restore_backup, now=NOW)])
+def test_the_journal_of_a_deleted_file_is_not_played_over_what_takes_its_name(
+    file: Path, way: Callable[[Path, Path], object]
+) -> None:
+    backup, journal = make_backup(file, now=NOW, member_count=0), Path(f"{file}-wal")
+    with closing(sqlite3.connect(file, isolation_level=None)) as connection:
+        connection.execute("DELETE FROM category WHERE id > 10")
+        left = journal.read_bytes()
+    file.unlink()
+    journal.write_bytes(left)
+    way(backup.path, file)
+    assert len(_names(file)) == ROWS
