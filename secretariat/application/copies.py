@@ -29,7 +29,7 @@ from secretariat.store.plain import raw_connection
 from secretariat.store.store import Store
 
 _NO_FILE = N_("This association lives on a server: its administrator makes the copies there.")
-_OFTEN = timedelta(hours=1)
+_OFTEN = timedelta(minutes=5)
 _REST_S = 20.0
 
 
@@ -57,6 +57,7 @@ class Copies:
         self._store = store
         self._count_members, self._exists, self._zone = count_members, exists, zone
         store.at_rest(_REST_S, self._serve_at_rest)
+        store.at_rest(_OFTEN.total_seconds(), self.make_if_due)  # what came too soon after the last one
 
     def here(self) -> list[Backup]:
         """The backups on this computer, newest first."""
@@ -104,7 +105,7 @@ class Copies:
         return made
 
     def make_if_due(self) -> None:
-        """On closing: what is in no backup yet comes into one, and a stick that was plugged in gets the newest."""
+        """On closing and in a long pause: what is in no backup yet comes into one, and a stick gets the newest."""
         file = self._store.file
         if file is None or self._store.is_read_only:
             return
@@ -139,7 +140,7 @@ class Copies:
         return self._store.has_written or is_owed or self._are_old(whole)
 
     def _are_old(self, backups: list[Backup]) -> bool:
-        """Whether there are some, but none of the last hour; a clock that was set back makes none of them recent."""
+        """Whether there are some, but none of the last minutes; a clock that was set back makes none of them recent."""
         now = self._store.clock.now()
         return bool(backups) and not any(abs(now - each.made_at) < _OFTEN for each in backups)
 

@@ -23,7 +23,7 @@ class Settler:
 
     def add(self, rest: float, step: Callable[[], object]) -> None:
         """Add a step; those with a shorter rest come before."""
-        self._steps.append((rest, step))
+        self._steps = sorted([*self._steps, (rest, step)], key=lambda each: each[0])
 
     def touch(self) -> None:
         """Something was written just now."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
@@ -70,7 +71,7 @@ class Opening(QObject):
         """At start: open what was asked for or the last association; the welcome page when that fails."""
         target = self._window.settings.first_target(asked)
         if target:
-            self.open_target(target).ended.connect(self._first_ended)
+            self.open_target(target).ended.connect(lambda: self._first_ended(target))
 
     def open_target(self, target: str) -> Job:
         """Open a file or address; the one that is open stays until the new one is ready."""
@@ -117,9 +118,14 @@ class Opening(QObject):
 
         return act(self._window.context, work, on_done=self._opened, on_refused=refused, title=_("Opening"), owner=self)
 
-    def _first_ended(self) -> None:
+    def _first_ended(self, target: str) -> None:
+        """No window stays empty, and a file that is gone leads to its last backup."""
         if self._window.context.app is None:
             self._window.show_welcome()
+            if target == self._window.settings.last_file and "://" not in target and not os.path.exists(target):
+                from secretariat.ui.home.rescue import say_gone
+
+                say_gone(self._window, Path(target))
 
     def choose_file(self) -> None:
         """Ask for a file and open it; a list of members begins a new association, or is imported into the open one."""
@@ -324,7 +330,7 @@ class Opening(QObject):
                 return
             if failed is not None:
                 failed()
-            self.open_target(target)
+            self.open_target(target).ended.connect(lambda: self._first_ended(target))
 
         act(window.context, work, on_done=closed, title=_("Closing and backing up"), owner=self)
 

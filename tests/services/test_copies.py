@@ -10,7 +10,7 @@ import sys
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import closing, suppress
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
@@ -161,6 +161,24 @@ def test_a_second_place_that_refuses_costs_no_backup_and_is_named(app: Applicati
 
 def _write(app: Application, words: str) -> None:
     app.association.set_wording(SetWording(name="convocation", body=words))
+
+
+def test_work_that_follows_a_backup_closely_has_its_own_in_the_next_long_pause(
+    empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for rest in ("store.store._REST_S", "store.store._LONG_REST_S", "application.copies._REST_S"):
+        monkeypatch.setattr(f"secretariat.{rest}", 0.01)
+    monkeypatch.setattr("secretariat.application.copies._OFTEN", timedelta(seconds=0.03))
+    clock = FixedClock(datetime(2027, 6, 1, 12, tzinfo=UTC))  # it stands still: every backup is recent
+    app = Application(Store.open(Path(shutil.copy(empty_file, tmp_path / "amis.secretariat")), clock=clock))
+    rested = threading.Event()
+    app.store.at_rest(0.04, rested.set)
+    for work in (lambda: app.association.create_association(CreateAssociation(name="Amis")), lambda: _write(app, "a")):
+        rested.clear()
+        work()
+        assert rested.wait(20)
+        assert app.backups()[0].last[0] == app.history(limit=1)[0].id
+    app.close()
 
 
 def test_a_file_that_stays_open_is_true_on_the_disk_and_has_its_backup_at_the_first_pause(

@@ -24,6 +24,7 @@ from secretariat.ui.act import act
 from secretariat.ui.home.assistant import NewAssociation
 from secretariat.ui.home.rescue import say_gone
 from secretariat.ui.home.safer_place import SaferPlace
+from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.association import IdentitySection
 from secretariat.ui.settings.dialog import open_settings
@@ -403,3 +404,16 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
     by_command = bootstrap.open_association(backup.path, opened.settings)
     by_command.close()
     assert (by_command.store.is_read_only, backup.path.read_bytes()) == (True, before)
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody delete a file that is open")
+def test_who_goes_back_to_a_file_that_is_gone_is_led_to_its_backup(opened: MainWindow) -> None:
+    app, said = opened.context.opened, list[str]()
+    app.backup_now()
+    opened.context.notices.posted.connect(lambda notice: said.append(notice.action))
+    opened.context.ask = lambda *_question, **_words: False
+    Path(app.store.target).unlink()
+    opened.close()
+    settle(opened)
+    assert isinstance(opened.current_page(), WelcomePage)
+    assert said[-1] == "Voir la dernière sauvegarde"

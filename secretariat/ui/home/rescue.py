@@ -49,6 +49,8 @@ def work_in(window: Any, copy: Path) -> None:
     def done(file: Path) -> None:
         window.settings.remember_file(str(file))
         said = _("You work in {file} from now on.", file=file)
-        window.open_target(str(file)).finished.connect(lambda _opened: window.context.notify(said))
+        again = _("Numbers of payments and members that were given since will be given again.")
+        tell = partial(window.context.notify, f"{said} {again}", kind="warning")
+        window.open_target(str(file)).finished.connect(lambda _opened: tell())
 
     act(window.context, work, on_done=done, title=_("Restoring"), owner=window)
