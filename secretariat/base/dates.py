@@ -95,6 +95,7 @@ _ISO = re.compile(r"(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})", re.ASCII)
 _NUMERIC = re.compile(r"(\d{1,2})[-/. ](\d{1,2})(?:[-/. ](\d{4}|\d{2}))?", re.ASCII)
 _COMPACT = re.compile(r"(\d{2})(\d{2})(\d{4}|\d{2})?", re.ASCII)
 _WEEKDAY_BEFORE = re.compile(r"(?:le )?([a-z]{2,})\.?[ ,]+(?=\d)", re.ASCII)
+_WEEKDAY_ALONE = re.compile(r"(?:ce )?([a-z]{5,})(?: (prochain|dernier))?", re.ASCII)
 _WORDED = re.compile(
     r"(?:[a-z]+\.?[ ,]+)?(\d{1,2})(?: ?er|st|nd|rd|th)?[ /-]*([a-z]{3,})\.?,?(?:[ /-]*(\d{4}|\d{2}))?", re.ASCII
 )
@@ -102,7 +103,7 @@ _HOUR_BEHIND = re.compile(r"(?:[ t]+| a )\d{1,2}[:h]\d{2}(?::\d{2}(?:\.\d+)?)?(?
 
 
 def parse_date(text: str, tense: Tense, today: date, *, is_whole: bool = False) -> date:
-    """The day typed: ``5/11/26``, ``05112026``, ``0511``, ``2026-11-05``, ``5 nov 26``, ``1er novembre``, ``hier``.
+    """The day typed: ``5/11/26``, ``05112026``, ``0511``, ``2026-11-05``, ``5 nov 26``, ``hier``, ``lundi``.
 
     The day comes before the month; ``tense`` gives the year, or the century, that was not typed, and refuses a day
     that is to come where it has to be past, and a year that is a slip (1926, 2062). A day of the week before it
@@ -129,6 +130,9 @@ def _read(text: str, tense: Tense, today: date, *, is_whole: bool) -> date:
         raise WrongDate(N_("Type a date, for example 05/11/2026."))
     if typed in _NAMED_DAYS and not is_whole:
         return today + timedelta(days=_NAMED_DAYS[typed])
+    alone = _WEEKDAY_ALONE.fullmatch(typed) if not is_whole else None
+    if alone and (named := _index(alone[1], _WEEKDAY_NAMES)) is not None:
+        return _day_named(named, alone[2], tense, today)
     typed = _HOUR_BEHIND.sub("", typed)
     before = _WEEKDAY_BEFORE.match(typed)
     weekday = _index(before[1], _WEEKDAY_NAMES) if before else None
@@ -150,6 +154,15 @@ def _read(text: str, tense: Tense, today: date, *, is_whole: bool) -> date:
         raise WrongDate(N_("“{text}” is not a date: type for example 05/11/2026."), text=text)
     _check_year(found[3], is_whole, text)
     return _day(_year(found[3], month + 1, int(found[1]), tense, today), month + 1, int(found[1]), text)
+
+
+def _day_named(weekday: int, side: str | None, tense: Tense, today: date) -> date:
+    """« lundi » alone is today or the nearest on the side of its tense; « prochain » and « dernier » are not today."""
+    ahead, back = (weekday - today.weekday()) % 7, (today.weekday() - weekday) % 7
+    if side:
+        return today + timedelta(days=(ahead or 7) if side == "prochain" else -(back or 7))
+    is_ahead = tense is Tense.COMING or (not tense.is_past and ahead < back)
+    return today + timedelta(days=ahead if is_ahead else -back)
 
 
 def nearest_day(day: date) -> date:

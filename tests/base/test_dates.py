@@ -265,3 +265,12 @@ def test_a_day_off_gives_way_to_its_neighbours(day: date, territory: Territory, 
     assert previous_working_day(day, territory) == before
     assert next_working_day(day, territory) == after
     assert is_working_day(day, territory) == (before == day)
+
+
+@pytest.mark.parametrize(
+    ("typed", "tense", "day"),
+    [("lundi", Tense.COMING, 28), ("lundi", Tense.PAST, 21), ("Lundi", Tense.EITHER, 28), ("vendredi", Tense.PAST, 25),
+     ("samedi prochain", Tense.COMING, 26), ("vendredi dernier", Tense.PAST, 18), ("ce jeudi", Tense.COMING, 31)],
+)  # fmt: skip
+def test_a_day_of_the_week_is_the_nearest_on_the_side_of_its_field(typed: str, tense: Tense, day: int) -> None:
+    assert parse_date(typed, tense, date(2026, 12, 25)) == date(2026, 12, day)
