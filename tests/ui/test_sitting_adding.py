@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.association.rules import MajorityBase
+from secretariat.meetings.records import Meeting
 from secretariat.meetings.voting.rules.words import ResolutionState
 from tests.ui.held_assembly import assembly, come, rule  # noqa: F401  (fixture)
 from tests.ui.looking import assert_accessible, assert_no_cut_text
@@ -72,9 +73,12 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
     assembly.page.context.ask = lambda *_args, **_more: True
     assembly.page.header.end.click()
     assembly.settle()
-    assert "ajoutée à l’ordre du jour après l’envoi des convocations" in assembly.app.writing.draft_minutes(
-        assembly.meeting
-    )
+    minutes = assembly.app.writing.draft_minutes(assembly.meeting)
+    assert "ajoutée à l’ordre du jour après l’envoi des convocations. Incident de seance." in minutes
+    with assembly.app.store.write("Sample") as unit:
+        unit.load(Meeting, assembly.meeting).convened_on = None
+    minutes = assembly.app.writing.draft_minutes(assembly.meeting)
+    assert "ne figurait pas à l’ordre du jour. Incident de seance." in minutes
 
 
 def test_an_assembly_asks_why_it_votes_what_was_not_announced(assembly: Held) -> None:  # noqa: F811

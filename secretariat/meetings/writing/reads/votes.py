@@ -151,6 +151,8 @@ class Votes:
             movements=movements,
             is_late=record.id in self._late,
         )
+        if record.is_late and record.state not in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
+            fact = replace(fact, late_reason=record.explanation, explanation="")
         if record.figures is None:
             # What was left when the sitting closed was not put to the vote either.
             when = self._sheet.closed_at if record.state is ResolutionState.PENDING else at

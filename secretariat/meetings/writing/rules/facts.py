@@ -143,6 +143,7 @@ class ResolutionFact:
     recused: tuple[tuple[Named, str], ...] = ()
     not_voting: tuple[Named, ...] = ()
     is_late: bool = False
+    late_reason: str = ""  # why it was put though it was not on the agenda
     explanation: str = ""
     chair: Named | None = None
 

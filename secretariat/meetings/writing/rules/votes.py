@@ -42,7 +42,10 @@ def resolution_blocks(fact: ResolutionFact, chair: Named | None = None, level: s
     blocks = [f"{level} {title}"]
     blocks += literal_lines(fact.text)
     if fact.is_late:
-        blocks.append(_("This resolution was added to the agenda after the convocations had been sent."))
+        added = _("This resolution was added to the agenda after the convocations had been sent.")
+        blocks.append(_with(fact.late_reason, added))
+    elif fact.late_reason:
+        blocks.append(_with(fact.late_reason, _("This resolution was not on the agenda.")))
     moved = movement_sentences(fact.movements)
     if moved:
         blocks.append(" ".join(moved))
