@@ -198,7 +198,10 @@ class YearCounts:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckIn:
-    """What a check-in gave: who, from where, and the local hour; none for who is noted after the event."""
+    """What a check-in gave: who, from where, and the local hour; none for who is noted after the event.
+
+    Who ``had_waited`` was on the waiting list, and had no place.
+    """
 
     registration_id: int
     name: str
@@ -207,3 +210,4 @@ class CheckIn:
     arrived_at: datetime | None
     is_member: bool
     is_walk_in: bool = False
+    had_waited: bool = False

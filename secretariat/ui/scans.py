@@ -8,7 +8,7 @@ from functools import cache
 
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeyEvent, QTextCursor, QWindow
-from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QTextEdit, QWidget
+from PySide6.QtWidgets import QApplication, QComboBox, QLineEdit, QPlainTextEdit, QTextEdit, QWidget
 from shiboken6 import isValid
 
 _READS = "reads_codes"
@@ -28,9 +28,9 @@ class TakesScans:
         return False
 
 
-def read_codes(field: QLineEdit) -> None:
-    """This field knows what to do with a code."""
-    field.setProperty(_READS, True)
+def read_codes(field: QLineEdit, *, reads: bool = True) -> None:
+    """This field knows what to do with a code, or leaves it to the part around it after all."""
+    field.setProperty(_READS, reads)
 
 
 @cache
@@ -58,7 +58,7 @@ class _Watch(QObject):
             self._typed.clear()
         if kind != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent) or event.key() in _SHIFTS:
             return False
-        focus, text = QApplication.focusWidget(), event.text()
+        focus, text = QApplication.focusWidget() or QApplication.activeWindow(), event.text()
         if len(text) == 1 and text.isprintable():
             self._typed.append((text, _way_back(focus)))
             return False
@@ -106,4 +106,13 @@ def _way_back(field: QWidget | None) -> PutBack:
                     cursor.insertFragment(selected)
 
         return put_text_back
+    if isinstance(field, QComboBox):
+        chosen = field.currentIndex()
+
+        def choose_again(_typed: str) -> None:
+            if isValid(field) and field.currentIndex() != chosen:
+                field.setCurrentIndex(chosen)
+                field.activated.emit(chosen)
+
+        return choose_again
     return lambda _typed: None

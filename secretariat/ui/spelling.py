@@ -8,6 +8,7 @@ from collections.abc import Callable
 from PySide6.QtCore import QObject, Signal
 
 from secretariat.association.rules.codes import begins_code
+from secretariat.base.text import fold
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.pause import pause
@@ -18,7 +19,7 @@ GAP_MS = 2_000
 _PUT_OFF_MS = 700
 _SHORTEST_NAME = 3
 _LONGEST_UNKNOWN = 5  # « capro », « perri »: the letters of a stranger's name up to the first that is no key
-_SAME_KEYS = re.compile(r"^(.)\1*(?=\1)")  # no name begins with one letter again and again
+_BEGINS_WORD = re.compile(r"(.)(?!\1)[aeiouyhlr]|([aeiouy])(?!\2).")  # « pcpp » are answers, and begin no name
 
 TakeBack = Callable[[], object]
 
@@ -48,12 +49,13 @@ class Spelling(QObject):
         if letter.isupper() and self._typed[-1:].islower():  # a card after a key: no word goes on in capitals
             self.end()
         word = self._typed + letter
-        is_name = not is_roll_call and len(word) >= _SHORTEST_NAME and self._begins_name(word)
+        is_long = not is_roll_call and len(word) >= _SHORTEST_NAME
+        is_name = is_long and (bool(_BEGINS_WORD.match(fold(word))) or self._begins_name(word))
         if is_key and self._waiting is None and not is_name:
             return False
         ends = [word[at:] for at in range(len(self._typed))]
         codes = (end for end in ends if end.isupper() and begins_code(end))
-        unknown = _SAME_KEYS.sub("", word[-_LONGEST_UNKNOWN:])
+        unknown = next((end for end in ends[1 - _LONGEST_UNKNOWN :] if _BEGINS_WORD.match(fold(end))), letter)
         name = max(next(filter(self._begins_name, ends), ""), unknown, key=len)
         start = len(word) - len(next(codes, name))
         for take_back in reversed(self._take_backs[start:]):

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
+from secretariat.association.rules.codes import card_code
 from secretariat.base.clock import FixedClock
 from secretariat.bodies.commands import SaveBody, SaveMandate
 from secretariat.bodies.rules import BodyKind, Function
@@ -232,7 +233,9 @@ def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
         assert not any(row.presence for row in app.meetings.attendance(sample.meeting_id)), name
 
 
-def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(app: Application, sample: Sample) -> None:
+def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(
+    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample, clock: FixedClock
+) -> None:
     abeille, paul = sample.members["Abeille"], NewContact(first_name="Paul", last_name="Martin")
     app.members.add_contact(AddContact(organisation_id=abeille, contact=paul))
     person = next(each.person_id for each in app.members.member(abeille).contacts if each.name == "Paul Martin")
@@ -247,6 +250,14 @@ def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(app: Application, 
     seat = SaveMandate(body_id=board, person_id=named.person_id, function=Function.MEMBER, starts_on=app.today)
     app.bodies.save_mandate(seat)
     assert app.sitting.bearer_of(meeting, his[:-3]) == (named.person_id, "")
+    clock.instant += timedelta(days=3)
+    sitting = shown(SittingPage)
+    sitting.show_record(meeting)
+    hands.wait()
+    for number in (his, his[:-3], "0002"):
+        hands.type(card_code(app.association.sheet().card_key, number, HELD_ON))
+        hands.press("Return")
+    assert set(sitting.live.there()) == {person, named.person_id}
 
 
 def test_keys_that_marked_lines_stay_when_a_name_follows_them(
@@ -260,7 +271,7 @@ def test_keys_that_marked_lines_stay_when_a_name_follows_them(
     page.attendance.table.select_id(page.attendance.model.shown_rows()[0].id)
     page.attendance.table.setFocus()
     hands.type("ppppjarry")
-    assert sum(row.presence is not None for row in app.meetings.attendance(sample.meeting_id)) == 3
+    assert sum(row.presence is not None for row in app.meetings.attendance(sample.meeting_id)) == 4
 
 
 @pytest.mark.parametrize("where", ["guest", "holder"])
@@ -315,3 +326,19 @@ def test_a_card_that_is_scanned_over_the_month_arrives_at_the_event_beside_it(
     hands.type(card(app, tmp_path, abeille))
     hands.press("Return")
     assert {row.state for row in app.events.registrations(event_id)} == {RegistrationState.PRESENT}
+
+
+def test_the_door_says_who_comes_in_from_the_waiting_list(
+    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample
+) -> None:
+    hours = {"starts_on": app.today, "starts": time(17), "ends_on": app.today, "ends": time(19)}
+    event_id = app.events.create_event(CreateEvent(title="Accueil", capacity=1, **hours))
+    for name in ("Anne Roy", "Paul Martin"):
+        app.events.register(Register(event_id=event_id, name=name))
+    events = shown(EventsPage)
+    events.show_record(event_id)
+    hands.wait()
+    for name in ("roy", "martin"):
+        hands.type(name, into=events.panel.door.field)
+        hands.press("Return")
+        assert ("liste d’attente" in events.panel.door.result.detail.text()) == (name == "martin")

@@ -7,7 +7,7 @@ from datetime import date
 from itertools import product
 
 import pytest
-from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
+from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit
 
 from secretariat.association.rules.codes import card_code
 from secretariat.meetings.commands import SaveAgendaItem
@@ -16,7 +16,6 @@ from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.members.commands import AddContact, EditMember, NewContact
 from secretariat.ui.sitting.digits import CountField
 from secretariat.ui.sitting.page import SittingPage
-from secretariat.ui.sitting.picker import PersonField
 from secretariat.ui.spelling import GAP_MS
 from tests.ui.hands import Hands
 from tests.ui.held_assembly import assembly, come  # noqa: F401  (a fixture)
@@ -204,7 +203,7 @@ def test_no_field_of_a_sitting_keeps_a_card_that_is_scanned_into_it(assembly: He
     ways.get(place, hands.wait)()
     hands.wait()
     fields = [each for kind in (QLineEdit, QPlainTextEdit) for each in page.findChildren(kind) if each.isVisible()]
-    fields = [each for each in fields if not isinstance(each, (PersonField, CountField))]
+    fields = [each for each in fields if each is not door.arrival.field and not isinstance(each, CountField)]
     assert fields
     for field, is_selected in product(fields, (False, True)):
         field.setFocus()
@@ -254,3 +253,45 @@ def test_who_comes_to_the_box_again_is_told_and_stays_ticked(assembly: Held, han
         voters = assembly.app.voting.vote_sheet(resolution).voters
         assert [each.name for each in voters if each.has_voted] == [voter.name]
     assert "a déjà voté" in picker.said.text()
+
+
+@pytest.mark.parametrize("method", [None, VoteMethod.ROLL_CALL])
+def test_three_letters_and_entree_vote_nothing_though_nobody_is_called_so(
+    assembly: Held, hands: Hands, method: VoteMethod | None
+) -> None:
+    resolution = sit(assembly, hands, method)
+    if method:
+        hands.press("Return")
+    hands.type("par")
+    hands.press("Return")
+    hands.wait(GAP_MS)
+    sheet = assembly.app.voting.vote_sheet(resolution)
+    assert (sheet.resolution.figures, sheet.tally.total) == (None, 0)
+
+
+def test_a_slip_after_the_answers_of_a_roll_call_takes_none_of_them_back(assembly: Held, hands: Hands) -> None:
+    resolution = sit(assembly, hands, VoteMethod.ROLL_CALL)
+    hands.press("Return")
+    hands.type("pcpm")
+    assert assembly.app.voting.vote_sheet(resolution).tally.total == 3
+
+
+@pytest.mark.parametrize("where", ["a choice", "the screen of the room"])
+def test_a_card_arrives_from_what_is_no_field_either(assembly: Held, hands: Hands, where: str) -> None:
+    sit(assembly, hands)
+    page, late = assembly.page, assembly.people["Abeille"]
+    page.actions_of.begin_resolution()
+    hands.wait()
+    choices = [each for each in page.findChildren(QComboBox) if each.isVisible() and each.isEnabled()]
+    before = [each.currentIndex() for each in choices]
+    if where != "a choice":
+        page.show_screen()
+        page.screen_window.activateWindow()
+        hands.wait()
+    for each in choices if where == "a choice" else choices[:1]:
+        if where == "a choice":
+            each.setFocus()
+        hands.type(code(assembly, page.finder.elector(late).number))
+        hands.press("Return")
+        assert page.live.is_there(late)
+    assert [each.currentIndex() for each in choices] == before

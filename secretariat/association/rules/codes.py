@@ -11,8 +11,8 @@ import enum
 import hashlib
 import hmac
 import re
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
 from datetime import date, datetime
 
 from secretariat.base.errors import Refusal
@@ -73,11 +73,13 @@ class PrintedCode:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CodeReader:
     """Reads codes back with the association's ``key`` on the day ``on``; ``meetings`` are the references of those whose
-    pouvoirs are taken. Without a key, no code is genuine."""
+    pouvoirs are taken. Without a key, no code is genuine. Where persons sit, and not members, ``bearers`` are their
+    party ids by the numbers of the cards that bear their names."""
 
     key: str = ""
     on: date = date.max
     meetings: frozenset[str] = frozenset()
+    bearers: Mapping[str, int] = field(default_factory=dict, hash=False)
 
     def read(self, text: str) -> PrintedCode | None:
         """What a scanned text says and whether it is worth anything; nothing for a text that is no code."""

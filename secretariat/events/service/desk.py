@@ -117,9 +117,10 @@ class RegistrationDesk(Actions):
                     name=row.name,
                     time=time_text(row.arrived_at.astimezone(ZoneInfo(event.time_zone)).time()),
                 )
+            had_waited = row.state is RegistrationState.WAITING
             row.state = RegistrationState.PRESENT
             row.arrived_at = _arrival(unit, event, at)
-            return _checked(unit, row, event)
+            return replace(_checked(unit, row, event), had_waited=had_waited)
 
     def undo_check_in(self, registration_id: int) -> Placed:
         """Note that a person has not arrived after all; who came without registering leaves the list."""

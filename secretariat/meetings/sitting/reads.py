@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date, datetime
 
 from sqlalchemy import func, select
@@ -22,6 +23,7 @@ from secretariat.meetings.rows import RollSheet
 from secretariat.meetings.sitting.records import Movement, OfficersChange, Sitting, SittingNote, SittingPause
 from secretariat.meetings.sitting.rows import MovementRow, NoteRow, PauseRow, SittingSheet
 from secretariat.meetings.sitting.rules import Elector, Moment, MovementKind, Officers, officers_at
+from secretariat.members.reads.cards import card_bearers
 from secretariat.members.records import Party
 from secretariat.store.statements import Query, built_once, record_with, records_with
 
@@ -91,7 +93,8 @@ def code_reader(session: Session, meeting: Meeting, today: date) -> CodeReader:
         called = session.get_one(Meeting, first)
         references.append(called.reference)
         first = called.first_meeting_id
-    return association_reads.code_reader(session, min(today, meeting.held_on), references)
+    reader = association_reads.code_reader(session, min(today, meeting.held_on), references)
+    return reader if meeting.kind in ASSEMBLIES else replace(reader, bearers=card_bearers(session))
 
 
 def moment(session: Session, meeting: Meeting, at: datetime, *, today: date | None = None) -> Moment:

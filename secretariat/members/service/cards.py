@@ -16,11 +16,11 @@ from secretariat.association.rows import AssociationSheet
 from secretariat.association.rules import Period, YearKind, membership_period
 from secretariat.base.progress import Progress
 from secretariat.documents.membership_card import write_cards
-from secretariat.members import reads
 from secretariat.members.printing import card_document, card_issuer
-from secretariat.members.records import Category, College, ContactRole, Membership, Party
+from secretariat.members.reads.cards import card_contacts
+from secretariat.members.records import Category, College, Membership, Party
 from secretariat.members.rows import CardRow, CardsDraft
-from secretariat.members.rules import Role, State
+from secretariat.members.rules import State
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,7 +100,7 @@ def _cards(
         .where(Membership.state == State.ACTIVE)
         .order_by(Party.sort_key, Membership.number, Membership.id)
     )
-    people = _contacts(session)
+    people = card_contacts(session)
     rows: list[CardRow] = []
     for membership, name, category, college in session.execute(query):
         if party_ids is not None and membership.party_id not in party_ids:
@@ -109,9 +109,9 @@ def _cards(
         period: Period = membership_period(
             association.year_kind, association.year_start_month, day, membership.joined_on
         )
-        holders = [(f"{membership.number}-{rank:02d}", holder) for rank, holder, _is_representative in contacts]
+        holders = [(each.number(membership.number), each.name) for each in contacts]
         if not with_contacts or not holders:
-            representative = next((holder for _rank, holder, is_one in contacts if is_one), "")
+            representative = next((each.name for each in contacts if each.is_representative), "")
             holders = [(membership.number, representative)]
         rows += [
             CardRow(
@@ -127,17 +127,3 @@ def _cards(
             for number, holder in holders
         ]
     return tuple(rows)
-
-
-def _contacts(session: Session) -> dict[int, list[tuple[int, str, bool]]]:
-    """The present contacts of each organisation: rank (kept when others leave), name, whether representative."""
-    representatives = set(
-        session.scalars(
-            select(ContactRole.contact_id).where(ContactRole.role == Role.REPRESENTATIVE, ContactRole.until.is_(None))
-        )
-    )
-    found: dict[int, list[tuple[int, str, bool]]] = {}
-    for rank, contact in reads.ranked_contacts(session):
-        if contact.until is None:
-            found.setdefault(contact.organisation_id, []).append((rank, contact.name, contact.id in representatives))
-    return found

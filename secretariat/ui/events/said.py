@@ -33,6 +33,9 @@ def arrived(found: CheckIn) -> Said:
     text = pgettext("she", "{name} is here") if found.is_feminine else pgettext("he", "{name} is here")
     at = pgettext("she", "checked in at {time}") if found.is_feminine else pgettext("he", "checked in at {time}")
     time = formats.time_text(found.arrived_at.time())
+    if found.had_waited:
+        waited = _("Was on the waiting list: this is one place more. “Undo” if there is none.")
+        return Said("warn", text.format(name=found.name), waited)
     return Said("ok", text.format(name=found.name), f"{where} · {at.format(time=time)}")
 
 

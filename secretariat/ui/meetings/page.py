@@ -45,6 +45,7 @@ from secretariat.ui.meetings.seals import SealsView
 from secretariat.ui.meetings.sheet import MeetingView
 from secretariat.ui.meetings.words import is_of_today
 from secretariat.ui.page import Page
+from secretariat.ui.scans import TakesScans
 from secretariat.ui.shown_list import ShownList
 from secretariat.ui.widgets.basics import row, stacked
 from secretariat.ui.widgets.fields import SearchField
@@ -77,7 +78,7 @@ def _read_meeting(app: Application, meeting_id: int) -> _Shown:
     return _Shown(sheet=sheet, roll=roll, plan=app.preparing.plan(meeting_id), offers=app.preparing.offers(meeting_id))
 
 
-class MeetingsPage(MeetingParts, Page):
+class MeetingsPage(MeetingParts, Page, TakesScans):
     """The page the main window shows; it reads and writes through the application only."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
@@ -101,6 +102,11 @@ class MeetingsPage(MeetingParts, Page):
 
     def search_field(self) -> SearchField:
         return self.list.search
+
+    def take_scan(self, code: str) -> bool:
+        """For the part that is shown."""
+        shown = self.right.currentWidget()
+        return isinstance(shown, TakesScans) and shown.take_scan(code)
 
     def new_record(self) -> None:
         """Type a new meeting; a new decision where decisions are shown."""

@@ -78,6 +78,8 @@ class Finder:
 
     def by_code(self, code: PrintedCode) -> Elector | None:
         """The voter that a card or a pouvoir names."""
+        if self.codes.bearers:
+            return self._party.get(self.codes.bearers.get(code.number, 0))
         return next((found for number in code.member_numbers if (found := self.by_number(number))), None)
 
     def card_number(self, text: str) -> str:

@@ -96,7 +96,8 @@ def _type_letter(page: SittingPage, letter: str, key: Qt.Key) -> None:
     if vote.card.takes_files:
         asides[Qt.Key.Key_I] = vote.ask_file
     is_roll_call = vote.voters.is_calling
-    if spelling.spell(letter, is_key=key in (*KEYS, *asides, Qt.Key.Key_R), is_roll_call=is_roll_call):
+    is_key = key in (*KEYS, *asides) or (key == Qt.Key.Key_R and not is_roll_call)
+    if spelling.spell(letter, is_key=is_key, is_roll_call=is_roll_call):
         return
     if key in asides:
 

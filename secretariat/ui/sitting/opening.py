@@ -9,6 +9,7 @@ from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.i18n import _, pgettext
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.sitting.commands import OpenSitting
+from secretariat.ui.scans import read_codes
 from secretariat.ui.sitting import words
 from secretariat.ui.sitting.agenda import Point
 from secretariat.ui.sitting.finder import Finder
@@ -42,6 +43,7 @@ class OpeningCard(Card):
         self.chair.hide()  # its field and its answers stand in the grid
         self.chair.field.setAccessibleName(_("Chair of the sitting"))
         self.chair.most_lines = 3
+        read_codes(self.chair.field, reads=False)  # people are arriving while the cursor is here
         self.secretary, self.tellers = QLineEdit(), QLineEdit()
         grid = QGridLayout()
         spaced(grid, spacing=12)

@@ -26,7 +26,6 @@ from secretariat.meetings.sitting.rules import Mode, MovementKind
 from secretariat.meetings.sitting.service.base import SittingPart, VoteDecided, WrongMoment, clock_text, locked
 from secretariat.members import reads as member_reads
 from secretariat.members.records import Party
-from secretariat.members.rules import Role
 from secretariat.store.units import WriteUnit
 
 
@@ -98,20 +97,16 @@ class DoorActions(SittingPart):
         party_id = self.party_of(meeting_id, text, takes_forms=False)
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            code = reads.code_reader(unit.session, meeting, self._today(unit)).read(text)
-            contact = member_reads.contact_numbered(unit.session, party_id, code.number if code else text.strip())
-            expected = {entry.party_id for entry in self._roll(unit, meeting).entries}
-            if party_id in expected:
-                return party_id, contact.name if contact else ""
-            if contact is None:  # the member's own card bears the name of who represents it
-                people = member_reads.contacts(unit.session, self._today(unit), organisation_ids=[party_id])
-                contact = next((each for each in people if Role.REPRESENTATIVE in each.roles), None)
-            if contact is not None and contact.person_id in expected:
-                return contact.person_id, ""
-            raise NotExpected(
-                N_("This is the card of {name}, who is not expected here: look for the name, or add a guest."),
-                name=contact.name if contact else unit.get(Party, party_id).name,
-            )
+            codes = reads.code_reader(unit.session, meeting, self._today(unit))
+            number = code.number if (code := codes.read(text)) else text.strip()
+            party_id = codes.bearers.get(number, party_id)
+            if party_id not in {entry.party_id for entry in self._roll(unit, meeting).entries}:
+                raise NotExpected(
+                    N_("This is the card of {name}, who is not expected here: look for the name, or add a guest."),
+                    name=unit.get(Party, party_id).name,
+                )
+            contact = member_reads.contact_numbered(unit.session, party_id, number)
+        return party_id, contact.name if contact else ""
 
     def check_out(self, command: CheckOut) -> int:
         """Record a departure, and the pouvoir given on leaving; the id of the movement."""
