@@ -83,6 +83,8 @@ def _hand_on(typed: list[tuple[str, PutBack]], focus: QWidget) -> bool:
 
 def _way_back(field: QWidget | None) -> PutBack:
     """What makes a field as it is now, with its selection."""
+    if field is not None and isinstance(owner := field.window().parentWidget(), QComboBox):
+        field = owner  # its list is open
     if isinstance(field, QLineEdit):
         text, length = field.text(), field.selectionLength()
         start = field.selectionStart() if length else field.cursorPosition()

@@ -36,6 +36,7 @@ class Spelling(QObject):
         super().__init__(parent)
         self._begins_name = begins_name
         self._typed = ""
+        self._is_counting = False
         self._take_backs: list[TakeBack] = []
         self._waiting: Callable[[], object] | None = None
         self._gap = pause(self, GAP_MS, self.end)
@@ -49,8 +50,8 @@ class Spelling(QObject):
         if letter.isupper() and self._typed[-1:].islower():  # a card after a key: no word goes on in capitals
             self.end()
         word = self._typed + letter
-        is_long = not is_roll_call and len(word) >= _SHORTEST_NAME
-        is_name = is_long and (bool(_BEGINS_WORD.match(fold(word))) or self._begins_name(word))
+        is_long = not (is_roll_call or self._is_counting) and len(word) >= _SHORTEST_NAME
+        is_name = is_long and (_is_said(word) or self._begins_name(word))
         if is_key and self._waiting is None and not is_name:
             return False
         ends = [word[at:] for at in range(len(self._typed))]
@@ -77,13 +78,26 @@ class Spelling(QObject):
         self._waiting = action
         self._gap.start(_PUT_OFF_MS)
 
+    def count(self) -> None:
+        """A count was typed: keys that follow at once go on with it, whatever they spell (« P 6 C A R »)."""
+        self.end()
+        self._is_counting = True
+        self._gap.start(GAP_MS)
+
     def end(self) -> bool:
         """They were keys; whether one that was put off has acted now."""
         self._gap.stop()
+        self._is_counting = False
         waiting, self._waiting, self._typed, self._take_backs = self._waiting, None, "", []
         if waiting is not None:
             waiting()
         return waiting is not None
+
+
+def _is_said(letters: str) -> bool:
+    """Whether letters can be pronounced, as the beginning of a name: « par », and not « prc »."""
+    folded = fold(letters)
+    return bool(_BEGINS_WORD.match(folded)) and not set(folded).isdisjoint("aeiouy")
 
 
 def way_back(context: UiContext, owner: QObject) -> TakeBack:

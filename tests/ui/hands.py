@@ -136,7 +136,7 @@ class Hands:
 
     def _front(self) -> QWindow:
         self._keep_keyboard()
-        popup = QApplication.activePopupWidget()
+        popup = self._popup = QApplication.activePopupWidget()  # Python forgets its window with it
         front = popup.window().windowHandle() if popup is not None else QGuiApplication.focusWindow()
         assert front is not None, "no window has the keyboard"
         return front

@@ -10,6 +10,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.application import Application
+from secretariat.association.rules.codes import card_code
 from secretariat.directory.places import LettersToPost, Mail, MailToRedo, OneMailing, OneMember
 from secretariat.documents.page import Paper
 from secretariat.mailing.commands import TakeMailing
@@ -248,6 +249,20 @@ def test_a_letter_that_came_back_is_found_by_name_and_stands_among_what_is_to_be
     (line,) = page.panel.redo.findChildren(RedoLine)
     assert line.message.name == name
     assert line.message.return_reason == ReturnReason.UNCLAIMED
+
+
+def test_a_letter_that_came_back_is_found_by_a_scan_after_the_other(desk: Desk) -> None:
+    letters = write_to(desk.app, PAPER, PAPER)
+    desk.app.outbox.record_left(letters)
+    desk.hands.click(desk.open(OneMailing(letters)).panel.redo.returned)
+    dialog = desk.dialog(ReturnedDialog)
+    for party_id, _name, _email in members(desk.app, 2):
+        number = next(row.number for row in desk.app.directory.rows() if row.id == party_id)
+        desk.hands.type(card_code(desk.app.association.sheet().card_key, number, desk.app.today))
+        desk.hands.press("Return")
+        desk.hands.wait(300)
+        assert {row.party_id for row in dialog.model.rows} == {party_id}
+    dialog.reject()
 
 
 def test_a_reason_that_was_noted_in_other_words_is_said_in_them(desk: Desk) -> None:

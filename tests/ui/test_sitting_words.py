@@ -295,3 +295,58 @@ def test_a_card_arrives_from_what_is_no_field_either(assembly: Held, hands: Hand
         hands.press("Return")
         assert page.live.is_there(late)
     assert [each.currentIndex() for each in choices] == before
+
+
+@pytest.mark.parametrize(("keys", "counts"), [("p2car", [2, 0, 1]), ("c1apr", [2, 1, 0]), ("prc0", [3, 0, 0])])
+def test_keys_that_go_on_with_a_count_are_no_name(assembly: Held, hands: Hands, keys: str, counts: list[int]) -> None:
+    sit(assembly, hands)
+    hands.type(keys)
+    assert [box.value for box in assembly.page.vote.boxes.values()][:3] == counts
+    assert not assembly.page.presence.door.arrival.field.text()
+
+
+def test_letters_typed_over_a_vote_are_nobodys_initials(assembly: Held, hands: Hands) -> None:
+    sit(assembly, hands)
+    assert assembly.page.finder.find("par")  # « perrier arno »
+    hands.type("par")
+    hands.press("Return")
+    assert not assembly.page.live.is_there(assembly.people["Abeille"])
+
+
+def test_the_count_goes_on_in_its_box_after_a_name(assembly: Held, hands: Hands) -> None:
+    sit(assembly, hands)
+    hands.type("p1")
+    hands.wait(GAP_MS)
+    hands.type("carp")
+    hands.press("Return")
+    assert assembly.page.focusWidget() is next(iter(assembly.page.vote.boxes.values()))
+
+
+def test_each_roll_call_begins_with_its_first_voter(assembly: Held, hands: Hands) -> None:
+    app, page = assembly.app, assembly.page
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title="Budget", ballot=Ballot.OPEN))
+    sit(assembly, hands, VoteMethod.ROLL_CALL)
+    second = app.voting.resolutions(assembly.meeting)[1].id
+    app.voting.set_method(second, VoteMethod.ROLL_CALL)
+    for point in [each for each in page.points if each.resolution][:2]:
+        page.choose_point(point.key)
+        hands.wait()
+        page.take_focus()
+        hands.press("Return")
+        hands.type("pcp")
+        assert app.voting.vote_sheet(point.resolution.id).tally.total == 3
+        hands.press("Return")
+
+
+def test_a_list_of_choices_that_is_open_keeps_its_choice_under_a_scan(assembly: Held, hands: Hands) -> None:
+    sit(assembly, hands)
+    page, late = assembly.page, assembly.people["Abeille"]
+    page.actions_of.begin_resolution()
+    hands.wait()
+    shown = (each for each in page.findChildren(QComboBox) if each.isVisible())
+    (method,) = (each for each in shown if each.findText("Appel nominal") >= 0)
+    before = method.currentText()
+    hands.click(method)
+    hands.type(code(assembly, page.finder.elector(late).number))
+    hands.press("Return")
+    assert (method.currentText(), page.live.is_there(late)) == (before, True)

@@ -15,6 +15,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.live import Live
 from secretariat.ui.mailing import words
+from secretariat.ui.scans import TakesScans
 from secretariat.ui.widgets.basics import label
 from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.columns import Column
@@ -27,7 +28,7 @@ _SIZE = QSize(600, 560)
 _PAUSE_MS = 150
 
 
-class ReturnedDialog(SheetDialog):
+class ReturnedDialog(SheetDialog, TakesScans):
     """Stays open: letters come back several at a time."""
 
     def __init__(self, parent: QWidget, context: UiContext) -> None:
@@ -53,6 +54,11 @@ class ReturnedDialog(SheetDialog):
         self.table.current_changed.connect(lambda letter: self.record.setEnabled(letter is not None))
         self.record.setEnabled(False)
         self.search.setFocus()
+
+    def take_scan(self, code: str) -> bool:
+        """Look for the letters of whom a code names."""
+        self.search.setText(code)
+        return True
 
     def _columns(self) -> tuple[Column, ...]:
         context = self._context

@@ -104,6 +104,7 @@ class Finder:
         last: Collection[int] = frozenset(),
         keep: Callable[[int], bool] | None = None,
         limit: int = 50,
+        by_initials: bool = True,
     ) -> tuple[Elector, ...]:
         """The voters that a text means, the likeliest first; those of ``last`` (party ids) after the others.
 
@@ -126,7 +127,7 @@ class Finder:
         found = [
             (rank if rank == _NUMBER else rank + 10 * (self._entries[at].elector.party_id in last), at)
             for at, rank in ranks.items()
-            if keep is None or keep(self._entries[at].elector.party_id)
+            if (by_initials or rank != _PARTS) and (keep is None or keep(self._entries[at].elector.party_id))
         ]
         found.sort()
         return tuple(self._entries[at].elector for _rank, at in found[:limit])

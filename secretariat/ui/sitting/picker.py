@@ -79,7 +79,7 @@ class PersonPicker(QWidget):
         self.finder = Finder(())
         self.most_lines = 5
         self.takes_forms = False
-        self.has_keys = True  # a digit picks an answer
+        self.has_keys = True  # a digit picks an answer, and initials find one: not in what was begun over a vote
         self.keep: Callable[[int], bool] | None = None
         self.last: Callable[[], Collection[int]] = frozenset
         self.describe: Callable[[Elector], PersonLine] = plain_line
@@ -102,7 +102,7 @@ class PersonPicker(QWidget):
         """The answers to what is typed."""
         if self.form_of(self.field.text()) is not None:
             return ()
-        return self.finder.find(self.field.text(), last=self.last(), keep=self.keep)
+        return self.finder.find(self.field.text(), last=self.last(), keep=self.keep, by_initials=self.has_keys)
 
     def look(self) -> None:
         """Show who the text means."""

@@ -8,6 +8,7 @@ from typing import Any
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QPushButton, QWidget
+from shiboken6 import isValid
 
 from secretariat.association.rules import Statutes
 from secretariat.base.i18n import _, pgettext
@@ -173,9 +174,12 @@ class VoteView(QWidget):
     def way_back(self) -> Callable[[], None]:
         """What brings back the counts as they are now, and which of them is typed in."""
         box, counts = self._box, dict(self.entry.counts if self.entry is not None else {})
+        had_focus = self.window().focusWidget()
 
         def take_back() -> None:
             self._box = box
+            if had_focus is not None and isValid(had_focus):
+                had_focus.setFocus()
             if self.entry is not None and self.is_running and self.entry.counts != counts:
                 self.entry.counts, self.entry.is_changed = counts, True
                 self._typed()

@@ -36,6 +36,7 @@ class VotersCard(Card):
         self._rows: tuple[VoterRow, ...] = ()
         self._state = ResolutionState.PENDING
         self._method = VoteMethod.SHOW_OF_HANDS
+        self._resolution_id = 0
         self._ids: tuple[int, ...] = ()
         self.codes = CodeReader()
         self.title = label("", "strong")
@@ -58,12 +59,17 @@ class VotersCard(Card):
 
     def show_sheet(self, sheet: VoteSheet) -> None:
         """Show the voters of a vote by names, or the list of those who voted; hidden for other ways of voting."""
+        if sheet.resolution.id != self._resolution_id:
+            self._resolution_id = sheet.resolution.id
+            self._begin_anew()
         self.show_voters(sheet.voters, sheet.resolution.method, sheet.resolution.state, sheet.voted_votes)
 
     def show_voters(
         self, rows: Sequence[VoterRow], method: VoteMethod, state: ResolutionState, voted_votes: int
     ) -> None:
         """The same for an election's round."""
+        if (method, state) != (self._method, self._state):
+            self._begin_anew()
         self._method, self._state = method, state
         self.list.takes_enter = method is not VoteMethod.ROLL_CALL
         has_list = method in (VoteMethod.ROLL_CALL, VoteMethod.PAPER, VoteMethod.SECRET)
@@ -88,6 +94,11 @@ class VotersCard(Card):
         if self.list.current_id() is None and self._rows:
             first = next((at for at, each in enumerate(self._rows) if not each.has_voted), 0)
             self.list.choose_line(first)
+
+    def _begin_anew(self) -> None:
+        """Another vote: it is called from its first voter, and nothing is said of the last one."""
+        self.list.show_lines(())
+        self.picker.said.hide()
 
     def call(self, choice: Choice) -> bool:
         """Record the choice of the voter of the current line, and go to the next."""

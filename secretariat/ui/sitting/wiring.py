@@ -50,8 +50,9 @@ def connect(page: SittingPage) -> None:
     page.centre.secrecy.left.connect(page.take_focus)
     vote = page.vote
     page.spelling.spelled.connect(page.presence.door.begin_with)
-    for counted in (vote.proclaim_asked, vote.table.changed, *(box.typed for box in vote.boxes.values())):
-        counted.connect(page.spelling.end)
+    vote.proclaim_asked.connect(page.spelling.end)
+    for counted in (vote.table.changed, *(box.typed for box in vote.boxes.values())):
+        counted.connect(page.spelling.count)
     vote.secret_asked.connect(page.centre.secrecy.begin)
     vote.open_asked.connect(actions.open_vote)
     vote.counts_typed.connect(actions.record_counts)
