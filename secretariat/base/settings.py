@@ -45,6 +45,8 @@ class Settings:
         """Write the settings; a seat that cannot write them goes on without."""
         import tomli_w
 
+        from secretariat.base.writing import put_in_place
+
         target = file or settings_file()
         content = {key: value for key, value in asdict(self).items() if value is not None}
         try:
@@ -52,7 +54,7 @@ class Settings:
             temporary = target.with_suffix(".new")
             temporary.touch(mode=0o600)
             temporary.write_bytes(tomli_w.dumps(content).encode())
-            temporary.replace(target)
+            put_in_place(temporary, target)
         except OSError:
             return
 
@@ -63,6 +65,8 @@ def load_settings(file: Path | None = None) -> Settings:
     try:
         written = source.read_text(encoding="utf-8")
         stored = tomllib.loads(bare := without_passwords(written))
+    except PermissionError:  # another start may be writing them
+        return Settings()
     except (OSError, ValueError):
         settings = Settings()
         settings.save(source)  # the seat's identity is kept from the first start on

@@ -12,7 +12,7 @@ from pathlib import Path
 from secretariat.base.i18n import N_
 from secretariat.base.leftovers import passing
 from secretariat.base.paths import free_file
-from secretariat.base.writing import writing_fault
+from secretariat.base.writing import put_in_place, writing_fault
 from secretariat.store.backup import STAMP, noticing_damage
 from secretariat.store.copying import AlteredFile, copy_database, put_database, refuse_itself
 from secretariat.store.engine import check_file, refuse_open_file
@@ -76,4 +76,4 @@ def _keep(file: Path, kept: Path) -> None:
     except OSError:
         partial = passing(kept.with_name(f"{kept.name}.partial"))
         shutil.copyfile(file, partial)  # nobody has it open: no lock is lost
-        partial.replace(kept)
+        put_in_place(partial, kept)

@@ -12,6 +12,7 @@ from typing import Any
 from secretariat.base.errors import EnvironmentFault
 from secretariat.base.folders import drafts_folder
 from secretariat.base.paths import ensure_folder
+from secretariat.base.writing import put_in_place
 
 Draft = dict[str, Any]
 
@@ -89,4 +90,4 @@ def _write(file: Path, drafts: dict[str, Draft]) -> None:
         partial = file.with_suffix(".new")
         partial.touch(mode=0o600)
         partial.write_text(json.dumps(drafts, ensure_ascii=False), encoding="utf-8")
-        partial.replace(file)
+        put_in_place(partial, file)

@@ -10,12 +10,14 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
 from secretariat.base import writing
 from secretariat.base.errors import EnvironmentFault, Refusal
 from secretariat.base.i18n import set_language
+from secretariat.base.settings import Settings, load_settings
 from secretariat.base.writing import put_in_place, replacing, writing_fault
 
 _NOBODY = 65_534
@@ -129,6 +131,32 @@ def test_a_scanner_that_holds_a_new_file_for_an_instant_is_waited_for(
     put_in_place(tmp_path / "a", tmp_path / "b")
     assert (tmp_path / "b").read_text() == "new"
     assert len(waits) == 2
+
+
+def test_settings_wait_for_whoever_reads_them(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """On Windows the last file was forgotten when another start read the settings at that instant."""
+    monkeypatch.setattr(writing.sys, "platform", "win32")
+    monkeypatch.setattr(writing.time, "sleep", lambda _seconds: None)
+    monkeypatch.setattr(os, "replace", _held(2))
+    Settings(actor="Anne").save(tmp_path / "settings.toml")
+    assert load_settings(tmp_path / "settings.toml").actor == "Anne"
+
+
+def test_settings_that_are_out_of_reach_for_now_are_not_written_over(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = tmp_path / "settings.toml"
+    Settings(actor="Anne").save(file)
+    with monkeypatch.context() as patch:
+        patch.setattr(Path, "read_text", Mock(side_effect=PermissionError))
+        assert load_settings(file).actor == ""
+    assert load_settings(file).actor == "Anne"
+
+
+def test_every_file_takes_its_place_in_the_way_that_waits() -> None:
+    sources = Path(writing.__file__).parents[1].rglob("*.py")
+    at_once = re.compile(r"\b(partial|temporary)\.(replace|rename)\(")
+    assert [each.name for each in sources if at_once.search(each.read_text("utf-8"))] == []
 
 
 @pytest.mark.parametrize("name", ["demo.secretariat", "cartes.pdf"])
