@@ -22,6 +22,11 @@ GAPS_MS = (200, 120, 300, 160, 240)
 DOUBLE_CLICK_MS = 150
 _LEFT = Qt.MouseButton.LeftButton
 _PLAIN = Qt.KeyboardModifier.NoModifier
+_MODIFIERS = {
+    Qt.KeyboardModifier.AltModifier: Qt.Key.Key_Alt,
+    Qt.KeyboardModifier.ControlModifier: Qt.Key.Key_Control,
+    Qt.KeyboardModifier.ShiftModifier: Qt.Key.Key_Shift,
+}
 
 
 class Hands:
@@ -49,7 +54,13 @@ class Hands:
         """Press keys one after the other, as « Return », « Esc », « Ctrl+K »."""
         for key in keys:
             stroke = QKeySequence(key)[0]
-            QTest.keyClick(self._front(), stroke.key(), stroke.keyboardModifiers())
+            front, held = self._front(), stroke.keyboardModifiers()
+            QTest.keyPress(front, stroke.key(), held)
+            # One at a time: what the key did may close its window meanwhile, and Qt would let go in one that is gone.
+            for let_go in (stroke.key(), *(key for modifier, key in _MODIFIERS.items() if held & modifier)):
+                held &= ~next((modifier for modifier, key in _MODIFIERS.items() if key == let_go), _PLAIN)
+                if isValid(front):
+                    QTest.simulateEvent(front, False, let_go, held, "", False)
             self.wait(next(self._gaps))
 
     def move(self, to: QWidget, at: QPoint | None = None) -> None:
