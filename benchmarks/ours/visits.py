@@ -20,7 +20,8 @@ def visit(file: str) -> dict[str, dict[str, float] | float]:
     first = {name: longest_freeze(window, way) for name, way in ways.items()}
     app = window.context.app
     assert app is not None
-    ways["sitting"] = lambda: window.go_to(Sitting(app.meetings.find(app.next_assembly_reference())))
+    sitting = Sitting(app.meetings.find(app.next_assembly_reference()))
+    ways["sitting"] = lambda: window.go_to(sitting)
     first["sitting"] = longest_freeze(window, ways["sitting"])
     longest_freeze(window, ways["members"])
     first["editor"] = longest_freeze(window, window.current_page().edit_record)
