@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import date
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
 
 from sqlalchemy import select
@@ -62,6 +62,7 @@ def _member_rows(session: Session, on: date, archived: bool) -> list[MemberRow]:
     folded = cache(fold)
     town = cache(lambda city: town_key(fold(city)))
     status = cache(status_of)
+    once = lru_cache(_BLOCK * 8, typed=True)(lambda value: value)  # towns, days and codes come again and again
     # Plain columns: mapped attributes would double the time of this statement.
     party, membership = Party.__table__.c, Membership.__table__.c
     status_words = {status: fold(_(label)) for status, label in STATUS_LABELS.items()}
@@ -130,7 +131,7 @@ def _member_rows(session: Session, on: date, archived: bool) -> list[MemberRow]:
     ) in session.execute(query).yield_per(_BLOCK):  # all at once, they would leave holes in the memory
         result = standing_of[id_]
         word = status(state, result.standing)
-        speaker, folded_speaker = speakers.get(id_, nobody)
+        speaker, folded_speaker = speakers.pop(id_, nobody)
         written_to = (mailboxes.of_person if kind is PartyKind.PERSON else mailboxes.of_organisation)(id_, email)
         mails = email if written_to == email else f"{email}\n{written_to}"
         domains, folded_domains = tags.get(id_, no_tags)
@@ -142,7 +143,7 @@ def _member_rows(session: Session, on: date, archived: bool) -> list[MemberRow]:
             f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_speaker}\n{town(city)}\n"
             f"{postcode}\n{folded(departement)}\n{status_words[word]}\n{folded(category)}\n{folded(college)}\n"
             f"{siret}\n{ridet}\n{mails.lower()}\n{_dialled(phone)}\n{_dialled(mobile)}\n{folded_domains}\n"
-            f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{beside.get(id_, '')}"
+            f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{beside.pop(id_, '')}"
         )
         rows.append(
             MemberRow(
@@ -154,11 +155,11 @@ def _member_rows(session: Session, on: date, archived: bool) -> list[MemberRow]:
                 name=name,
                 sort_key=sort_key,
                 short_name=short_name,
-                legal_form=legal_form,
+                legal_form=once(legal_form),
                 representative=speaker,
-                city=city,
-                postcode=postcode,
-                departement=departement,
+                city=once(city),
+                postcode=once(postcode),
+                departement=once(departement),
                 headcount=headcount,
                 state=state,
                 standing=result.standing,
@@ -175,10 +176,10 @@ def _member_rows(session: Session, on: date, archived: bool) -> list[MemberRow]:
                 email=written_to,
                 phone=phone,
                 domains=domains,
-                joined_on=joined_on,
+                joined_on=once(joined_on),
                 left_on=left_on,
                 channel=channel,
-                others=tuple(others),
+                others=tuple(map(once, others)),
                 extra=extras.get(id_, no_extra),
                 search_key=key,
             )
@@ -211,7 +212,7 @@ def representatives(session: Session, on: date) -> dict[int, tuple[str, str]]:
         )
         .order_by(role.id)
     )
-    return {id_: (name, folded) for id_, name, folded in session.execute(query).all()}
+    return {id_: (name, folded) for id_, name, folded in session.execute(query).yield_per(_BLOCK)}
 
 
 def domains_of(session: Session) -> dict[int, tuple[tuple[str, ...], str]]:
@@ -225,7 +226,7 @@ def domains_of(session: Session) -> dict[int, tuple[tuple[str, ...], str]]:
     rank = {id_: place for place, id_ in enumerate(sorted(names, key=lambda id_: names[id_][1]))}
     found: dict[int, list[int]] = defaultdict(list)
     tag = PartyDomain.__table__.c
-    for party_id, domain_id in session.execute(select(tag.party_id, tag.domain_id)).all():
+    for party_id, domain_id in session.execute(select(tag.party_id, tag.domain_id)).yield_per(_BLOCK):
         found[party_id].append(domain_id)
 
     @cache
@@ -279,8 +280,10 @@ def _searched_beside(session: Session, on: date) -> tuple[dict[int, str], dict[i
     found: dict[int, str] = {}
     extras: dict[int, dict[str, Any]] = {}
     for id_, name, email, phone, mobile, email_there, phone_there in session.execute(callers).yield_per(_BLOCK):
-        numbers = "\n".join(_dialled(number) for number in (phone, mobile, phone_there) if number)
-        found[id_] = f"{found.get(id_, '')}\n{name}\n{email.lower()}\n{email_there.lower()}\n{numbers}"
+        ways = {email.lower(): None, email_there.lower(): None} | {
+            _dialled(number): None for number in (phone, mobile, phone_there) if number
+        }
+        found[id_] = "\n".join((found.get(id_, ""), name, *ways))
     noted = select(person.id, person.notes, person.extra).where((person.notes != "") | (person.extra != {}))
     for id_, notes, extra in session.execute(noted).all():
         found[id_] = f"{found.get(id_, '')}\n{search_key(notes, *map(extra_text, extra.values()))}"

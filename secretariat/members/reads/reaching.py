@@ -46,7 +46,7 @@ class Mailboxes:
             query = query.where(contact.organisation_id.in_(party_ids) | contact.person_id.in_(party_ids))
         self._people: dict[int, _People] = defaultdict(list)
         self._work: dict[int, list[str]] = defaultdict(list)
-        for organisation_id, person_id, held_role, at_work, private in session.execute(query).all():
+        for organisation_id, person_id, held_role, at_work, private in session.execute(query).yield_per(1_000):
             self._people[organisation_id].append((person_id, held_role, at_work or private))
             if at_work:
                 self._work[person_id].append(at_work)
