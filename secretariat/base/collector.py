@@ -9,6 +9,7 @@ from __future__ import annotations
 import gc
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 
 _pauses = 0
 
@@ -36,6 +37,12 @@ def collector_paused() -> Iterator[None]:
 def keep_collector_still() -> None:
     """Let the collector run no more by itself: :func:`collect_due` is called from now on, where it is safe."""
     gc.disable()
+
+
+@cache
+def spare_loaded() -> None:
+    """Once the program is loaded: its modules live as long as it does, and no collection walks them any more."""
+    gc.freeze()
 
 
 def collect_due() -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 from PySide6.QtCore import QByteArray, QRectF, QSize, Qt
-from PySide6.QtGui import QIcon, QPainter, QPixmap
+from PySide6.QtGui import QGuiApplication, QIcon, QPainter, QPixmap
 from PySide6.QtSvg import QSvgRenderer
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
@@ -14,6 +14,7 @@ from secretariat.ui import theme
 
 _STROKES = {16: "1.6", 18: "1.55"}
 _NO_GAPS = (0, 0)
+_FINE = 2.0
 _KIND_COLOURS = {
     "primary": "on_accent",
     "danger": "bad",
@@ -39,12 +40,13 @@ def icon_pixmap(name: str, token: str, size: int = 16, ratio: float = 1.0) -> QP
 def icon(
     name: str, token: str = "text2", size: int = 16, on_token: str | None = None, gaps: tuple[int, int] = _NO_GAPS
 ) -> QIcon:
-    """A pictogram as icon at 1, 1.5 and 2 times; faint when inactive, ``on_token`` when checked.
+    """A pictogram as icon for the screens that there are; faint when inactive, ``on_token`` when checked.
 
     ``gaps`` are logical pixels left empty at its left and at its right.
     """
     colour = theme.current().hex
-    return _icon(name, colour(token), colour("text3"), colour(on_token or token), size, gaps)
+    ratios = frozenset(screen.devicePixelRatio() for screen in QGuiApplication.screens())
+    return _icon(name, colour(token), colour("text3"), colour(on_token or token), size, gaps, ratios)
 
 
 def set_icon(button: QAbstractButton, name: str, token: str = "", size: int = 16, on_token: str = "") -> None:
@@ -71,9 +73,12 @@ def refresh_icon(widget: QWidget) -> None:
 
 
 @cache
-def _icon(name: str, usual: str, faint: str, checked: str, size: int, gaps: tuple[int, int]) -> QIcon:
+def _icon(
+    name: str, usual: str, faint: str, checked: str, size: int, gaps: tuple[int, int], ratios: frozenset[float]
+) -> QIcon:
     made = QIcon()
-    for ratio in (1.0, 1.5, 2.0):
+    made.addPixmap(_render(name, usual, size, _FINE, gaps))  # for a screen that is plugged in later
+    for ratio in ratios:
         made.addPixmap(_render(name, usual, size, ratio, gaps), QIcon.Mode.Normal, QIcon.State.Off)
         made.addPixmap(_render(name, faint, size, ratio, gaps), QIcon.Mode.Disabled, QIcon.State.Off)
         made.addPixmap(_render(name, checked, size, ratio, gaps), QIcon.Mode.Normal, QIcon.State.On)

@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QWidget
 
+from secretariat.base.collector import spare_loaded
+from secretariat.base.geography import communes
 from secretariat.base.i18n import N_
 from secretariat.directory.places import Dues, Events, Home, Mail, Meetings, Members, Place, Sitting, Writing
 
@@ -76,10 +78,13 @@ def _load_pages(window: QWidget, tabs: Sequence[Tab]) -> None:
     if tabs:  # one at a time, between events
         tabs[0].load()
         QTimer.singleShot(1, window, lambda: _load_pages(window, tabs[1:]))
+    else:
+        spare_loaded()
 
 
 def _load_behind_pages(app: Application) -> None:
     app.load()
+    communes("")
     for name in _BEHIND_PAGES:
         import_module(name)
 

@@ -278,7 +278,7 @@ def set_prop(widget: QWidget, **values: object) -> None:
         if widget.property(name) != value:
             widget.setProperty(name, value)
             changed = True
-    if changed:
+    if changed and widget.testAttribute(Qt.WidgetAttribute.WA_WState_Polished):  # else it is styled when first shown
         widget.style().unpolish(widget)
         widget.style().polish(widget)
         widget.update()

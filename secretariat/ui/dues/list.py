@@ -93,7 +93,7 @@ class ListCard(Card):
 
     def left_out_of(self) -> int:
         """How many rows there are in all when the search or a chip leaves some out, else 0."""
-        everything = sum(1 for row in self.model.rows if next(iter(self._filters.values()))(row))
+        everything = sum(map(next(iter(self._filters.values())), self.model.rows))
         return everything if self.model.shown_count() < everything else 0
 
     def notes(self, *totals: str) -> tuple[str, ...]:

@@ -65,8 +65,7 @@ class MailPage(Page):
         self._build_list()
         self.panel = MailingPanel(context, self.actions_of)
         self.split = PanelSplit(self._left, self.panel)
-        self.wordings = WordingList(context, self._open_wording)
-        self._parts = stacked(self.split, self.wordings)
+        self._parts = stacked(self.split)
         self.tabs.chosen.connect(lambda _key: self._show_part())
         self.setLayout(column(self.tabs, (self._parts, 1), spacing=0))
         self.live = Live(self, context, self._read, self._show)
@@ -125,6 +124,13 @@ class MailPage(Page):
         from secretariat.ui.newsletter.page import NewsletterPage
 
         made = NewsletterPage(self.context)
+        add_page(self._parts, made)
+        return made
+
+    @cached_property
+    def wordings(self) -> WordingList:
+        """The texts that are delivered, built when they are first looked at."""
+        made = WordingList(self.context, self._open_wording)
         add_page(self._parts, made)
         return made
 

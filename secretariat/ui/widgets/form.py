@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QKeySequence
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import (
     QCheckBox,
     QComboBox,
@@ -263,11 +263,10 @@ class Form(QWidget):
             self.focus((empty or usable)[0])
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        key = self._keys.get(watched)
-        if key is None:
+        if not isinstance(event, (QFocusEvent, QKeyEvent)) or (key := self._keys.get(watched)) is None:
             return False
-        if event.type() == QEvent.Type.FocusOut:
-            popup = getattr(event, "reason", lambda: None)() == Qt.FocusReason.PopupFocusReason
+        if isinstance(event, QFocusEvent) and event.lostFocus():
+            popup = event.reason() == Qt.FocusReason.PopupFocusReason
             control = self.fields[key].control
             if not popup and (read(control) not in (None, "", ()) or self.fields[key].state or self._is_unclear(key)):
                 self.validate(key)

@@ -49,9 +49,7 @@ class ColumnLayout(QObject):
 
     def set_shown(self, key: str, is_shown: bool) -> None:
         """Show or hide one column; the last visible one stays."""
-        if not is_shown and len(self.shown()) <= 1:
-            return
-        if self._header.isSectionHidden(self._logical(key)) == is_shown:
+        if self._header.isSectionHidden(self._logical(key)) == is_shown and (is_shown or len(self.shown()) > 1):
             self._header.setSectionHidden(self._logical(key), not is_shown)
             self.fit()
 
