@@ -1,4 +1,4 @@
-"""Lists of members that speak of dues too: what compares them with the dues is only loaded where some were called."""
+"""Lists of members that speak of dues too: what compares them with the dues is only loaded where a column may."""
 
 from __future__ import annotations
 
@@ -6,10 +6,8 @@ from collections.abc import Sequence
 from datetime import date
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.dues.records import Campaign
 from secretariat.interchange.tables import Table
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA
 
@@ -19,7 +17,7 @@ if TYPE_CHECKING:
 
 def listed_dues(session: Session, table: Table, keys: Sequence[str], today: date) -> ListedDues | None:
     """The dues that a list may speak of in a column without a field of its own; ``keys`` are those of its columns."""
-    if KEPT_AS_EXTRA not in keys or session.scalar(select(Campaign.id).limit(1)) is None:
+    if KEPT_AS_EXTRA not in keys:
         return None
     from secretariat.dues.service.lists import ListedDues
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from enum import Enum
 from pathlib import Path
@@ -23,8 +23,9 @@ from secretariat.interchange.writers import EXTENSIONS, UnknownExtension, Value,
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.extra import extra_title, extra_value
+from secretariat.members.transfer.cards import EXTRA, cells_of
 from secretariat.members.transfer.current import Current, current_members, shown
-from secretariat.members.transfer.fields import CONTACTS, FIELDS, header_of
+from secretariat.members.transfer.fields import CONTACTS, FIELDS, extra_header, header_of
 
 R = TypeVar("R")
 
@@ -91,11 +92,11 @@ def export_members(
         )
     ids = [row.id for row in matching_rows(session, on, search)] if only is None else only
     members = [*current_members(session, ids, on).values()]
-    if target.suffix.lower() == CARDS:
-        write_vcards(target, (card for member in members for card in _cards(member)), progress=progress)
-        return Exported(count=len(members))
     keys, extras = _keys(members)
-    headers = [header_of(key) for key in keys] + [_("Field: {title}", title=extra_title(name)) for name in extras]
+    if target.suffix.lower() == CARDS:
+        write_vcards(target, (card for member in members for card in _whole_cards(member, keys)), progress=progress)
+        return Exported(count=len(members))
+    headers = [header_of(key) for key in keys] + [extra_header(extra_title(name)) for name in extras]
     cells = [
         [*(_value(member, key) for key in keys), *(extra_value(member.values["extra"].get(name)) for name in extras)]
         for member in members
@@ -171,10 +172,22 @@ def _plain(text: str) -> str:
     return " ".join(text.split())
 
 
+def _whole_cards(member: Current, keys: Sequence[str]) -> list[VCard]:
+    """The cards of a member; the first one bears what they would not give back, the others its number."""
+    first, *others = _cards(member)
+    said = cells_of([first, *others])
+    record = {key: _value(member, key) for key in keys if not said.get(key)}
+    record |= {EXTRA + extra_title(name): extra_value(value) for name, value in member.values["extra"].items()}
+    texts = {key: str(value) for key, value in record.items() if value is not None}
+    number = (("number", texts["number"]),) if "number" in texts else ()
+    return [replace(first, own=tuple(texts.items())), *(replace(each, own=number) for each in others)]
+
+
 def _cards(member: Current) -> Iterator[VCard]:
     """The person itself, or the contacts of the organisation; the organisation when it has none."""
     values = member.values
     address = Address(
+        box=values["locality"] or "",
         extended=values["building"] or "",
         street=values["street"] or "",
         city=values["city"] or "",

@@ -16,7 +16,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.money import Currency, parse_amount
 from secretariat.base.text import fold
 from secretariat.dues.rows import CampaignRow
-from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.interchange.layout import folded_words
 from secretariat.interchange.tables import Table
 from secretariat.members.transfer.content import SAMPLE
@@ -28,19 +28,23 @@ _RECEIVED_TEXT = """
     reglee regles reglement reglements verse versee versement versements
 """
 _ASKED_TEXT = "adhesion adhesions cotis cotisant cotisation cotisations dues montant tarif"
-# « Reste à payer », « À jour jusqu'au », « N° de chèque », « Don »: money too, and nothing that was paid for a year.
-_ELSE_TEXT = """
-    appel appele appelee avoir cheque don dons echeance exempt exoneration expiration facture fin impaye impayes jusqu n
-    no num numero recu ref reference relance remise restant reste solde
+_LEFT_TEXT = "impaye impayee impayes restant reste solde"
+# Any other word says that the money is another, or is only asked for: « Repas payé », « Cotisation à régler », « Don ».
+_PLAIN_TEXT = """
+    a adherent adherents annee annuelle annuelles asso association au d date dates de dernier derniere des du e effectue
+    en est etat eur euro euros exercice f j jour l la le membre mode moyen o oui par recu recue saison statut status
+    total type xpf
 """
+_PERIOD = frozenset(("annee", "exercice", "saison"))
 _YES_TEXT = "1 a_jour acquitte acquittee fait o ok oui paid paye payee payes regle reglee true valide vrai x y yes ✓ ✔"
 _NO_TEXT = """
-    - 0 a_payer a_regler en_attente en_retard faux false impaye impayee n no non non_paye non_payee non_regle
-    non_reglee pas_paye
+    - 0 a_payer a_regler a_relancer annule annulee echoue en_attente en_retard faux false impaye impayee n no non
+    non_paye non_payee non_regle non_reglee pas_paye refuse refusee rejete rembourse remboursee
 """
-_RECEIVED, _ASKED, _ELSE, _YES, _NO = (
-    frozenset(text.split()) for text in (_RECEIVED_TEXT, _ASKED_TEXT, _ELSE_TEXT, _YES_TEXT, _NO_TEXT)
+_RECEIVED, _ASKED, _LEFT, _PLAIN, _YES, _NO = (
+    frozenset(text.split()) for text in (_RECEIVED_TEXT, _ASKED_TEXT, _LEFT_TEXT, _PLAIN_TEXT, _YES_TEXT, _NO_TEXT)
 )
+_PRICES = frozenset(("montant", "tarif"))
 _METHODS = {
     "carte": PaymentMethod.CARD, "carte bancaire": PaymentMethod.CARD, "cb": PaymentMethod.CARD,
     "helloasso": PaymentMethod.CARD, "en ligne": PaymentMethod.CARD, "paypal": PaymentMethod.CARD,
@@ -50,6 +54,12 @@ _METHODS = {
     "virement bancaire": PaymentMethod.TRANSFER, "prelevement": PaymentMethod.DEBIT, "prlv": PaymentMethod.DEBIT,
 }  # fmt: skip
 _YEARS = re.compile(r"\b(20\d\d)(?:\s*[-/–]\s*(?:20)?(\d\d)\b)?")
+_DAYS = re.compile(
+    r"\d\d?[/.]\d\d?[/.]\d{2,4}|\d{4}-\d\d-\d\d"
+    r"|(?:janv|f[ée]v|mars|avr|mai|juin|juil|ao[ûu]t|sept|oct|nov|d[ée]c)\S* \d{4}",
+    re.IGNORECASE,
+)
+_YES_OR_NO = re.compile(r"\b(?:oui|o) ?/ ?(?:non|n)\b", re.IGNORECASE)
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
 _ZEROS = re.compile(r"(?<=[.,]\d\d)0+$")  # « 30.00000000 », as databases write it
 
@@ -67,15 +77,28 @@ class Said:
     amount: Decimal | None = None
     paid_on: date | None = None
     method: PaymentMethod = PaymentMethod.TRANSFER
+    other_days: frozenset[date] = frozenset()
+
+    @property
+    def days(self) -> frozenset[date]:
+        """On which the money came, where several lines were added up."""
+        return self.other_days | ({self.paid_on} if self.paid_on else set())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Column:
-    """``read`` gives a day, a method, a year, an amount or yes and no; ``is_proof``: what is empty was not paid."""
+    """``read`` gives a day, a method, a year, an amount or yes and no; ``is_proof``: what is empty was not paid.
+
+    A column ``tells`` when it says by itself that something was paid; how, or what a thing costs, does not. ``is_left``
+    is what remains to be paid, ``is_part`` one of several instalments.
+    """
 
     at: int
     read: Callable[[str], object]
-    is_proof: bool
+    is_proof: bool = False
+    tells: bool = False
+    is_left: bool = False
+    is_part: bool = False
 
 
 class DuesColumns:
@@ -85,6 +108,7 @@ class DuesColumns:
         self, table: Table, keys: Sequence[str], campaigns: Sequence[CampaignRow], currency: Currency, today: date
     ) -> None:
         self._campaigns, self._currency, self._today = campaigns, currency, today
+        self._is_of_orders = "ordered_on" in keys
         self.groups: dict[str, list[_Column]] = {}
         """By the year that is written, « 2026 » or « 2025-2026 », or an empty text."""
         year = ""
@@ -96,28 +120,36 @@ class DuesColumns:
         if "" in self.groups and len(self.groups) > 1:  # « Payé | Cotisation 2026 »
             first = next(year for year in self.groups if year)
             self.groups[first] += self.groups.pop("")
-        self.groups = {year: found for year, found in self.groups.items() if any(map(self._tells, found))}
+        self.groups = {year: found for year, found in self.groups.items() if any(each.tells for each in found)}
+        self.titles = [table.headers[each.at] for found in self.groups.values() for each in found if each.tells]
+        """The headers of those that say that something was paid."""
+        titled = (_YEARS.search(_DAYS.sub("", text)) for text in (table.title, table.sheet))
+        self._titled = next((found[0] for found in titled if found), "")  # « Adhérents 2025 » above the list
 
     def read(self, cells: Sequence[str]) -> Iterator[Said]:
         """What one line says of each year."""
         for year, columns in self.groups.items():
             read = [(column, column.read(cells[column.at])) for column in columns if cells[column.at]]
-            told = [(column, value) for column, value in read if value is not None]
+            told = [(column, value) for column, value in read if value is not None and not column.is_left]
             if not told:
                 continue
             values = [value for _column, value in told]
             proven = [value for column, value in told if column.is_proof]
-            amounts = [value for value in proven if isinstance(value, Decimal)]
-            amounts = amounts or [value for value in values if isinstance(value, Decimal)]
+            parts = [value for column, value in told if column.is_part and isinstance(value, Decimal)]
+            received = [sum(parts, ZERO)] if parts else [value for value in proven if isinstance(value, Decimal)]
+            amount = max(received or (value for value in values if isinstance(value, Decimal)), default=None)
             days = [value for value in values if isinstance(value, date)]
             has_proofs = any(column.is_proof for column in columns)
-            is_paid = False not in values and bool(proven if has_proofs else amounts) and amounts != [0]
-            named = next((value for value in values if type(value) is int), None)
+            is_said = bool(proven) if has_proofs else any(column.tells for column, _value in told)
+            left = [value for column, value in read if column.is_left and value not in (False, ZERO)]
+            if left and not received:
+                amount = amount - left[0] if amount is not None and isinstance(left[0], Decimal) else ZERO
+            named = next((value for value in values if type(value) is str), year)
             yield Said(
                 columns=tuple(column.at for column, _value in told),
-                year=self._year(str(named or year), days[0] if days else None),
-                is_paid=is_paid,
-                amount=max(amounts, default=None),
+                year=self._year(str(named) or self._titled, days[0] if days else None),
+                is_paid=is_said and not any(value is False for value in values) and (amount is None or amount > 0),
+                amount=amount,
                 paid_on=days[0] if days else None,
                 method=next((value for value in values if isinstance(value, PaymentMethod)), PaymentMethod.TRANSFER),
             )
@@ -134,26 +166,49 @@ class DuesColumns:
             return next((each.year for each in campaigns if each.starts_on <= paid_on <= each.ends_on), 0)
         return next((each.year for each in campaigns if each.starts_on <= self._today), 0)
 
-    def _tells(self, column: _Column) -> bool:
-        """Whether a column says by itself that something was paid; how, or when something was ordered, does not."""
-        return column.read != _method_of and (column.is_proof or column.read == self._paid)
-
     def _column(self, at: int, header: str, key: str, cells: Sequence[str]) -> _Column | None:
         """How a column speaks of dues, when it does."""
-        words = folded_words(header)
-        is_day = key == "ordered_on"
-        if not cells or key not in (KEPT_AS_EXTRA, "ordered_on") or set(words) & _ELSE or words[-1:] == ("du",):
+        if not cells or key not in (KEPT_AS_EXTRA, "ordered_on"):
             return None
-        is_received = bool(set(words) & _RECEIVED) or ("jour" in words and "a" in words)
-        if not (is_day or is_received or set(words) & _ASKED or _YEARS.fullmatch(header.strip())):
+        if key == "ordered_on":
+            return _Column(at=at, read=self._day)
+        said = folded_words(_YES_OR_NO.sub("", header))
+        words = {word for word in said if not word.isdecimal()}
+        is_denied = "non" in words and bool(words & _RECEIVED)
+        if (words & _LEFT or is_denied) and words <= _LEFT | _RECEIVED | _ASKED | _PLAIN | {"non", "payer", "regler"}:
+            return _Column(at=at, read=self._left, is_left=True)
+        if not words <= _RECEIVED | _ASKED | _PLAIN or said[-1:] == ("du",):
+            return None
+        has_come = words & _ASKED and words & {"recu", "recue"}
+        is_received = bool(words & _RECEIVED or {"a", "jour"} <= words or has_come)
+        is_of_dues = bool(words & _ASKED - _PRICES or _YEARS.fullmatch(header.strip()))
+        if not (is_received or is_of_dues or words & (_PRICES | _PERIOD)):
             return None
         for read in (_year_of, _method_of, self._day, self._paid):
             read_ones = [value for cell in cells if (value := read(cell)) is not None]
-            if len(read_ones) * 2 > len(cells):
-                is_flag = sum(isinstance(value, bool) for value in read_ones) * 2 > len(read_ones)
-                is_proof = not is_day and (is_received or is_flag or read != self._paid)
-                return _Column(at=at, read=read, is_proof=is_proof)
-        return None
+            if len(read_ones) * 2 <= len(cells):
+                continue
+            if read is _year_of:
+                return _Column(at=at, read=read, is_proof=is_received or is_of_dues, tells=is_received or is_of_dues)
+            if read == self._day and not (is_received or is_of_dues):
+                return None
+            is_flag = sum(isinstance(value, bool) for value in read_ones) * 2 > len(read_ones)
+            is_proof = is_received or is_flag or read != self._paid
+            tells = read is not _method_of and (is_received or is_of_dues or self._is_of_orders)
+            is_part = read == self._paid and is_received and any(len(word) == 1 and word.isdecimal() for word in said)
+            reader = self._paid_or_when if read == self._paid else read
+            return _Column(at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part)
+        # Words that are not understood, where it is said how a payment stands, prove nothing.
+        return _Column(at=at, read=self._paid, is_proof=True) if is_received and words & {"etat", "statut"} else None
+
+    def _paid_or_when(self, cell: str) -> Decimal | bool | date | None:
+        found = self._paid(cell)
+        return self._day(cell) if found is None else found
+
+    def _left(self, cell: str) -> Decimal | bool:
+        """What remains to be paid; true when something does and nobody knows how much."""
+        found = self._paid(cell)
+        return True if found is None else found
 
     def _day(self, cell: str) -> date | None:
         """The day on which a payment came; « mars 2026 » is the first of March."""
@@ -180,8 +235,8 @@ def _span(campaign: CampaignRow) -> tuple[int, int]:
     return campaign.starts_on.year, campaign.ends_on.year % 100
 
 
-def _year_of(cell: str) -> int | None:
-    return int(cell) if re.fullmatch(r"20\d\d", cell) else None
+def _year_of(cell: str) -> str | None:
+    return cell if _YEARS.fullmatch(cell) else None
 
 
 def _method_of(cell: str) -> PaymentMethod | None:

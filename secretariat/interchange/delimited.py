@@ -22,6 +22,7 @@ _INVISIBLE = "\u200b\u200e\u200f\u2060\ufeff"
 _TRIMMED = _INVISIBLE + " \t\n\r\v\f\u00a0\u2002\u2003\u2007\u2008\u2009\u200a\u202f\u3000"
 _row: Callable[[tuple[int, tuple[str, ...]]], Row] = partial(tuple.__new__, Row)
 _DECLARED = re.compile(r'"?sep=(.)"?\r?\n', re.IGNORECASE)
+_KEPT_AS_TEXT = re.compile(r"'\d{4,}")
 _PROTECTED = re.compile(r"'+[=+\-@]")
 
 
@@ -97,7 +98,20 @@ def _rows(text: str, delimiter: str, first_line: int) -> Iterator[Row]:
         rows = (Row(row.line, tuple(map(_formula_text, row.cells))) for row in rows)
     if any(f"'{sign}" in text for sign in "=+-@"):
         rows = (Row(row.line, tuple(map(unprotect, row.cells))) for row in rows)
+    if text.lstrip().startswith("'") and f"'{delimiter}'" in text.partition("\n")[0]:
+        rows = (Row(row.line, tuple(map(_between_apostrophes, row.cells))) for row in rows)
+    if "NULL" in text or _KEPT_AS_TEXT.search(text):
+        rows = (Row(row.line, tuple(map(_as_meant, row.cells))) for row in rows)
     return rows
+
+
+def _between_apostrophes(cell: str) -> str:
+    return cell[1:-1].strip() if len(cell) > 1 and cell[0] == cell[-1] == "'" else cell
+
+
+def _as_meant(cell: str) -> str:
+    # Databases write NULL for nothing, and shops '01000 so that a spreadsheet keeps the zero.
+    return "" if cell == "NULL" else cell[1:] if _KEPT_AS_TEXT.fullmatch(cell) else cell
 
 
 def _closed(rows: Iterator[Row]) -> Iterator[Row]:

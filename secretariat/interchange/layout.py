@@ -103,12 +103,12 @@ def find_layout(rows: Sequence[Row], *, has_header: bool | None = None) -> Layou
 def _gathers(rows: Sequence[Row], index: int) -> bool:
     """Whether a line of headers has gaps that the next line, of headers too, fills."""
     above, below = rows[index].cells, rows[index + 1].cells if index + 1 < len(rows) else ()
-    if _known_count(above) < 2 or _data_count(above):
+    named = [cell for cell in below if cell]
+    tells_apart = sum(map(bool, above)) > 1 and len(set(named)) < len(named)  # « Nom » twice: whose is each?
+    if (_known_count(above) < 2 and not tells_apart) or _data_count(above):
         return False  # one title over the whole list gathers nothing
     gaps = [at for at, cell in enumerate(below) if cell and not (above[at] if at < len(above) else "")]
-    return bool(gaps) and _known_count(below) >= 2 and _data_count(below) == 0 and _known_count(below) * 2 >= sum(
-        1 for cell in below if cell
-    )
+    return bool(gaps) and _data_count(below) == 0 and _known_count(below) * 2 >= max(4, len(named))
 
 
 def _best(rows: Sequence[Row], wide: Sequence[int], filled: Sequence[int]) -> tuple[int, int] | None:

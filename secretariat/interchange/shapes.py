@@ -27,7 +27,7 @@ class Table:
     ``headers`` keep their order and their duplicates; of a headerless file they are « Colonne 1 »…
     ``encoding`` is a Python codec name and ``delimiter`` one character, both empty for workbooks.
     ``format`` is ``csv``, ``xlsx``, ``xls``, ``ods``, ``spreadsheetml`` or ``html``.
-    ``preamble_count`` counts the filled lines above the headers that were left out.
+    ``preamble_count`` counts the filled lines above the headers that were left out, ``title`` is the first.
     ``warnings`` are sentences, already translated.
     """
 
@@ -41,3 +41,4 @@ class Table:
     sheets: tuple[str, ...]
     preamble_count: int
     warnings: tuple[str, ...]
+    title: str = ""

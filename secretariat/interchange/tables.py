@@ -99,6 +99,9 @@ def read_table(
         kind, rows, used_delimiter = _read_text(text, delimiter)
         if kind == "html":
             used_delimiter = ""
+        elif _is_cut(text, rows):
+            line = rows.pop().line
+            told.append(_("The file stops in the middle of line {line}, which is left out: is it whole?", line=line))
     if not rows:
         raise UnreadableFile(N_("“{file}” holds no line: check that it is the right file."), file=file_name or "?")
     if headers:
@@ -224,6 +227,12 @@ def _read_text(text: str, delimiter: str | None) -> tuple[str, list[Row], str]:
     return "csv", rows, found
 
 
+def _is_cut(text: str, rows: Sequence[Row]) -> bool:
+    """Whether the last line has no end, and fewer cells than all those above it."""
+    widths = {len(row.cells) for row in rows[-20:-1]}
+    return len(rows) > 2 and not text.endswith(("\n", "\r")) and len(widths) == 1 and len(rows[-1].cells) < min(widths)
+
+
 def _refuse_controls(text: str) -> None:
     if positions := [text.index(control) for control in _CONTROLS if control in text]:
         raise UnreadableFile(
@@ -289,6 +298,7 @@ def _arranged(
         sheets=sheets,
         preamble_count=preamble_count,
         warnings=tuple(warnings),
+        title=" ".join(filter(None, rows[0].cells)) if preamble_count else "",
     )
 
 

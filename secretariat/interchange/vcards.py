@@ -18,6 +18,7 @@ from secretariat.interchange.shapes import UnreadableFile
 
 _PREFIXED = re.compile(r"(?:[A-Za-z0-9-]+\.)?([A-Za-z0-9-]+)$")
 _CODINGS = {"QUOTED-PRINTABLE", "BASE64", "B", "8BIT", "7BIT"}
+_OWN = "X-SECRETARIAT"
 _HIDDEN_KINDS = {"PREF", "VOICE", "INTERNET"}
 
 
@@ -62,6 +63,8 @@ class VCard:
     uid: str = ""
     born: str = ""
     categories: str = ""
+    own: tuple[tuple[str, str], ...] = ()
+    """What no property of a card holds, by the names that this program gives it; other programs pass it by."""
 
 
 @dataclass(slots=True)
@@ -80,7 +83,7 @@ def card_of(plain: dict[str, Any]) -> VCard:
         name: tuple(kind(**{**part, "kinds": tuple(part["kinds"])}) for part in plain[name])
         for name, kind in kinds.items()
     }
-    return VCard(**{**plain, **made})
+    return VCard(**{**plain, **made, "own": tuple(map(tuple, plain["own"]))})
 
 
 def read_vcards(data: bytes) -> list[VCard]:
@@ -205,6 +208,7 @@ def _card(properties: list[_Property]) -> VCard:
         uid=unescaped(single.get("UID", "")),
         born=unescaped(single.get("BDAY", "")),
         categories=unescaped(single.get("CATEGORIES", "")),
+        own=tuple((name, value) for name, value in (_parts(item.value, 2) for item in properties if item.name == _OWN)),
     )
 
 
@@ -263,6 +267,8 @@ def _contents(card: VCard) -> Iterator[str]:
         place = (address.city, address.region, address.postcode, address.country)
         parts = (address.box, address.extended, address.street, *place)
         yield f"ADR{_types(address.kinds)}:" + ";".join(escaped(part) for part in parts)
+    for key, text in card.own:
+        yield f"{_OWN}:{escaped(key)};{escaped(text)}"
     yield "END:VCARD"
 
 

@@ -6,7 +6,8 @@ import io
 import re
 import zipfile
 import zlib
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from itertools import islice
@@ -23,6 +24,8 @@ UNPACKED_LIMIT = 800_000_000
 CELL_LIMIT = 60_000_000
 """Cells between the first and the last filled one: a stray cell at the end of a sheet costs memory for all between."""
 
+_YEAR = re.compile(r"\b20\d\d\b")
+_NAMED = 8
 _MERGED_LINES = 1_000
 _ODF = b"application/vnd.oasis.opendocument"
 _ODS_TYPE = b"application/vnd.oasis.opendocument.spreadsheet"
@@ -95,7 +98,10 @@ def _likeliest(workbook: Any, names: list[str]) -> str:
             rows = _rows(islice(workbook.get_sheet_by_name(name).iter_rows(), HUNT_DEPTH + 10))
             known[name] = find_layout(rows).known_count if rows else -1
     most = max(known.values(), default=0)
-    return next((name for name, count in known.items() if count * 2 >= most), names[0] if names else "")
+    likely = [name for name, count in known.items() if count * 2 >= most] or names
+    if len(likely) > 1 and all(map(_YEAR.search, likely)):
+        return max(likely, key=_YEAR.findall)  # a sheet for each year: the latest
+    return likely[0] if likely else ""
 
 
 def _sheet_rows(workbook: Any, name: str, data: bytes, told: list[str] | None) -> list[Row]:
@@ -131,7 +137,21 @@ def _sheet_rows(workbook: Any, name: str, data: bytes, told: list[str] | None) -
         )
     if told is not None and marks.uncalculated:
         told.append(_("Some formulas have no value: open the workbook in your spreadsheet program, then save it."))
+    if told is not None and (lines := _marked(shown, marks.looks)):
+        named = ", ".join(map(str, lines[:_NAMED])) + ("…" if len(lines) > _NAMED else "")
+        told.append(_("Colours and crossed-out words are not read: look at lines {lines}.", lines=named))
+    if told is not None and marks.has_comments:
+        told.append(_("The comments on cells are not read: copy what matters into a column."))
     return shown
+
+
+def _marked(rows: list[Row], looks: Mapping[int, frozenset[bytes]]) -> list[int]:
+    """The lines that look otherwise than most: neither titles nor the stripes of a whole table."""
+    below = rows[find_layout(rows).first_index :] if looks else ()
+    lines = [row.line for row in below if sum(map(bool, row.cells)) > 1]
+    times = Counter(look for line in lines for look in looks.get(line, ()))
+    rare = {look for look, count in times.items() if count * 5 < len(lines) * 2 or b"strike" in look}
+    return [line for line in lines if rare.intersection(looks.get(line, ()))]
 
 
 def _is_filled(workbook: Any, name: str) -> bool:

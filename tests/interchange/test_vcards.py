@@ -175,6 +175,7 @@ def test_cards_read_back_as_written(texts: list[str]) -> None:
 def test_no_field_of_a_card_is_lost_when_it_is_written() -> None:
     reached, address = (Reached(value="a"),), (Address(city="Nouméa"),)
     lists = {"emails": reached, "telephones": reached, "addresses": address, "url": "https://exemple.test/a"}
+    lists["own"] = (("extra.a; b", "c; d\ne"),)
     card = VCard(**{field.name: lists.get(field.name, f"{field.name}, b; c") for field in fields(VCard)})
     assert read_vcards(card_bytes(card)) == [card]
 

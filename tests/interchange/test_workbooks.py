@@ -46,8 +46,8 @@ def test_a_sheet_is_chosen_by_name_and_an_unknown_one_refused() -> None:
         for name in ("2025", "2026"):
             book.add_worksheet(name).write_column(0, 0, ["Nom", f"Membre {name}"])
 
-    assert read_table(xlsx(two)).rows[0].cells == ("Membre 2025",)
-    assert read_table(xlsx(two), sheet="2026").rows[0].cells == ("Membre 2026",)
+    assert read_table(xlsx(two)).rows[0].cells == ("Membre 2026",), "of a sheet for each year, the latest"
+    assert read_table(xlsx(two), sheet="2025").rows[0].cells == ("Membre 2025",)
     with pytest.raises(UnreadableFile, match="2025, 2026"):
         read_table(xlsx(two), sheet="2027")
 

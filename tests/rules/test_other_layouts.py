@@ -70,7 +70,7 @@ LAYOUTS = {
         "Propriétaire du compte",
         "Tannerie du Port;CD4500;0545123401;Client;12;12 rue Haute;Angoulême;Camille Morel",
         "Verrerie Noël;CD4501;0545123402;Client;5;3 quai du Port;Cognac;Camille Morel",
-        "name extra phone category headcount street city extra",
+        "name number phone category headcount street city extra",
     ),
     "alpine club": (
         "Nr. de l'adresse;Nr. de membre;Code appellation;Nom;Patronyme;Prénom;Sexe;Adresse;Ville;Type de membre;"

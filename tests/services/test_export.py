@@ -81,6 +81,15 @@ def test_an_export_imported_elsewhere_exports_the_same(
     assert counts(app.imports.import_file(first)) == {"unchanged": 4}
 
 
+def test_contact_cards_bring_the_whole_record_back(app: Application, other: Application, tmp_path: Path) -> None:
+    _fill(app)
+    app.directory.export_members(tmp_path / "un.vcf")
+    assert counts(other.imports.import_file(tmp_path / "un.vcf")) == {"new": 4}
+    for each, name in ((app, "un.csv"), (other, "deux.csv")):
+        each.directory.export_members(tmp_path / name)
+    assert (tmp_path / "un.csv").read_bytes() == (tmp_path / "deux.csv").read_bytes()
+
+
 @pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".ods", ".vcf"])
 def test_all_the_contacts_of_an_organisation_come_back(
     app: Application, other: Application, tmp_path: Path, suffix: str

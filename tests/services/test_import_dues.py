@@ -14,7 +14,7 @@ from secretariat.dues.rules import PaymentMethod
 from secretariat.members.transfer.rows import ImportReport
 from tests.helpers.tables import assert_undoable
 from tests.services.dues_sample import called
-from tests.services.import_files import csv_file
+from tests.services.import_files import csv_file, found
 
 NAMES = ("Atelier Brume", "Caillou & Fils", "Nacelle")  # 600, 300 and 1 200 € are called from them
 
@@ -49,6 +49,12 @@ LISTS = {
     "an amount that is asked, and whether it came": (
         "Cotisation 2027;Payé", ["600;oui", "300;non", "1200;"], "600 0 0",
     ),
+    "words among amounts": ("Cotisation 2027", ["600", "payé", "12/01/2027"], "600 300 1200"),
+    "instalments": ("Versement 1;Versement 2", ["200;400", "100;", ";"], "600 100 0"),
+    "what is left to pay": ("Cotisation;Reste à payer", ["600;0", "300;300", "1200;200"], "600 0 1000"),
+    "a payment that failed": ("Montant;Statut du paiement", ["600;Validé", "300;Refusé", "1200;Remboursé"], "600 0 0"),
+    "something else that was paid": ("Cotisation 2027;Repas payé", ["600;non", ";oui", "1200;oui"], "600 0 1200"),
+    "the year of each line": ("Année;Payé", ["2027;oui", "2026;oui", "2027;oui"], "600 0 1200"),
     "one column for each year": ("2026;2027", ["x;x", "x;", ";x"], "600 0 1200"),
     "the year in a column of its own": (
         "Dernière cotisation;Montant", ["2027;600", "2026;300", "2027;1200"], "600 0 1200",
@@ -84,6 +90,49 @@ def test_money_that_is_no_payment_of_dues_is_kept_as_it_is(app: Application, tmp
     assert paid(app) == {}
     row = next(row for row in app.directory.rows() if row.name == "Nacelle")
     assert app.members.member(row.id).extra == {headers: cells}
+
+
+@pytest.mark.parametrize(
+    ("headers", "cells"),
+    [
+        ("Non payé", "x"), ("Cotisation non réglée", "300"), ("Cotisation à payer", "300"), ("Cotisation due", "300"),
+        ("Montant à régler", "300"), ("Tarif", "300"), ("Règlement intérieur signé", "oui"), ("Repas AG payé", "oui"),
+        ("Paiement en 3 fois", "oui"), ("Licence payée", "45"), ("Date limite de paiement;Montant", "04/01/2027;300"),
+        ("Cotisation;Impayé", "300;x"), ("Cotisation;Statut du paiement", "300;payment-failed"),
+    ],
+)  # fmt: skip
+def test_what_is_owed_denied_or_paid_for_something_else_is_no_payment(
+    app: Application, tmp_path: Path, headers: str, cells: str
+) -> None:
+    called(app)
+    path = listed(tmp_path, headers, cells, cells, cells)
+    assert asked(app, path) == ""
+    imported(app, path)
+    assert paid(app) == {}
+
+
+def test_the_year_in_the_title_of_a_list_is_the_one_that_was_paid(app: Application, tmp_path: Path) -> None:
+    called(app)
+    rows = [("Société", "Ville", "Payé"), *((name, "", "oui") for name in NAMES)]
+    imported(app, csv_file(tmp_path / "a.csv", rows, above="Adhérents 2026\r\n"))
+    assert paid(app) == {}
+    imported(app, csv_file(tmp_path / "b.csv", rows, above="Mise à jour le 12/12/2026\r\n"))
+    assert len(paid(app)) == 3
+
+
+def test_two_lines_of_one_member_add_up_where_they_are_of_two_days(app: Application, tmp_path: Path) -> None:
+    called(app)
+    lines = ("200;04/01/2027", "100;05/01/2027", "100;05/01/2027")
+    path = listed(tmp_path, "Montant réglé;Payé le", *lines, names=("Nacelle",) * 3)
+    assert "300,00" in asked(app, path)
+    for _time in range(2):
+        imported(app, path)
+        assert paid(app) == {"Nacelle": Decimal(300)}
+
+
+def test_on_the_first_day_it_is_said_how_payments_come_in(app: Application, tmp_path: Path) -> None:
+    report = found(app).imports.import_file(listed(tmp_path, "Payé", "oui", "non", "oui"))
+    assert any("appelez l’année" in note for note in report.notes)
 
 
 def test_nothing_is_recorded_before_the_answer_or_against_it(app: Application, tmp_path: Path) -> None:

@@ -282,7 +282,8 @@ def test_the_columns_that_are_not_imported_are_told(app: Application, tmp_path: 
         ("Alpha", "fr_FR", "", "a.png", "16000", "b.png", "300"),
     )
     report = found(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
-    (note,) = report.notes
+    of_dues, note = report.notes
+    assert "appelez" in of_dues.lower()
     assert "Langue" in note
     assert "Photo (" in note
     assert "4" in note

@@ -12,7 +12,7 @@ from secretariat.members.commands import EditMember, SaveCategory
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import PartyKind, State
 from secretariat.members.rules.refusals import AnotherList
-from secretariat.members.transfer.rows import Choice, ImportMembers, ImportReport
+from secretariat.members.transfer.rows import Choice, ImportMembers, ImportReport, LineStatus
 from tests.services.import_files import counts, csv_file, found, names
 
 
@@ -114,7 +114,7 @@ def test_a_swiss_postcode_gets_no_zero(app: Application, tmp_path: Path) -> None
     assert _member(app, "Bruno Caron").postcode == "01000"
 
 
-def test_the_parent_of_a_person_is_written_in_the_notes(app: Application, tmp_path: Path) -> None:
+def test_the_parent_of_a_person_is_kept_under_the_titles_of_the_list(app: Application, tmp_path: Path) -> None:
     _imported(
         app, tmp_path,
         ("Nom", "Prénom", "Date de naissance", "Nom du contact 1", "Email du contact 1"),
@@ -122,8 +122,8 @@ def test_the_parent_of_a_person_is_written_in_the_notes(app: Application, tmp_pa
     )  # fmt: skip
     lea = _member(app, "Léa Petit")
     assert (lea.kind, lea.born_on) == (PartyKind.PERSON, date(2015, 6, 5))
-    assert "Jeanne Petit" in lea.notes
-    assert "jeanne@example.org" in lea.notes
+    assert lea.extra == {"Nom du contact 1": "Jeanne Petit", "Email du contact 1": "jeanne@example.org"}
+    assert lea.email == ""
 
 
 def test_the_club_that_stands_on_every_line_employs_nobody(app: Application, tmp_path: Path) -> None:
@@ -144,7 +144,11 @@ def test_what_somebody_typed_since_is_not_taken_back_by_a_list_that_is_older(app
     assert counts(report) == {"unchanged": 1, "new": 1}
     assert any("Jarnac" in warning and "Cognac" in warning for warning in report.lines[0].warnings)
     rows = (headers, ("Alpha", "Saintes", *old[2:]))
-    assert counts(app.imports.import_file(csv_file(tmp_path / "c.csv", rows))) == {"changed": 1}
+    source = app.imports.read_source(csv_file(tmp_path / "c.csv", rows))
+    (line,) = app.imports.prepare(source).lines
+    assert (line.status, line.is_held) == (LineStatus.UNCHANGED, True), "nor by one that may be newer, unless she says"
+    command = ImportMembers(source=source, mapping=source.mapping, choices={2: Choice.MERGE})
+    assert counts(app.imports.run(command)) == {"changed": 1}
     alpha = _member(app, "Alpha")
     assert (alpha.city, alpha.phone) == ("Saintes", "+33545123499")
 

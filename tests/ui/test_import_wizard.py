@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QCoreApplication, QMimeData, QPointF, Qt, QUrl
 from PySide6.QtGui import QDropEvent, QGuiApplication
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 
@@ -17,9 +18,11 @@ from secretariat.association.commands import CreateAssociation
 from secretariat.base.fields import made_from
 from secretariat.dues.commands import CallDues, SaveScale
 from secretariat.dues.rules.scales import ScaleLineRow
+from secretariat.members.commands import SaveOwnField
 from secretariat.members.transfer.rows import Choice, LineStatus
 from secretariat.store.store import Store
 from secretariat.ui.context import UiContext, make_context
+from secretariat.ui.members.import_review import done_with
 from secretariat.ui.members.import_wizard import COLUMNS, FILE, REVIEW, ImportWizard, open_import
 from secretariat.ui.theme import Theme
 from tests.services.import_files import csv_file, names
@@ -85,7 +88,10 @@ def test_a_list_is_imported_in_three_steps(
     report = wizard.review_step.report
     assert report is not None
     assert [line.status for line in report.lines] == [LineStatus.NEW, LineStatus.DOUBTFUL, LineStatus.REFUSED]
-    assert wizard.next.text() == "Importer 2 adhérents"
+    assert (wizard.next.text(), "1 ligne à choisir" in wizard.waiting.text()) == ("Importer 1 adhérent", True)
+    qtbot.keyClick(wizard.review_step.view, "2")
+    context.runner.wait_idle()
+    assert (wizard.next.text(), wizard.waiting.text()) == ("Importer 2 adhérents", "")
     wizard.next.click()
     context.runner.wait_idle()
     assert not wizard.isVisible()
@@ -104,7 +110,9 @@ def test_a_list_that_is_understood_is_shown_at_once_as_it_will_be(
     first = wizard.review_step.view.current_row()
     assert first is not None
     assert first.line.status is LineStatus.DOUBTFUL
-    qtbot.keyClick(wizard.review_step.view, "3")
+    assert done_with(first.line) == "À choisir"
+    qtbot.keyClick(wizard.review_step.view, "1")
+    assert wizard.review_step.choices() == {3: Choice.SKIP}
     assert wizard.next.text() == "Importer 1 adhérent"
     wizard.next.click()
     context.runner.wait_idle()
@@ -184,9 +192,10 @@ def test_a_doubtful_line_is_left_out_with_the_keyboard_or_the_mouse(
     current = review.view.current_row()
     assert current is not None
     assert current.line.status is LineStatus.DOUBTFUL
-    assert not review.panel.buttons[Choice.MERGE].isVisible()
-    review.panel.buttons[Choice.SKIP].setFocus()
-    qtbot.keyClick(review.panel.buttons[Choice.SKIP], Qt.Key.Key_Space)
+    assert review.panel.card(Choice.MERGE) is None
+    review.panel.card(Choice.SKIP).setFocus()
+    qtbot.keyClick(review.panel.card(Choice.SKIP), Qt.Key.Key_Space)
+    assert review.choices() == {3: Choice.SKIP}
     assert wizard.next.text() == "Importer 1 adhérent"
     wizard.write()
     context.runner.wait_idle()
@@ -235,8 +244,9 @@ def test_what_a_merge_changes_is_shown_before_it_is_done(
     wizard.check()
     context.runner.wait_idle()
     review = wizard.review_step
-    merge = review.panel.buttons[Choice.MERGE]
-    assert merge.text() == "2 · Fusionner avec «\u00a0Alpha Conseil\u00a0»"
+    merge = review.panel.card(Choice.MERGE)
+    assert merge.accessibleName() == "1 · Alpha Conseil"
+    assert "sur sa fiche\u00a0: vieux@alpha.fr" in merge.accessibleDescription()
 
     def told() -> list[str]:
         blocks = [review.panel._list.itemAt(at).widget() for at in range(review.panel._list.count())]
@@ -251,7 +261,7 @@ def test_what_a_merge_changes_is_shown_before_it_is_done(
     current = review.view.current_row()
     assert current is not None
     assert "vieux@alpha.fr → neuf@alpha.fr" in current.line.summary
-    review.panel.buttons[Choice.CREATE].click()
+    review.panel.card(Choice.CREATE).click()
     context.runner.wait_idle()
     assert "avant\u00a0: vieux@alpha.fr" not in told()
     wizard.reject()
@@ -268,7 +278,8 @@ def test_what_was_decided_outlives_a_look_at_the_columns(
     wizard.check()
     context.runner.wait_idle()
     review = wizard.review_step
-    assert "\n" in review.panel.buttons[Choice.MERGE].text(), "a long name takes a line of its own"
+    card = review.panel.card(Choice.MERGE)
+    assert card.width() <= review.panel.parentWidget().width(), "a long name widens nothing"
     qtbot.keyClick(review.view, Qt.Key.Key_3)
     context.runner.wait_idle()
     wizard.go_back()
@@ -431,12 +442,88 @@ def test_any_line_can_be_left_out(
 ) -> None:
     path = csv_file(tmp_path / "a.csv", (("Société", "Ville"), ("Les Roseaux", "Niort"), ("Les Aulnes", "Saintes")))
     wizard = _open(qtbot, window, context, path)
-    qtbot.keyClick(wizard.review_step.view, "3")
+    qtbot.keyClick(wizard.review_step.view, "2")
     context.runner.wait_idle()
     assert wizard.next.text() == "Importer 1 adhérent"
     wizard.write()
     context.runner.wait_idle()
     assert names(app) == ["Les Aulnes"]
+
+
+def test_a_line_that_nobody_decided_of_makes_nobody_and_that_is_said(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", (("Société", *ROWS[0][1:]), *ROWS[1:])))
+    said: list[str] = []
+    monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: said.append(text))
+    wizard.write()
+    context.runner.wait_idle()
+    assert names(app) == ["Menuiserie Océane"]
+    assert said == ["1 ligne à choisir n’est pas importée."]
+
+
+def test_what_was_decided_outlives_echap_and_the_keys_of_a_french_keyboard_decide(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    path = csv_file(tmp_path / "a.csv", (("Société", *ROWS[0][1:]), *ROWS[1:]))
+    wizard = _open(qtbot, window, context, path)
+    qtbot.waitUntil(wizard.isActiveWindow)
+    QTest.simulateEvent(wizard.windowHandle(), True, Qt.Key.Key_Eacute, Qt.KeyboardModifier.NoModifier, "é", False)
+    context.runner.wait_idle()
+    wizard.reject()
+    again = _open(qtbot, window, context, path)
+    assert again.review_step.choices() == {3: Choice.CREATE}
+    again.reject()
+
+
+def test_one_key_makes_a_member_of_what_looked_like_a_title(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    rows = (("Nom", "Prénom", "Ville"), ("Adam", "Lucie", "Niort"), ("Duval", "", ""), ("Cler", "Tom", "Niort"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    wizard.review_step.view.select_id(3)
+    qtbot.keyClick(wizard.review_step.view, "1")
+    context.runner.wait_idle()
+    wizard.write()
+    context.runner.wait_idle()
+    assert names(app) == ["Lucie Adam", "Tom Cler", "Duval"]
+
+
+def test_a_column_fills_a_field_of_the_association_that_is_there_or_is_made(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    app.members.save_own_field(SaveOwnField(name="Taille du maillot"))
+    rows = (("Société", "T-shirt", "Stand"), ("Les Roseaux", "M", "B12"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    assert "T-shirt, Stand" in wizard.review_step.notes.text.text()
+    wizard.go_back()
+    _choose_field(wizard, 1, "own:Taille du maillot")
+    _choose_field(wizard, 2, "own:")
+    for _left in (COLUMNS, REVIEW):
+        wizard.go_on()
+        context.runner.wait_idle()
+    assert app.directory.rows()[0].extra == {"Taille du maillot": "M", "Stand": "B12"}
+    assert [each.title for each in app.members.extra_fields()][-2:] == ["Taille du maillot", "Stand"]
+    later = app.imports.read_source(csv_file(tmp_path / "b.csv", (rows[0], ("Les Aulnes", "L", "C3"))))
+    assert later.mapping.own == {1: "Taille du maillot", 2: "Stand"}
+    app.undo()
+    assert [each.title for each in app.members.extra_fields()][-1] == "Taille du maillot"
+
+
+def test_nothing_is_imported_while_the_question_about_payments_waits(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    _call_dues(app)
+    rows = (("Société", "Ville", "Payé"), ("Les Roseaux", "Niort", "oui"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    question = wizard.review_step.question
+    assert question.source.text() == "30,00\u00a0€ en tout, lus dans «\u00a0Payé\u00a0»."
+    wizard.review_step.view.setFocus()
+    wizard.write()
+    context.runner.wait_idle()
+    assert wizard.isVisible()
+    assert wizard.focusWidget() is question.buttons[True]
+    wizard.reject()
 
 
 def _call_dues(app: Application) -> None:

@@ -18,6 +18,7 @@ from secretariat.dues.reads.calls import Plan
 from secretariat.dues.reads.payments import called_dues
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Campaign
+from secretariat.dues.rules import ZERO
 from secretariat.dues.service.campaigns import called_again, raise_dues
 from secretariat.dues.service.payments import insert_payments
 from secretariat.dues.transfer import DuesColumns, Said
@@ -46,41 +47,52 @@ class ListedDues:
         self._dues = called_dues(session, self._campaigns) if self._columns.groups else {}
         self._to_call: dict[int, frozenset[int]] = {}
         self._said: dict[int, list[Said]] = {}
-        self._payers, self._years = 0, set[int]()
+        self._payers, self._years = set[int](), set[int]()
+        self._total: Decimal | None = ZERO  # nothing once a new member paid « all », which is not called yet
         self.notes: set[str] = set()
         """What there is to know of the whole list."""
         self.recorded = 0
 
-    def compare(self, lines: Iterable[tuple[int, Sequence[str], int]]) -> Iterator[tuple[int, Settled]]:
-        """What each line would settle: its index, its cells, and the member that it is, 0 for a new one."""
-        for index, cells, party_id in lines if self._columns.groups else ():
+    def compare(self, lines: Iterable[tuple[int, Sequence[str], int, int]]) -> Iterator[tuple[int, Settled]]:
+        """What each line would settle: its index, its cells, the member that it is (0 for a new one), and the index of
+        the first line of that member."""
+        if not self._columns.groups:
+            return
+        before: dict[tuple[int, int], Said] = {}
+        for index, cells, party_id, first in lines:
             if called := [said for said in self._columns.read(cells) if self._is_called(said, party_id)]:
                 self._said[index] = called
-                settled = self._settled(called, party_id)
-                self._payers += bool(settled.payments)
+                settled = self._settled(called, party_id, first, before)
+                if settled.payments:
+                    self._payers.add(first)
                 yield index, settled
 
     def question(self) -> str:
         """What is asked before anything is recorded; empty when there is nothing to record."""
         if not self._payers:
             return ""
-        return ngettext(
+        asked = ngettext(
             "This list says that one member paid the dues of {years}. Record the payment?",
             "This list says that {count} members paid the dues of {years}. Record the payments?",
-            self._payers,
+            len(self._payers),
             years=enumeration([str(year) for year in sorted(self._years)]),
         )
+        columns = enumeration([f"«\u00a0{title}\u00a0»" for title in self._columns.titles])
+        if self._total is None:
+            return "\n".join((asked, _("Read in {columns}.", columns=columns)))
+        total = money(self._total, self._currency)
+        return "\n".join((asked, _("{amount} in all, read in {columns}.", amount=total, columns=columns)))
 
     def record(self, unit: WriteUnit, parties: Mapping[int, int], file_name: str) -> dict[int, str]:
         """Record what the lines say, by the party that each of them became.
 
         The answer are the lines of those from whom the year cannot be called, with the reason if there is one.
         """
-        wanted: dict[tuple[int, int], Said] = {}  # what two lines say of one member is said once
+        wanted: dict[tuple[int, int], Said] = {}
         for index, told in self._said.items():
             for said in told if index in parties else ():
                 if said.is_paid:
-                    wanted.setdefault((parties[index], said.year), said)
+                    wanted[parties[index], said.year] = _together(wanted.get((parties[index], said.year)), said)
         reasons = self._call(unit, wanted.keys())
         dues = called_dues(unit.session, self._campaigns)
         commands = [
@@ -138,14 +150,24 @@ class ListedDues:
             )
         return is_called
 
-    def _settled(self, called: Sequence[Said], party_id: int) -> Settled:
+    def _settled(
+        self, called: Sequence[Said], party_id: int, first: int, known: dict[tuple[int, int], Said]
+    ) -> Settled:
+        """``known`` is what earlier lines said, by the ``first`` line of their member and by year."""
         payments, warnings = [], []
-        for said in (each for each in called if each.is_paid):
+        for told in (each for each in called if each.is_paid):
+            earlier = known.get((first, told.year))
+            said = known[first, told.year] = _together(earlier, told)
+            if said is earlier:
+                continue
             label = pgettext("column", "Dues {year}", year=str(said.year))
             due: Any = self._dues.get((party_id, said.year))
             part = said.amount if due is None else _part(said, due)
+            if part is not None and earlier is not None:
+                part -= (earlier.amount or ZERO) if due is None else max(_part(earlier, due), ZERO)
             if part is None or part > 0:
                 self._years.add(said.year)
+                self._total = None if part is None or self._total is None else self._total + part
                 amount = _("paid") if part is None else _("{amount} paid", amount=money(part, self._currency))
                 before = _("{amount} due", amount=money(due.amount - due.received, self._currency)) if due else ""
                 payments.append(Difference(label=label, before=before, after=amount))
@@ -162,6 +184,16 @@ class ListedDues:
                 )
         columns = tuple(at for said in called for at in said.columns)
         return Settled(columns=columns, payments=tuple(payments), warnings=tuple(warnings))
+
+
+def _together(earlier: Said | None, said: Said) -> Said:
+    """What two lines say of one member is said once, unless they give amounts of two days."""
+    if earlier is None:
+        return said
+    if earlier.amount and said.amount and earlier.paid_on and said.paid_on and said.paid_on not in earlier.days:
+        days = earlier.days | {said.paid_on}
+        return replace(said, amount=earlier.amount + said.amount, paid_on=max(days), other_days=days)
+    return earlier
 
 
 def _part(said: Said, due: Any) -> Decimal:

@@ -98,8 +98,9 @@ def _coming(unit: WriteUnit, membership: Membership, today: date) -> list[Member
 
 
 def _enter(membership: Membership, row: MembershipState) -> None:
+    was_member = membership.state is State.SUSPENDED  # since a day that nobody knows, if it has none
     membership.state, membership.state_since = row.state, row.since
-    if row.state is State.ACTIVE and membership.joined_on is None:
+    if row.state is State.ACTIVE and membership.joined_on is None and not was_member:
         membership.joined_on = row.since
     if row.state is State.ACTIVE and row.decided_by and not membership.admitted_by:
         membership.admitted_by = row.decided_by

@@ -34,6 +34,15 @@ _FIRST_NAMES_TEXT = """
     veronique victor vincent virginie viviane william xavier yann yannick yves yvette yvonne zoe
 """
 _FIRST_NAMES = frozenset(_FIRST_NAMES_TEXT.split())
+LEGAL_FORMS = frozenset((
+    "asso", "association", "ets", "eurl", "sa", "sarl", "sas", "sasu", "sci", "scic", "scop", "snc", "societe", "ste",
+))  # fmt: skip
+_FIRMS_TEXT = """
+    agence amicale ateliers boucherie boulangerie brasserie cabinet cie club college comite communaute cooperative earl
+    ecole entreprise etablissements federation fondation gaec garage groupe hopital hotel imprimerie institut librairie
+    lycee mairie menuiserie pharmacie restaurant syndicat transports universite
+"""
+_FIRMS = (LEGAL_FORMS - {"sa"}) | frozenset(_FIRMS_TEXT.split())
 
 
 class FullName(NamedTuple):
@@ -110,6 +119,25 @@ def _is_particle(word: str) -> bool:
 def is_first_name(text: str) -> bool:
     """Whether people are often called so: « Claire », « Jean-Luc », « Anne Marie »."""
     return len(text.split()) < 3 and re.split(r"[\s-]", fold(text), maxsplit=1)[0] in _FIRST_NAMES
+
+
+def is_addressed(text: str) -> bool:
+    """Whether a name is surely a person's: « Mme Claire Aubert », « M. et Mme Aubert », not « Mr Bricolage »."""
+    if text[:1] not in ("M", "m"):
+        return False
+    civility, parts, _behind = _cut(text)
+    return bool(civility) and (" " in civility or any(map(is_first_name, parts))) and not is_of_firm(text)
+
+
+def is_of_firm(text: str) -> bool:
+    """Whether a name is surely an organisation's, in a list of people: « Boulangerie du Port », « Aubert SARL »."""
+    return not _FIRMS.isdisjoint(words(text.partition(",")[0]))
+
+
+def bears_name(email: str, last_name: str) -> bool:
+    """Whether an address is somebody's own: « c.aubert@… »."""
+    name = re.sub(r"\W", "", fold(last_name))
+    return len(name) > 2 and name in re.sub(r"[\W_]", "", email.partition("@")[0].lower())
 
 
 def is_civility(text: str) -> bool:

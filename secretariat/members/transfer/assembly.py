@@ -16,14 +16,14 @@ from secretariat.base.identifiers import check_phone, check_siret, plain_phone
 from secretariat.base.text import bare, bare_folded, fold
 from secretariat.members.commands import NewAddress, NewContact
 from secretariat.members.rules import AddressKind, PartyKind, Role, State, said_of
-from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, telling
-from secretariat.members.rules.names import FullName, split_full_name
+from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, PERSON_FACTS, telling
+from secretariat.members.rules.names import FullName, bears_name, is_addressed, is_of_firm, split_full_name
 from secretariat.members.transfer.fields import BY_KEY
 from secretariat.members.transfer.places import FRENCH, is_spelled, settle
 
-_SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou ")
+_SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\W?\d\d){4}$)")
 _DIALLED = re.compile(r"\+?\d[\d\s./()-]{4,}\d")
-_MOBILES = ("+336", "+337")
+MOBILES = ("+336", "+337")
 _FRENCH_MOBILE = re.compile(r"0[67](?:\W?\d\d){4}$")
 WHOLE_NAMES = ("listed_name", "full_name")
 REACHED = telling(ANSWERS)
@@ -36,8 +36,8 @@ class Draft:
     ``done`` with a line that is nobody of its own."""
 
     __slots__ = (
-        "done", "folded_name", "has_left", "is_ordered", "kept", "kind", "line", "match_key", "name", "reasons",
-        "values", "warnings",
+        "done", "folded_name", "has_left", "is_ordered", "kept", "kind", "line", "match_key", "may_be_member", "name",
+        "reasons", "values", "warnings",
     )  # fmt: skip
 
     def __init__(self, line: int, values: dict[str, Any]) -> None:
@@ -50,6 +50,8 @@ class Draft:
         self.done = self.name = self.folded_name = self.match_key = ""
         self.has_left = False
         """Whether a past day of leaving, no word, makes the state: it serves new members only."""
+        self.may_be_member = False
+        """Whether a line that is refused would make a member if the user said so."""
         self.is_ordered = False
         """Whether the day of joining is that of an order: a renewal has one too."""
 
@@ -82,6 +84,18 @@ class Draft:
         self.reasons = ()
         self.call(above.name)
 
+    def become_person(self) -> None:
+        """Make a member of the contact whom a line names without an organisation."""
+        contacts = self.values.pop("contacts", ())
+        if contacts:
+            told = {name: value for name in PERSON_FACTS if (value := getattr(contacts[0], name))}
+            self.values |= {"first_name": "", **told}
+            self.values.pop("name", None)
+            if contacts[0].function:
+                self.values.setdefault("extra", {})[BY_KEY["function"].label] = contacts[0].function
+            self.kind, self.reasons, self.may_be_member = PartyKind.PERSON, (), False
+            self.call(contacts[0].name)
+
     def turn(self) -> None:
         """Take the first name for the family's, as the record of this person has them."""
         first, last = self.values["last_name"], self.values["first_name"]
@@ -105,9 +119,11 @@ class Shape:
     has_addresses: bool
     has_roles: frozenset[str]
     family_first: frozenset[str]
+    ending: State
+    reaches_contacts: bool
 
     @classmethod
-    def of(cls, keys: Iterable[str], family_first: Iterable[str] = ()) -> Shape:
+    def of(cls, keys: Iterable[str], family_first: Iterable[str] = (), ending: State = State.RESIGNED) -> Shape:
         """``family_first`` are the columns of whole names that begin with the family's."""
         found = frozenset(keys)
         return cls(
@@ -123,7 +139,14 @@ class Shape:
             has_addresses=any(key.startswith(("postal.", "billing.")) for key in found),
             has_roles=frozenset(key for key in found if key.endswith(".roles")),
             family_first=frozenset(family_first),
+            ending=ending,
+            reaches_contacts=reaches_contacts(found),
         )
+
+
+def reaches_contacts(keys: Iterable[str]) -> bool:
+    """Whether a list tells the e-mails and telephones of contacts apart from those of their organisations."""
+    return any(key.startswith("contact.") and key.endswith(REACHED) for key in keys)
 
 
 def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> None:
@@ -135,7 +158,7 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
         values["joined_on"], draft.is_ordered = ordered, True
     if shape.has_siren:
         _identifiers(draft)
-    if not shape.has_people and not shape.has_kind and "name" in values:
+    if not shape.has_people and not shape.has_kind and "name" in values and not is_addressed(values["name"]):
         draft.name = values["name"]
     else:
         _who(draft, shape)
@@ -154,7 +177,7 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
     if shape.has_addresses:
         _addresses(draft, territory)
     if shape.has_end and (left := values.get("left_on")):
-        _end(draft, left, today)
+        _end(draft, left, today, shape.ending)
     if state := values.get("state"):
         values["state"] = said_of(draft.kind, state)
     if draft.kept:
@@ -164,14 +187,15 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
         draft.call(draft.name)
     elif not draft.reasons:
         draft.refuse(_("This line has no name: fill in the name of the organisation or of the person."))
+        draft.may_be_member = bool(values.get("contacts"))
 
 
-def _end(draft: Draft, left: date, today: date) -> None:
+def _end(draft: Draft, left: date, today: date, ending: State) -> None:
     joined = draft.values.get("joined_on")
     if joined and left < joined:
         draft.refuse(_("The member leaves before having joined: check the two dates."))
     if left <= today and "state" not in draft.values:
-        draft.values["state"], draft.has_left = State.RESIGNED, True
+        draft.values["state"], draft.has_left = ending, True
 
 
 def _identifiers(draft: Draft) -> None:
@@ -197,7 +221,10 @@ def _who(draft: Draft, shape: Shape) -> None:
     values = draft.values
     kind = values.pop("kind", None)
     for key in WHOLE_NAMES:
-        if (whole := values.pop(key, "")) and bare(whole) != bare(values.get("name", "")):
+        whole = values.pop(key, "")
+        if whole and not values.get("name") and kind is not PartyKind.PERSON and is_of_firm(whole):
+            values["name"] = whole
+        elif whole and bare(whole) != bare(values.get("name", "")):
             _take_apart(whole, values, family_first=key in shape.family_first, organisation=values.get("name", ""))
     name = values.get("name", "")
     first, last = values.get("first_name", ""), values.get("last_name", "")
@@ -206,6 +233,8 @@ def _who(draft: Draft, shape: Shape) -> None:
         if both in (bare(first + last), bare(last + first)):
             kind = PartyKind.PERSON if first else PartyKind.ORGANISATION
             last = last if first else values.pop("last_name") and ""
+    if kind is None and not (first or last or "siret" in values) and is_addressed(name):
+        kind = PartyKind.ORGANISATION if any(key.startswith("contact.") for key in values) else PartyKind.PERSON
     if kind is None:
         kind = PartyKind.ORGANISATION if name or not (first or last) else PartyKind.PERSON
     draft.kind = kind
@@ -264,9 +293,10 @@ def _phone(draft: Draft, held: dict[str, Any], key: str, territory: Territory, p
             continue
         if key not in held:
             held[key] = number
-        elif number.startswith(_MOBILES):
+        elif number.startswith(MOBILES):
             held.setdefault("mobile", number)
-        if number not in (held[key], held.get("mobile")) or any(map(str.isalpha, typed)):
+        says_more = any(map(str.isalpha, typed)) or sum(map(str.isdecimal, typed)) > len(number) + 3
+        if number not in (held[key], held.get("mobile")) or says_more:
             draft.keep(prefix + key, typed)
 
 
@@ -329,6 +359,8 @@ def _contacts(draft: Draft, territory: Territory, shape: Shape) -> None:
             continue
         if number == 1 and f"{prefix}roles" not in shape.has_roles:
             given["roles"] = (Role.REPRESENTATIVE,)
+        if not shape.reaches_contacts and bears_name(values.get("email", ""), given["last_name"]):
+            given["email"] = values["email"]
         found.append(NewContact(**given))
     if found:
         values["contacts"] = tuple(found)

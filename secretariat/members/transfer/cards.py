@@ -9,7 +9,10 @@ from secretariat.base.i18n import _
 from secretariat.base.text import fold
 from secretariat.interchange.tables import Row, Table
 from secretariat.interchange.vcards import Reached, VCard
-from secretariat.members.transfer.fields import BY_KEY, CONTACTS, header_of
+from secretariat.members.transfer.fields import BY_KEY, CONTACTS, extra_header, header_of
+
+EXTRA = "extra."
+"""Before the title of what a record keeps beside its columns, on a card of ours."""
 
 _MOBILE = frozenset(("CELL", "MOBILE"))
 _MACHINES = frozenset(("FAX", "PAGER"))
@@ -23,14 +26,14 @@ def cards_table(cards: Sequence[VCard]) -> Table:
     groups: dict[object, list[VCard]] = {}
     first: dict[object, int] = {}
     for rank, card in enumerate(cards, start=1):
-        key: object = fold(card.organization) if card.organization else rank
+        key: object = (fold(card.organization), dict(card.own).get("number")) if card.organization else rank
         groups.setdefault(key, []).append(card)
         first.setdefault(key, rank)
-    lines = {key: _cells(group) for key, group in groups.items()}
+    lines = {key: cells_of(group) for key, group in groups.items()}
     found = set(chain.from_iterable(lines.values()))
-    keys = [key for key in BY_KEY if key in found]
+    keys = [key for key in BY_KEY if key in found] + sorted(key for key in found if key.startswith(EXTRA))
     return Table(
-        headers=tuple(header_of(key) for key in keys),
+        headers=tuple(header_of(key) if key in BY_KEY else extra_header(key.removeprefix(EXTRA)) for key in keys),
         has_header=True,
         rows=[Row(first[key], tuple(line.get(each, "") for each in keys)) for key, line in lines.items()],
         encoding="",
@@ -43,7 +46,7 @@ def cards_table(cards: Sequence[VCard]) -> Table:
     )
 
 
-def _cells(cards: Sequence[VCard]) -> dict[str, str]:
+def cells_of(cards: Sequence[VCard]) -> dict[str, str]:
     """What the cards of an organisation, or of one person, say: by field."""
     card = cards[0]
     notes = [note for each in cards for note in (each.note, _more(each)) if note]
@@ -51,7 +54,7 @@ def _cells(cards: Sequence[VCard]) -> dict[str, str]:
     for address in card.addresses[:1]:
         values.update(
             building=address.extended, street=address.street, postcode=address.postcode, city=address.city,
-            country=address.country,
+            country=address.country, locality=address.box,
         )  # fmt: skip
     people = [each for each in cards if each.family_name or each.given_name] if card.organization else []
     if not people:
@@ -62,7 +65,7 @@ def _cells(cards: Sequence[VCard]) -> dict[str, str]:
         values.update({f"contact.{number}.{name}": text for name, text in _person(each).items()})
     others = [f"{each.full_name} {_first(each.telephones)} {_reached(each)}".strip() for each in people[CONTACTS:]]
     values["notes"] = "\n".join(filter(None, (values["notes"], *others)))
-    return values
+    return values | {key: text for each in cards for key, text in each.own}
 
 
 def _person(card: VCard) -> dict[str, str]:

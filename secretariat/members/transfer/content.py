@@ -8,10 +8,11 @@ from collections.abc import Sequence
 from secretariat.base.geography import is_commune
 from secretariat.base.text import fold
 from secretariat.interchange.tables import Table
-from secretariat.members.rules.names import is_civility, is_first_name
+from secretariat.members.rules import State
+from secretariat.members.rules.names import is_civility, is_first_name, is_of_firm
 from secretariat.members.transfer import shapes
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA, meaning
-from secretariat.members.transfer.words import is_kind_of_member
+from secretariat.members.transfer.words import is_kind_of_member, state_of
 
 SAMPLE = 200
 """How many rows are looked at."""
@@ -19,9 +20,9 @@ SAMPLE = 200
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.\w+")
 _POSTCODE = re.compile(r"\d{4,5}")
 _PHONE = re.compile(r"(?:\+|00)?\d[\d .\-()\u00a0/]{7,18}")
+_DIALLED = re.compile(r"(?:\D*\d){9}.*", re.S)  # more figures than a day has
 _DATE = re.compile(r"(?:\d{1,2}/\d{1,2}/\d{2,4}|\d{4}-\d\d-\d\d)(?:[ T][\d:.Z+]+)?")
 _SITE = re.compile(r"(?:https?://|www\.)\S+")
-_STREET = re.compile(r"\d+.*(?:rue|av|avenue|bd|boulevard|place|chemin|route|impasse|all[ée]e|quai|lieu)\b.*", re.I)
 _FLAGS = frozenset(
     ("1", "0", "x", "oui", "non", "yes", "no", "ja", "nein", "true", "false", "vrai", "faux", "o", "n", "y", "on",
      "off")
@@ -51,7 +52,7 @@ def by_content(table: Table) -> list[str]:
         if following:
             keys[most], keys[following[0]] = "last_name", "first_name"
         else:
-            keys[most] = "full_name" if are_people(columns[most]) else "name"
+            keys[most] = "full_name" if are_people(columns[most], is_told=True) else "name"
         if "street" not in keys and "postcode" in keys:
             before = keys.index("postcode") - 1
             if before >= 0 and not keys[before] and before in texts:
@@ -71,21 +72,40 @@ def holds(key: str, values: Sequence[str]) -> bool:
     field = meaning(key)
     shape = shapes.DAY if field.tense else field.shape
     if shape is None:
+        if field.key == "building":  # « 39 », « 2e »
+            return not _mostly(values, _EMAIL)
         return _is_text(values) and not _mostly(values, _EMAIL) and not _are_civilities(values)
-    is_other = shape is shapes.STATE and any(map(is_kind_of_member, values))
-    return not is_other and sum(1 for value in values if shape(value)) * 2 > len(values)
+    if shape is shapes.STATE:  # « Radié » among words that are not known is no category
+        return any(map(shape, values)) and not any(map(is_kind_of_member, values))
+    return sum(1 for value in values if shape(value)) * 2 > len(values)
+
+
+def proves(key: str, values: Sequence[str]) -> bool:
+    """Whether cells show by themselves that they are what a field holds: a word that is not known changes nothing."""
+    field = meaning(key)
+    if field.proof:
+        return bool(values) and sum(1 for value in values if field.proof(value)) * 3 >= len(values) * 2
+    is_free = field.key == "notes" and not are_flags(values)
+    return (is_free or field.shape in shapes.TELLING) and holds(key, values)
+
+
+def are_whole_addresses(values: Sequence[str]) -> bool:
+    """« 12 rue Haute 16000 Angoulême »."""
+    return _mostly(values, shapes.PLACED) and _mostly(values, shapes.STREET)
 
 
 def told_by_cells(values: Sequence[str]) -> str:
     """The field that a column can only be, whatever its header; an empty text when several are possible."""
     found = _content_of(values)
-    if found and meaning(found).shape in (shapes.EMAIL, shapes.SIRET, shapes.IBAN):
+    if found and meaning(found).shape in (shapes.EMAIL, shapes.SIRET, shapes.IBAN) and proves(found, values):
         return found
-    if found == "phone" and holds(found, values):
+    if found == "phone" and holds(found, values) and _mostly(values, _DIALLED):
         return found
     if _are_civilities(values):
         return "civility"
-    return "first_name" if len(values) > 1 and _are_first_names(values) else ""
+    if _mostly(values, shapes.VAT) and all(value.startswith("FR") for value in values):
+        return "vat_number"
+    return "first_name" if len(set(values)) * 2 > max(len(values), 2) and _are_first_names(values) else ""
 
 
 def are_flags(values: Sequence[str]) -> bool:
@@ -99,22 +119,30 @@ def are_people(values: Sequence[str], title: str = "", *, is_told: bool = False)
     Under a folded title of firms only the civility tells: « Garage Bernard » and « Chez Paul » are two. Half of the
     names do where a column of functions or birthdays told already that these are people.
     """
-    names = [value.replace(",", " ").split() for value in values]
+    others = [value for value in values if not is_of_firm(value)]  # a few firms may stand among people
+    names = [value.replace(",", " ").split() for value in (others if len(others) * 3 >= len(values) * 2 else values)]
     called = sum(len(words) > 1 and is_civility(words[0]) for words in names)
-    people = sum(1 < len(words) < 5 and any(map(_is_called, (words[0], words[-1]))) for words in names)
+    people = sum(1 < len(words) < 5 and _are_names(words, is_told=is_told) for words in names)
     is_called_so = people * 4 >= max(len(names), 2) * (2 if is_told else 3) and not any(map(title.count, _FIRMS))
     return bool(names) and (called * 5 >= len(names) * 4 or is_called_so)
 
 
-def _is_called(word: str) -> bool:
-    """Whether a word begins or ends the name of a person."""
-    return is_civility(word) or is_first_name(word)
+def _are_names(words: Sequence[str], *, is_told: bool) -> bool:
+    """Whether words begin or end as the name of a person does; of people, « KERVELLA Maïwenn » is written so."""
+    is_listed = is_told and len(words[0]) > 4 and words[0].isupper() and words[-1].istitle()
+    return is_listed or any(is_civility(word) or is_first_name(word) for word in (words[0], words[-1]))
 
 
 def _are_civilities(values: Sequence[str]) -> bool:
     """Most of them: titles may stand between the lines. « M » alone is as often a sex."""
     called = [value for value in values if is_civility(value)]
     return len(called) * 3 > len(values) * 2 and any(len(value) > 1 for value in called)
+
+
+def are_kinds(values: Sequence[str]) -> bool:
+    """« Membre actif », « Bienfaiteur », « Étudiant »: which members they are, not how they stand."""
+    kinds = sum(map(is_kind_of_member, values))
+    return kinds > 0 and (kinds + sum(state_of(value) is State.ACTIVE for value in values)) * 2 >= len(values)
 
 
 def are_repeated(values: Sequence[str]) -> bool:
@@ -153,7 +181,7 @@ def _content_of(values: Sequence[str]) -> str:
         return "iban"
     if _are_civilities(values):
         return "civility"
-    return "street" if _mostly(values, _STREET) else ""
+    return "street" if _mostly(values, shapes.STREET) else ""
 
 
 def _mostly(values: Sequence[str], pattern: re.Pattern[str]) -> bool:

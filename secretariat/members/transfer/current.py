@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import InstrumentedAttribute, Session
@@ -99,24 +99,36 @@ def current_members(session: Session, party_ids: Collection[int] | None, on: dat
     return found
 
 
-def corrected(session: Session, party_ids: Collection[int]) -> dict[int, dict[str, list[Any]]]:
-    """What people replaced by hand on these records, by field: a list that still says it is older than they."""
-    found: dict[int, dict[str, list[Any]]] = defaultdict(lambda: defaultdict(list))
+class Hand(NamedTuple):
+    """What people did to one field of a record, the earliest first: the values that they replaced, and by which."""
+
+    replaced: list[Any]
+    typed: list[Any]
+
+
+Corrections = Mapping[int, Mapping[str, Hand]]
+
+
+def corrected(session: Session) -> Corrections:
+    """What people changed by hand, by record and field, as the journal keeps it: a list knows nothing of it."""
+    found: dict[int, dict[str, Hand]] = defaultdict(lambda: defaultdict(lambda: Hand([], [])))
     groups: dict[str, type[Category | College]] = {"category_id": Category, "college_id": College}
     entry, change = journal_entry.c, journal_change.c
     is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~entry.message_values.contains('"file"')
     for kind, owner in ((Party, Party.id), (Membership, Membership.party_id)):
         query = (
-            select(owner, change.before)
+            select(owner, change.before, change.after)
             .join(journal_change, (change.table_name == kind.__tablename__) & (change.first_id == kind.id))
             .join(journal_entry, entry.id == change.entry_id)
             .where(change.operation == "update", is_typed)
+            .order_by(entry.id)
         )
-        for party_id, before in _chosen(session, query, owner, party_ids) if party_ids else ():
-            for name, value in (unpack(before) or {}).items():
-                if name in groups and value:
-                    value = getattr(session.get(groups[name], value), "name", value)
-                found[party_id][name.removesuffix("_id")].append(value)
+        for party_id, *images in session.execute(query).all():
+            for at, image in enumerate(images):
+                for name, value in (unpack(image) or {}).items():
+                    if name in groups and value:
+                        value = getattr(session.get(groups[name], value), "name", value)
+                    found[party_id][name.removesuffix("_id")][at].append(value)
     return found
 
 

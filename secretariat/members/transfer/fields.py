@@ -41,7 +41,8 @@ class Field:
     repeat hold ``{number}``. ``form`` tells in whose form it stands among the others of its group, in this order; those
     without it have a place of their own there. ``read`` understands a cell, ``write`` says a value, and a day has its
     ``tense`` instead. ``day`` is the month and day that a year alone stands for. ``shape`` tells whether a cell can
-    be one; without it any words can. Our own exports leave out what is not ``is_written``.
+    be one; without it any words can. ``proof`` tells whether it can hardly be anything else. What a list says of a
+    field that ``is_added`` joins what the record has. Our own exports leave out what is not ``is_written``.
     """
 
     key: str
@@ -56,6 +57,8 @@ class Field:
     tense: Tense | None = None
     day: tuple[int, int] | None = None
     shape: shapes.Shape | None = None
+    proof: shapes.Shape | None = None
+    is_added: bool = False
     is_written: bool = True
 
     @property
@@ -86,7 +89,8 @@ _SIMPLE = (
            "numero d adherent, numero adherent, n adherent, no adherent, num adherent, num adh, n membre,"
            "numero de membre, numero membre, member number, membership number, numero, matricule, code adherent,"
            "id adherent, ref adherent, reference adherent, user id, member id, n client, numero client,"
-           "code client", read=cells.number, shape=shapes.NUMBER),
+           "code client, code tiers, code membre, customer number, mitgliedsnummer, mitglieds nr, kundennummer",
+           read=cells.number, shape=shapes.NUMBER),
     # A word that tells nothing here is often the legal form: no reason to warn.
     _field("kind", N_("Organisation or person"), IDENTITY,
            "organisation ou personne, type d adherent, type adherent, nature, type, personne morale ou physique",
@@ -100,7 +104,7 @@ _SIMPLE = (
            "organisation, nom organisation, nom de l association, nom association, nom de l etablissement,"
            "etablissement, company name, organization name, organisation name, name of the organisation, firma,"
            "firmenname, company, organization, tiers, nom du tiers, client, adherent, membre, nom complet,"
-           "display name, full name, name, personne morale, nom a afficher", Several.FILLED),
+           "display name, full name, name, personne morale, nom a afficher, nom commercial", Several.FILLED),
     _field("listed_name", N_("Family name and first name"), IDENTITY,
            "nom prenom, nom et prenom, noms prenoms, nom et prenoms, noms et prenoms, nom prenom adherent,"
            "nom et prenom de l adherent, nom prenom du membre, last name first name, surname and first name",
@@ -108,7 +112,7 @@ _SIMPLE = (
     _field("full_name", N_("First name and family name"), IDENTITY,
            "prenom nom, prenom et nom, prenoms et noms, prenom nom adherent, prenom et nom de l adherent,"
            "first name last name, first and last name", is_written=False),
-    _field("civility", N_("Civility"), IDENTITY, "civilite, titre adh, name prefix, politesse, salutation, anrede",
+    _field("civility", N_("Civility"), IDENTITY, "civilite, civ, titre adh, name prefix, politesse, salutation, anrede",
            shape=shapes.CIVILITY),
     _field("first_name", N_("First name"), IDENTITY,
            "prenom, prenom adh, prenom adherent, prenom de l adherent, prenom participant, prenom membre, prenoms,"
@@ -118,14 +122,16 @@ _SIMPLE = (
            "nom usage unite legale, nom unite legale, last name, lastname, surname, family name, nachname"),
     _field("function", N_("Function"), IDENTITY,
            "fonction, poste, qualite, organization title, job title, position, titre fonction, titre, role, service,"
-           "organization department", Several.FILLED, is_written=False),
+           "organization department, position title, job function", Several.FILLED,
+           is_written=False),
     _field("short_name", N_("Acronym"), IDENTITY,
            "sigle, acronyme, nom court, titre court, sigle unite legale, nom d usage court, acronym, short name",
            form=PartyKind.ORGANISATION),
     _field("legal_form", N_("Legal form"), IDENTITY,
            "forme juridique, nature juridique, statut juridique, forme, categorie juridique unite legale, legal form"),
     _field("siret", N_("SIRET"), IDENTITY, "siret, n siret, numero siret, no siret, siret number, code siret,"
-           "siret etablissement, profid2, idprof2", read=check_siret, shape=shapes.SIRET, write=formats.siret),
+           "siret etablissement, profid2, idprof2", read=check_siret, shape=shapes.SIRET, write=formats.siret,
+           proof=shapes.is_siret),
     _field("siren", N_("SIREN"), IDENTITY, "siren, n siren, numero siren, no siren, profid1, idprof1",
            shape=shapes.SIREN, is_written=False),
     _field("nic", N_("NIC (end of the SIRET)"), IDENTITY, "nic, code nic", is_written=False),
@@ -133,8 +139,8 @@ _SIMPLE = (
            read=check_ridet, shape=shapes.RIDET, write=formats.ridet),
     _field("vat_number", N_("VAT number"), IDENTITY,
            "numero de tva, n tva, tva, tva intracommunautaire, n tva intracommunautaire, numero tva,"
-           "numero tva intracommunautaire, tva intra, code tva, vat number, vat", form=PartyKind.ORGANISATION,
-           read=check_vat),
+           "numero tva intracommunautaire, tva intra, code tva, vat number, vat, tax number, ust id nr",
+           form=PartyKind.ORGANISATION, read=check_vat, proof=shapes.VAT.fullmatch),
     _field("ape", N_("APE code"), IDENTITY,
            "code ape, ape, naf, code naf, code ape naf, activite principale etablissement,"
            "activite principale unite legale, ape code, naf code, profid3", read=check_ape, shape=shapes.APE,
@@ -146,11 +152,11 @@ _SIMPLE = (
            "date de creation, date creat, founded on", form=PartyKind.ORGANISATION, tense=Tense.ORIGIN),
     _field("born_on", N_("Born on"), IDENTITY,
            "ne e le, ne le, nee le, date de naissance, born on, birthday, date of birth,"
-           "birth date, birthdate, naissance, anniversaire, geburtsdatum", form=PartyKind.PERSON,
+           "birth date, birthdate, dob, naissance, anniversaire, geburtsdatum", form=PartyKind.PERSON,
            tense=Tense.ORIGIN),
     _field("profession", N_("Profession"), IDENTITY, "profession, prof adh, metier, occupation, beruf",
            form=PartyKind.PERSON),
-    _field("nationality", N_("Nationality"), IDENTITY, "nationalite, nationality", form=PartyKind.PERSON),
+    _field("nationality", N_("Nationality"), IDENTITY, "nationalite, nationality, nationalitat", form=PartyKind.PERSON),
     _field("turnover_bracket", N_("Turnover bracket"), IDENTITY,
            "tranche de chiffre d affaires, chiffre d affaires, ca, tranche ca, turnover bracket, turnover",
            form=PartyKind.ORGANISATION),
@@ -171,7 +177,7 @@ _SIMPLE = (
     _field("mobile", N_("Mobile"), REACH,
            "mobile, portable, telephone portable, tel portable, telephone mobile, tel mobile, gsm, gsm adh,"
            "n de portable, numero de portable, cell phone, mobile phone, phone mobile, phone number mobil,"
-           "telephone 2, tel 2, handy", Several.FILLED, write=formats.phone, shape=shapes.PHONE),
+           "telephone 2, tel 2, handy, sms, port", Several.FILLED, write=formats.phone, shape=shapes.PHONE),
     _field("website", N_("Website"), REACH,
            "site internet, site web, site, url, url adh, siteweb, website, web, web page, page web, www,"
            "website 1 value, social account webseite, homepage", read=cells.website,
@@ -183,7 +189,8 @@ _SIMPLE = (
            "batiment etage, complement d adresse, complement adresse, complement, batiment, adrs complement,"
            "complement adresse etablissement, adresse 2, adresse2, adresse ligne 2, adresse suite, address 2,"
            "residence, building, building floor, address complement, rue 2, rue bureau 2,"
-           "extended address, address 1 extended address"),
+           "extended address, address 1 extended address, adresse complementaire, adr 2, addr 2, address line 2,"
+           "ligne 2, etage, escalier, appartement, appt, adresszusatz", Several.JOINED, proof=shapes.BUILDING),
     _field("street", N_("Street"), ADDRESS,
            "rue, adresse, adresse postale, adresse 1, adresse1, adresse ligne 1, adresse complete, voie,"
            "numero et voie, n et voie, no et rue, n et rue, adresse adh, adresse siege, adresse du siege,"
@@ -193,23 +200,27 @@ _SIMPLE = (
            "libelle voie etablissement, numero voie, indice repetition, type voie, libelle voie, type de voie,"
            "libelle de la voie, numero de voie, n de voie, n voie, nom de la voie, adrs numvoie, adrs repetition,"
            "adrs typevoie, adrs libvoie, adrg libvoie, housenumber, house number, hausnummer,"
-           "numero rue", Several.JOINED),
+           "numero rue, adr, adr 1, addr 1, address line 1, ligne 1, voie rue", Several.JOINED,
+           proof=shapes.STREET.fullmatch),
     _field("locality", N_("P.O. box, locality"), ADDRESS,
-           "bp lieu dit, lieu dit, bp, boite postale, distribution speciale etablissement, adrs distrib, lieudit,"
-           "p o box locality, p o box"),
+           "bp lieu dit, lieu dit, bp, boite postale, distribution speciale etablissement, adrs distrib,"
+           "p o box locality, p o box, adresse 3, adr 3, adresse ligne 3, address 3, address line 3, ligne 3",
+           proof=shapes.BOX),
     _field("postcode", N_("Postcode"), ADDRESS,
            "code postal, cp, code postale, cp adh, c p, code postal etablissement, code postal bureau,"
            "code postal domicile, code postal acheteur, code postal payeur, adrs codepostal, adrg codepostal,"
-           "zip, zip code, plz, postcode, postal code, address 1 postal code, business postal code", Several.FILLED,
-           shape=shapes.POSTCODE),
+           "zip, zip code, plz, npa, postcode, postal code, address 1 postal code, business postal code",
+           Several.FILLED, shape=shapes.POSTCODE, proof=shapes.is_postcode),
     _field("city", N_("City"), ADDRESS,
            "ville, commune, localite, ville adh, ville acheteur, ville payeur, libelle commune etablissement,"
            "libelle commune etranger etablissement, libelle commune, adrs libcommune, adrg achemine, ville bureau,"
-           "ville domicile, bureau distributeur, city, town, ort, address 1 city, business city", Several.FILLED),
+           "cp ville, code postal ville, cp commune, municipalite,"
+           "ville domicile, bureau distributeur, city, town, ort, address 1 city, business city", Several.FILLED,
+           proof=shapes.is_town),
     _field("country", N_("Country"), ADDRESS,
            "pays, pays adh, pays acheteur, pays payeur, libelle pays etranger etablissement, pays bureau,"
            "pays region bureau, pays region domicile, pays domicile, adrg pays, country, address 1 country, land,"
-           "country region", Several.FILLED, read=country_of),
+           "country region", Several.FILLED, read=country_of, proof=shapes.is_country),
     _field("departement", N_("Département"), ADDRESS, "departement, code departement, dept, dep, province",
            read=cells.departement),
     _field("category", N_("Category"), MEMBERSHIP,
@@ -227,14 +238,16 @@ _SIMPLE = (
     _field("joined_on", N_("Joined on"), MEMBERSHIP,
            "adhesion, adhesion le, date d adhesion, date adhesion, adherent depuis, membre depuis, date d entree,"
            "date entree, entree, date d inscription, date inscription, date crea adh,"
-           "date d adhesion initiale, premiere adhesion, joined on, member since, join date, date de creation adh",
+           "date d adhesion initiale, premiere adhesion, joined on, member since, join date, date de creation adh,"
+           "date joined, date enrolled, eintritt, eintrittsdatum",
            tense=Tense.ENTRY, day=(1, 1)),
     _field("left_on", N_("Left on"), MEMBERSHIP,
            "depart, depart le, date de sortie, date sortie, date de depart, date depart, sortie, date de demission,"
            "date de radiation, date de dissolution, date disso, left on", tense=Tense.EITHER, day=(12, 31)),
     _field("state", N_("State"), MEMBERSHIP,
-           "etat, statut, statut adherent, statut de l adherent, statut membre, situation, state, status",
-           read=cells.word_by(state_of), shape=shapes.STATE),
+           "etat, statut, statut adherent, statut de l adherent, statut membre, situation, state, status,"
+           "actif inactif",
+           read=cells.word_by(state_of), shape=shapes.STATE, proof=shapes.STATE),
     _field("state_since", N_("State since"), MEMBERSHIP, "etat depuis, etat depuis le, state since",
            tense=Tense.EITHER),
     _field("admitted_by", N_("Admitted by"), MEMBERSHIP,
@@ -244,13 +257,13 @@ _SIMPLE = (
     _field("domains", N_("Domains"), MEMBERSHIP,
            "domaines, domaines de competence, domaines de competences, domaine, competences, domaines d activite,"
            "tags, etiquettes, mots cles, labels, categories, domains",
-           Several.JOINED, read=cells.domains),
+           Several.JOINED, read=cells.domains, is_added=True),
     _field("iban", N_("IBAN"), OTHER, "iban, compte bancaire, coordonnees bancaires, bank account, n iban",
            read=check_iban, shape=shapes.IBAN, write=formats.iban),
     _field("notes", N_("Notes"), OTHER,
            "notes, note, remarques, remarque, remark, remarks, observations, observation, commentaires, commentaire,"
            "info adh, infos, autres informations, informations complementaires, additional information, comments,"
-           "comment, divers", Several.JOINED, read=cells.lines),
+           "comment, divers, memo", Several.JOINED, read=cells.lines, is_added=True),
     # The end of what is paid says that a renewal is due, never that the member left.
     _field(KEPT_AS_EXTRA, N_("Other information (kept on the record)"), OTHER,
            "other information kept on the record, groupes,"
@@ -293,9 +306,10 @@ _OF_ADDRESS = (
     ("country", N_("Postal address – country"), N_("Billing address – country"), "pays, country"),
 )
 # Words under which files put the first contact.
-_PEOPLE = ("contact", "contact principal", "representant", "representant legal", "titulaire", "dirigeant", "gerant",
-           "president", "responsable", "interlocuteur", "correspondant", "referent", "signataire", "dirigeante",
-           "gerante", "presidente", "representante", "chef d entreprise", "patron", "personne a contacter")  # fmt: skip
+PEOPLE = ("contact", "contact principal", "representant", "representant legal", "titulaire", "dirigeant", "gerant",
+          "president", "responsable", "interlocuteur", "correspondant", "referent", "signataire", "dirigeante",
+          "gerante", "presidente", "representante", "chef d entreprise", "patron", "personne a contacter", "directeur",
+          "directrice", "ansprechpartner")  # fmt: skip
 
 
 def _contact_headers(number: int, names: str) -> tuple[str, ...]:
@@ -303,7 +317,7 @@ def _contact_headers(number: int, names: str) -> tuple[str, ...]:
     for name in (each.strip() for each in names.split(",")):
         found += [f"contact {number} {name}".strip(), f"{name} contact {number}".strip()]
         if number == 1:
-            for person in _PEOPLE:
+            for person in PEOPLE:
                 found += [f"{person} {name}".strip(), f"{name} {person}".strip(), f"{name} du {person}".strip()]
     return tuple(dict.fromkeys(found))
 
@@ -336,3 +350,8 @@ def meaning(key: str) -> Field:
 def header_of(key: str) -> str:
     """The header under which our exports write a field, in the user's language."""
     return BY_KEY[key].label
+
+
+def extra_header(title: str) -> str:
+    """The header under which our exports write what a record keeps beside its columns."""
+    return _("Field: {title}", title=title)

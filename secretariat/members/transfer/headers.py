@@ -2,12 +2,46 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from functools import cache
 
 from secretariat.base.i18n import _, language
 from secretariat.interchange.layout import folded_words
 from secretariat.members.transfer.fields import FIELDS, Field
+
+_LITTLE_TEXT = "a an and as au aux d de des du e en et for in l la le les of or ou par s sa ses son sur the to un une"
+LITTLE = frozenset(_LITTLE_TEXT.split())
+_JOINTS = re.compile(r"(?<=[A-Z])(?=[A-Z][a-z]{2})|(?<=[^\W\d])(?=\d)")
+_GLUED = 4  # letters that a word has at least, to be looked for in a longer one
+
+
+def header_words(header: str) -> tuple[str, ...]:
+    """The folded words of a header, those that programs glue together apart: « POCity », « adr2 », « categorycode »."""
+    return tuple(part for word in folded_words(_JOINTS.sub(" ", header)) for part in _unglued(word))
+
+
+@cache
+def _unglued(word: str) -> tuple[str, ...]:
+    known = vocabulary()
+    if word in known or word.rstrip("s") in known or word in _by_known_header():
+        return (word,)
+    cuts = [(word[:at], word[at:]) for at in range(3, len(word) - 2)]
+    both = (cut for cut in cuts if known.issuperset(cut))
+    ending = (cut for cut in cuts if cut[1] in known and len(cut[1]) > _GLUED and len(cut[0]) > _GLUED)
+    return next(both, None) or next(ending, (word,))
+
+
+@cache
+def vocabulary() -> frozenset[str]:
+    """The words of which usual headers are made."""
+    return frozenset(word for _field, words in _spelled() for word in words)
+
+
+@cache
+def by_words() -> dict[frozenset[str], tuple[Field, int]]:
+    """The usual headers of several words, whatever their order: « Adresse (complément) »."""
+    return {frozenset(words): (field, 0) for field, words in reversed(_spelled()) if len(words) > 1}
 
 
 @cache
@@ -42,8 +76,7 @@ def _shortens(short: str, word: str) -> bool:
 
 
 def _telling(words: Sequence[str]) -> list[str]:
-    little = ("a", "au", "d", "de", "des", "du", "et", "l", "la", "le", "les", "on")
-    return [word for word in words if word not in little]
+    return [word for word in words if word not in LITTLE and word != "on"]
 
 
 def folded(header: str) -> str:

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from datetime import date, timedelta
+from itertools import chain
 from typing import Any, Literal
 
 from secretariat.association.rules import Territory
@@ -15,8 +16,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
 from secretariat.base.text import fold, squeeze
 from secretariat.interchange.tables import Row, Table
-from secretariat.members.rules import PartyKind
-from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
+from secretariat.members.rules import State
 from secretariat.members.rules.names import lists_family_first
 from secretariat.members.transfer import shapes
 from secretariat.members.transfer.assembly import WHOLE_NAMES, Draft, Shape, assemble
@@ -24,7 +24,8 @@ from secretariat.members.transfer.cells import KEPT, Reader, email, read_column
 from secretariat.members.transfer.content import SAMPLE
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA, Field, Several, meaning
 from secretariat.members.transfer.headers import by_header, folded
-from secretariat.members.transfer.mapping import Mapping, column_title, kept_title
+from secretariat.members.transfer.mapping import Mapping, column_title
+from secretariat.members.transfer.sections import Sections
 
 REPORT_EVERY = 500
 _NO_DATES = frozenset((
@@ -34,22 +35,16 @@ _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
 _MONTH_FIRST = re.compile(r"(\d\d?)/(\d\d?)/(?=\d)", re.ASCII)
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? (?:19|20)\d\d")
 _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s/\s)\s*")
-# What lists count, and the words around it: a line of nothing else holds a sum. Other lines only part a list.
-_COUNTED = r"(?:adherente?s?|membres?|entreprises?|societes?|structures?|personnes?|lignes?|contacts?|cotisants?)"
-_TOTAL = re.compile(
-    rf"(?:(?:sous[ -]?|grand )?tota(?:l|ux)|sommes?|(?:\d+|(?:nombre|nbre|nb)(?: total)?(?: des?| d')?) ?{_COUNTED})"
-    rf"(?:[ :=.,'()-]+(?:{_COUNTED}|\d+|general|d|des?|la|les?|l|listes?|actifs?|actives?|inscrits?|inscrites?))*"
-    r"[ :=.,'()-]*"
-    r"|\(?suite\)?|(?:page|departement|section|secteur|annee|exercice|saison)s? [\d /-]*\d"
-)
-_OF_ITSELF = telling(REGISTER, PLACE)
-_TELLS_WHO = ("contacts", *telling(REGISTER, ANSWERS, PLACE))
+_IDEM = ("idem", "Idem", "IDEM")
 
 
 class LineReader:
     """Reads the lines of one table by one mapping; memory of repeated cells makes long files quick."""
 
-    def __init__(self, table: Table, mapping: Mapping, *, today: date, territory: Territory) -> None:
+    def __init__(
+        self, table: Table, mapping: Mapping, *, today: date, territory: Territory, members: Container[int] = ()
+    ) -> None:
+        """``members`` are the lines that the user said to be somebody, whatever they look like."""
         self._table = table
         self._today = today
         self.told: list[str] = []
@@ -60,42 +55,36 @@ class LineReader:
         keys = [key for _at, key, *_rest in self._columns]
         self._is_straight = len(set(keys)) == len(keys) and KEPT_AS_EXTRA not in keys
         self._places = _places(mapping.keys)
-        self._has_titles = _has_titles(table, mapping)
-        lines = [row.cells for row in table.rows[:SAMPLE]]
-        told = [cells for cells in lines if sum(map(bool, cells)) > 1]
-        self._says_more = len(told) * 3 > len(lines)
-        first = mapping.keys.index("first_name") if {"first_name", "last_name"} <= set(mapping.keys) else None
-        is_first = first is not None and sum(bool(cells[first]) for cells in told) * 2 > len(told)
-        self._gives_first_names = self._says_more and is_first
-        self._shape = Shape.of(mapping.keys, _family_first(table, mapping))
+        self._mapping, self._members = mapping, members
+        self._sections = Sections(table, mapping, members)
+        self._shape = Shape.of(mapping.keys, _family_first(table, mapping), _ending(table, mapping))
 
     def read(self, progress: Progress | None = None) -> Iterator[Draft]:
         """Each line in turn. Raises ``Cancelled``."""
-        rows = self._table.rows
-        above: Draft | None = None
-        is_below = False  # what stands alone under a total is a remark
+        rows, place = self._table.rows, self._sections.place
+        above: tuple[str, ...] = ()
         for start in range(0, len(rows), REPORT_EVERY):
             if progress is not None:
                 progress.update(start, len(rows), _("Reading the lines"))
-            block = rows[start : start + REPORT_EVERY]
+            block = list(rows[start : start + REPORT_EVERY])
+            if not set(_IDEM).isdisjoint(chain.from_iterable(row.cells for row in block)):
+                for at, row in enumerate(block):
+                    block[at] = Row(row.line, self._as_above(row.cells, block[at - 1].cells if at else above))
+            above = block[-1].cells
             drafts = self._block(block) if self._is_straight else (self._line(line, cells) for line, cells in block)
-            for draft in drafts:
-                is_total = bool(_TOTAL.fullmatch(draft.folded_name))
-                if draft.name and (is_total or self._is_title(draft, is_below=is_below)):
-                    _refuse_total(draft)
-                elif above and not draft.name and _is_of_the_line_above(draft):
-                    draft.speak_of(above)
-                is_below = self._says_more and bool(draft.reasons) and (is_below or is_total)
-                if draft.name:
-                    above = draft if draft.kind is PartyKind.ORGANISATION and not draft.reasons else None
+            for draft, (line, cells) in zip(drafts, block, strict=True):
+                if not draft.name and line in self._members:
+                    draft.become_person()
+                place(draft, cells)
                 yield draft
 
-    def _is_title(self, draft: Draft, *, is_below: bool) -> bool:
-        """« INDUSTRIE », where other lines say more and are not in capitals, or « Bureau » where they are people."""
-        is_shouted = self._has_titles and draft.name.isupper() and not draft.name[-1].isdecimal()
-        is_person = self._gives_first_names and draft.kind is PartyKind.PERSON
-        is_short = is_shouted or (is_person and not draft.values.get("first_name"))
-        return (is_short or is_below) and sum(map(bool, draft.values.values())) == 1
+    def _as_above(self, cells: tuple[str, ...], above: tuple[str, ...]) -> tuple[str, ...]:
+        """« idem » is what stands above; said of a street, of the rest of the address too."""
+        same = {at for at, cell in enumerate(cells) if cell in _IDEM} if above else set()
+        if any(self._mapping.keys[at] == "street" for at in same):
+            same |= {at for at, key in enumerate(self._mapping.keys) if key and BY_KEY[key].group is ADDRESS
+                     and not cells[at]}  # fmt: skip
+        return tuple(above[at] if at in same else cell for at, cell in enumerate(cells))
 
     def _block(self, rows: Sequence[Row]) -> Iterator[Draft]:
         """Lines in which each column fills a field of its own: read column by column, the readable ones at once."""
@@ -173,7 +162,7 @@ class LineReader:
     def _join(self, draft: Draft, at: int, key: str, value: Any) -> None:
         values = draft.values
         if key == KEPT_AS_EXTRA:
-            values.setdefault(key, {})[kept_title(self._table, at)] = value
+            values.setdefault(key, {})[self._mapping.kept_title(self._table, at)] = value
         elif key == "notes":
             values[key] = f"{values[key]}\n{value}" if key in values else value
         elif key == "domains":
@@ -185,7 +174,7 @@ class LineReader:
         """What can be read in a cell that says more, or the first e-mail of several; the rest is kept in the notes."""
         parts = [part for part in _SEVERAL.split(cell) if part]
         field = meaning(key)
-        if field.shape is not shapes.EMAIL or len(parts) < 2:
+        if field.shape is not shapes.EMAIL or cell.count("@") < 2:
             try:
                 value = field.read(part) if (part := shapes.part(field.shape, cell)) else None
             except Refusal:
@@ -260,16 +249,10 @@ def _has_month_first(cells: Iterable[str]) -> bool:
     return next(tells, False) and sum(1 if each else -1 for each in tells) >= 0
 
 
-def _is_of_the_line_above(draft: Draft) -> bool:
-    """Whether a line without a name only tells another contact, nothing of an organisation or of its place."""
-    return bool(draft.values.get("contacts")) and not any(draft.values.get(key) for key in _OF_ITSELF)
-
-
-def _refuse_total(draft: Draft) -> None:
-    """A sum or the title of a part is not a member, unless the line tells where somebody of this name is found."""
-    if not draft.reasons and not any(draft.values.get(key) for key in _TELLS_WHO):
-        draft.refuse(_("“{name}” is a title or a total, not a member.", name=draft.name))
-        draft.done = _("Title or total")
+def _ending(table: Table, mapping: Mapping) -> State:
+    """How those left whose day of leaving a list gives."""
+    said = folded(table.headers[mapping.keys.index("left_on")]) if "left_on" in mapping.keys else ""
+    return State.STRUCK_OFF if "radi" in said else State.RESIGNED
 
 
 def _family_first(table: Table, mapping: Mapping) -> Iterator[str]:
@@ -279,15 +262,6 @@ def _family_first(table: Table, mapping: Mapping) -> Iterator[str]:
             cells = (row.cells[at] for row in table.rows[:SAMPLE])
             if lists_family_first(cells, unless_told=key == "listed_name"):
                 yield key
-
-
-def _has_titles(table: Table, mapping: Mapping) -> bool:
-    """Whether names in capitals stand apart in a list: most of its lines say more than a name, in small letters."""
-    if "name" not in mapping.keys:
-        return False
-    at = mapping.keys.index("name")
-    told = [row.cells[at] for row in table.rows[:SAMPLE] if sum(map(bool, row.cells)) > 1]
-    return sum(not name.isupper() for name in told) * 2 > min(len(table.rows), SAMPLE) - len(told)
 
 
 def _places(keys: Sequence[str]) -> list[list[int]]:

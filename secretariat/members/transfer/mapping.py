@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Collection, Sequence
 from collections.abc import Mapping as Dictionary
-from dataclasses import dataclass
-from operator import itemgetter
+from dataclasses import dataclass, field
+from functools import lru_cache
+from itertools import chain, count
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_, _
@@ -15,21 +15,36 @@ from secretariat.interchange.layout import folded_words
 from secretariat.interchange.tables import Table, signature
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.names import is_civility
-from secretariat.members.transfer.content import SAMPLE, are_flags, are_people, are_towns, by_content, holds
-from secretariat.members.transfer.fields import ADDRESS, BY_KEY, FIELDS, KEPT_AS_EXTRA, Several, meaning
-from secretariat.members.transfer.headers import abbreviated, by_header, folded
-from secretariat.members.transfer.judging import BY_CELLS, asked, is_identifier, is_payers, is_technical, judged
-from secretariat.members.transfer.shapes import TELLING
+from secretariat.members.transfer.content import (
+    SAMPLE,
+    are_flags,
+    are_people,
+    are_whole_addresses,
+    by_content,
+    holds,
+    proves,
+)
+from secretariat.members.transfer.fields import ADDRESS, BY_KEY, FIELDS, KEPT_AS_EXTRA, Several
+from secretariat.members.transfer.headers import by_header, folded, header_words
+from secretariat.members.transfer.judging import (
+    BY_CELLS,
+    ELSE,
+    FIRM,
+    STANDS_IN,
+    Claim,
+    claimed,
+    is_payers,
+    is_technical,
+    name_of,
+)
+from secretariat.members.transfer.owners import Owners
+from secretariat.members.transfer.words import are_computed
 
 _SHOWN = 12
 _FIRST_NAMES = ("first_name", "contact.1.first_name")
 _A_CLUB = 10
 _NUMBER = re.compile(r"[A-Za-z]{0,4}[-/ ]?\d{1,6}")
-_BEGINNING = re.compile(r"\w[\w ]*(?:\.(?=[A-Z])| - )")
-
-
-Told = tuple[str, int]
-"""The field of a column, empty when it is left out on purpose, and how far it is from a usual header."""
+_OF_PROGRAMS = frozenset(("champ", "custom", "field"))
 
 
 class WrongMapping(Refusal):
@@ -44,17 +59,24 @@ class Mapping:
     is_remembered: bool = False
     records_dues: bool | None = None
     """Whether what the list says was paid becomes payments; nothing as long as nobody was asked."""
+    own: Dictionary[int, str] = field(default_factory=dict)
+    """The field of the association's own that a column without another fills, by position; it is made if need be."""
 
     @property
     def is_empty(self) -> bool:
         return not any(self.keys)
 
-    def replaced(self, position: int, key: str) -> Mapping:
+    def replaced(self, position: int, key: str, own: str = "") -> Mapping:
         """This mapping with another field for one column, which a field for one column only leaves elsewhere."""
         single = key in BY_KEY and BY_KEY[key].several is Several.FIRST_ONLY
         keys = ["" if single and each == key else each for each in self.keys]
         keys[position] = key
-        return Mapping(keys=tuple(keys), records_dues=self.records_dues)
+        owns = {at: name for at, name in {**self.own, position: own}.items() if name}
+        return Mapping(keys=tuple(keys), records_dues=self.records_dues, own=owns)
+
+    def kept_title(self, table: Table, position: int) -> str:
+        """What the cells of a column that has no field are called on the record; no two columns are called alike."""
+        return self.own.get(position) or _kept_titles(table.headers)[position] or column_title(table, position)
 
 
 def automatic(table: Table, own: Collection[str] = ()) -> Mapping:
@@ -64,30 +86,27 @@ def automatic(table: Table, own: Collection[str] = ()) -> Mapping:
     """
     if not table.has_header:
         return Mapping(keys=tuple(by_content(table)))
-    headers = _shorn(table.headers)
-    names = [_name_of(header) for header in headers]
-    columns = [[row.cells[at] for row in table.rows[:SAMPLE] if row.cells[at]] for at in range(len(names))]
+    headers = table.headers
+    names = [name_of(header) for header in headers]
+    lines = [row.cells for row in table.rows[:SAMPLE]]
+    told = [cells for cells in lines if sum(map(bool, cells)) > 1]  # what stands alone on its line is a title
+    columns = [[cells[at] for cells in (told if len(told) * 2 > len(lines) else lines) if cells[at]]
+               for at in range(len(names))]  # fmt: skip
     own_names = set(map(folded, own))
     found = [
-        None if name in own_names else _told(name, header, values)
+        None if name in own_names else claimed(header, values)
         for name, header, values in zip(names, headers, columns, strict=True)
     ]
-    _tell_context(names, found, columns)
+    Owners(found, columns).settle()
+    _tell_context(headers, found, columns)
     keys = _shared_out(found, table)
     for at, header in enumerate(headers):
-        told = each[0] if (each := found[at]) else None
-        if not keys[at] and told != "" and any(row.cells[at] for row in table.rows):
-            is_left = told in (None, "number") and is_technical(header) and names[at] not in own_names
+        key = each.key if (each := found[at]) else None
+        if not keys[at] and key != "" and any(row.cells[at] for row in table.rows):
+            is_left = key in (None, "number") and is_technical(header) and names[at] not in own_names
             keys[at] = "" if is_left or _is_repeated(table, keys, at) else KEPT_AS_EXTRA
     _name_somebody(table, headers, keys)
     return Mapping(keys=tuple(keys))
-
-
-def _shorn(headers: Sequence[str]) -> Sequence[str]:
-    """Headers without the beginning that many share: « Individu.Nom », « Personne - Prénom »."""
-    begun = Counter(found[0] for header in headers if (found := _BEGINNING.match(header)))
-    beginning, times = max(begun.items(), key=itemgetter(1), default=("", 0))
-    return [header.removeprefix(beginning) for header in headers] if times * 4 > max(len(headers), 12) else headers
 
 
 def _name_somebody(table: Table, headers: Sequence[str], keys: list[str]) -> None:
@@ -106,40 +125,34 @@ def _name_somebody(table: Table, headers: Sequence[str], keys: list[str]) -> Non
         if sum(one in whole and one != whole for whole, one in both) * 2 > len(both):
             keys[last] = "full_name"
     elif not any(key.endswith("name") and not key.endswith(("first_name", "short_name")) for key in keys):
-        for at, header in enumerate(headers):
-            values = [row.cells[at] for row in table.rows[:SAMPLE] if row.cells[at]]
-            if {"nom", "name"} & set(folded_words(header)) and holds("name", values):
-                keys[at] = "last_name" if "first_name" in keys else "full_name" if are_people(values) else "name"
-                return
+        columns = {
+            at: [row.cells[at] for row in table.rows[:SAMPLE] if row.cells[at]]
+            for at, key in enumerate(keys)
+            if key in ("", KEPT_AS_EXTRA) and not ELSE & set(header_words(headers[at]))
+        }
+        people = (at for at, values in columns.items() if are_people(values, is_told=True))
+        named = [at for at in columns if {"nom", "name"} & set(folded_words(headers[at]))]
+        called = (at for at in named if holds("name", columns[at]))
+        if (at := next(chain(called if "first_name" in keys else people, called), None)) is not None:
+            whole = "full_name" if are_people(columns[at], is_told=True) else "name"
+            keys[at] = "last_name" if "first_name" in keys else whole
 
 
-def _name_of(header: str) -> str:
-    """What a header is looked up by: « Contact : Nom » is a usual one, of « Champ additionnel: Ville » the end is."""
-    if is_identifier(header):
-        return "id"
-    behind = asked(header)
-    before = header.removesuffix(behind)
-    whole = (folded(header), folded(behind + before))
-    return next((each for each in whole if before and each in by_header()), folded(behind))
-
-
-def _told(name: str, header: str, values: Sequence[str]) -> Told | None:
-    """The field of a usual header, unless its cells cannot be that and can be what else it may mean."""
-    usual = by_header().get(name) or abbreviated(asked(header))
-    if usual and (not values or holds(usual[0].key, values)):
-        return usual[0].key, usual[1]
-    found = judged(header, values)
-    is_sure = found and (found[1] < BY_CELLS or meaning(found[0]).shape in TELLING)
-    return found if usual is None or is_sure or usual[0].key in ("kind", "state") else (usual[0].key, usual[1])
-
-
-def _shared_out(found: Sequence[Told | None], table: Table) -> list[str]:
+def _shared_out(found: Sequence[Claim | None], table: Table) -> list[str]:
     """The field of each column; a field for one column goes to the best, and what a payer says only stands in."""
-    keys = [""] * len(found)
-    for key in {each[0] for each in found if each and each[0]}:
+    keys = [each.key if each and each.key == KEPT_AS_EXTRA else "" for each in found]
+    for key in {each[0] for each in found if each and each[0]} - {KEPT_AS_EXTRA}:
         columns = [(each[1], at) for at, each in enumerate(found) if each and each[0] == key]
-        own = [each for each in columns if each[0] < BY_CELLS and not is_payers(table.headers[each[1]])]
-        for _rank, at in [min(own or columns)] if BY_KEY[key].several is Several.FIRST_ONLY else own or columns:
+        sure = [each for each in columns if each[0] < STANDS_IN and any(row.cells[each[1]] for row in table.rows)]
+        own = [each for each in sure if not is_payers(table.headers[each[1]])]
+        if not own:
+            first = found[min(sure or [each for each in columns if each[0] >= STANDS_IN] or columns)[1]]
+            is_one = first is not None and first.rank == BY_CELLS
+            own = sure or [each for each in columns if found[each[1]] == first][: 1 if is_one else None]
+        if key == "last_name":  # « Nom d'usage » is filled for some
+            filled = {at: sum(bool(row.cells[at]) for row in table.rows[:SAMPLE]) for _rank, at in own}
+            own = [each for each in own if filled[each[1]] == max(filled.values())]
+        for _rank, at in [min(own)] if BY_KEY[key].several is Several.FIRST_ONLY else own:
             keys[at] = key
     return keys
 
@@ -187,7 +200,7 @@ def field_key(wanted: str) -> str:
         raise WrongMapping(
             N_("There is no field “{field}”: choose one of {fields}."),
             field=wanted,
-            fields=", ".join(field.key for field in FIELDS if not field.number),
+            fields=", ".join(each.key for each in FIELDS if not each.number),
         )
     return found[0].key
 
@@ -202,16 +215,25 @@ def column_title(table: Table, position: int) -> str:
     return table.headers[position] or _("Column {number}", number=position + 1)
 
 
-def kept_title(table: Table, position: int) -> str:
-    """What the cells of a column that has no field are called on the record."""
-    title = column_title(table, position)
-    return title.partition(":")[2].strip() or title
+@lru_cache(8)
+def _kept_titles(headers: tuple[str, ...]) -> list[str]:
+    titles: list[str] = []
+    for header in headers:
+        before, _colon, behind = header.partition(":")
+        title = first = behind.strip() if behind.strip() and _OF_PROGRAMS & set(folded_words(before)) else header
+        for number in count(2):
+            if not title or title not in titles:
+                break
+            title = f"{first} ({number})"
+        titles.append(title)
+    return titles
 
 
 def describe_mapping(table: Table, mapping: Mapping) -> list[tuple[str, str]]:
     """Each column's header and the title of its field, empty when it is left out."""
     return [
-        (column_title(table, at), BY_KEY[key].label if key in BY_KEY else "") for at, key in enumerate(mapping.keys)
+        (column_title(table, at), mapping.own.get(at) or (BY_KEY[key].label if key in BY_KEY else ""))
+        for at, key in enumerate(mapping.keys)
     ]
 
 
@@ -226,26 +248,32 @@ def left_out(table: Table, mapping: Mapping) -> list[str]:
     return found if len(found) <= _SHOWN else [*found[:_SHOWN], "…"]
 
 
-def _tell_context(names: list[str], found: list[Told | None], columns: Sequence[Sequence[str]]) -> None:
+def _tell_context(headers: Sequence[str], found: list[Claim | None], columns: Sequence[Sequence[str]]) -> None:
     """Settle the headers that mean one thing or another according to the company they keep."""
+    names = [name_of(header) for header in headers]
     present = set(names)
     is_order = bool(present & {"referencecommande", "formule", "montantadhesion"})
     has_first_name = any(each and each[0] in _FIRST_NAMES for each in found)
     is_register = {"adrslibvoie", "titre"} <= present
     told = [BY_KEY[each[0]] for each in found if each and each[0]]
-    is_of_people = any(field.form is PartyKind.PERSON or field.key == "function" for field in told)
+    is_of_people = any(each.form is PartyKind.PERSON or each.key == "function" for each in told)
 
     def put(at: int, key: str, rank: int = 0) -> None:
-        found[at] = key, rank
+        found[at] = Claim(key, rank)
 
-    _tell_names(names, found)
     for at, (name, values) in enumerate(zip(names, columns, strict=True)):
+        if found[at] == Claim(KEPT_AS_EXTRA, FIRM):
+            continue  # somebody else's
         if name == "titre":
             if is_register:
                 put(at, "name")
             else:
                 before = "titre" in names[:at]
                 put(at, "civility" if not before and all(map(is_civility, values)) else "function", 40)
+        elif name == "statut" and {"organisation", "representant"} <= present and are_computed(values):
+            put(at, "")  # our own list, as its screen shows it
+            if names[at + 1 :] and names[at + 1].startswith("cotisation"):
+                put(at + 1, "")
         elif name == "numero" and is_order:
             put(at, "")
         elif name == "statut" and is_order:
@@ -258,51 +286,48 @@ def _tell_context(names: list[str], found: list[Told | None], columns: Sequence[
             put(at, KEPT_AS_EXTRA if has_first_name or not present & {"siret", "siren"} else "founded_on")
         elif name == "position" and is_register:
             put(at, KEPT_AS_EXTRA)
+        elif name == "numero" and _is_of_house(found, columns, at):
+            put(at, "street", 60)
         elif name in ("n", "no"):
             is_of_house = _beside(found, at, "street")  # « Rue, N° » is written too
             put(at, "street" if is_of_house else "number" if _are_numbers(values) else "", 60)
         elif name == "numero" and _are_repeated(values):
             put(at, KEPT_AS_EXTRA)
-        elif name == "contact":
+        elif name == "contact" and (each := found[at]) and each.key == "contact.1.name":
             put(at, "contact.1.name" if not has_first_name else "contact.1.last_name", 40)
         elif (each := found[at]) and each[0] == "name" and are_flags(values):
-            put(at, "")
+            put(at, "" if names.count(name) > 1 or "companyname" in present else KEPT_AS_EXTRA)
         elif each and each[0] == "name" and are_people(values, name, is_told=is_of_people):
             put(at, "full_name", 40)
         elif name == "adresse" and at + 1 < len(names) and values and all("@" in value for value in values):
             put(at, "email", 60)
         elif each and each[0] in ("category", "state") and _beside(found, at, ADDRESS) > 1:
             put(at, KEPT_AS_EXTRA)  # « City, State, Zip »
-        elif not each and _beside(found, at, "postcode") and values and are_towns(values):
-            put(at, "city", 90)
-        elif not each and _beside(found, at, "city") and _are_foreign_postcodes(values):
-            put(at, "postcode", 90)
+    for at, header in enumerate(headers):
+        if not found[at] and columns[at] and not ELSE & set(header_words(header)):
+            found[at] = _of_address(found, at, columns[at])
 
 
-def _beside(found: Sequence[Told | None], at: int, what: str) -> int:
+def _of_address(found: Sequence[Claim | None], at: int, values: Sequence[str]) -> Claim | None:
+    """The part of an address that a column is by its cells, where the other parts stand around it."""
+    near = {BY_KEY[each.key].key for each in found[max(at - 3, 0) : at + 4] if each and each.key}
+    if _beside(found, at, "city") and _are_foreign_postcodes(values):
+        return Claim("postcode", STANDS_IN)
+    key = next((key for key in BY_KEY if BY_KEY[key].group is ADDRESS and proves(key, values)), "")
+    is_placed = _beside(found, at, ADDRESS) or (key == "street" and near & {"postcode", "city"})
+    return Claim(key, STANDS_IN + 1) if key and (is_placed or are_whole_addresses(values)) else None
+
+
+def _is_of_house(found: Sequence[Claim | None], columns: Sequence[Sequence[str]], at: int) -> bool:
+    """Whether numbers stand before streets that have none."""
+    street = found[at + 1] if at + 1 < len(found) else None
+    return bool(street and street.key == "street") and not any(value[0].isdecimal() for value in columns[at + 1])
+
+
+def _beside(found: Sequence[Claim | None], at: int, what: str) -> int:
     """How many of the two columns on either side are this field, or of this group."""
     fields = [BY_KEY[each[0]] for each in found[max(at - 1, 0) : at + 2] if each and each[0] and each is not found[at]]
-    return sum(what in (field.key, field.group) for field in fields)
-
-
-def _tell_names(names: list[str], found: list[Told | None]) -> None:
-    """« Nom » alone is the member's; of two, the one beside « Prénom » is the contact's, the other the society's."""
-    places = [at for at, name in enumerate(names) if name in ("nom", "noms")]
-    first_name = next((at for at, each in enumerate(found) if each and each[0] in _FIRST_NAMES), None)
-    if not places:
-        return
-    if first_name is None:
-        keys = {places[0]: "name"}
-    else:
-        away = {at: abs(at - first_name) for at in places}
-        nearest = min(places, key=lambda at: (away[at], -at))
-        keys = {nearest: "last_name"}
-        others = [at for at in places if away[at] > away[nearest]]
-        # At the same distance, the first is the name to show that Outlook writes, the later one the family name.
-        if others and not any(each and each[0] == "name" for each in found):
-            keys[others[0]] = "name"
-    for at in places:
-        found[at] = (keys[at], 50) if at in keys else None
+    return sum(what in (each.key, each.group) for each in fields)
 
 
 def _are_numbers(values: Sequence[str]) -> bool:

@@ -1,151 +1,54 @@
-"""Tells which lines of a file are members known already, and which may be."""
+"""Tells which lines of a file may be a member or an earlier line: by what they share, or by names that resemble."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import combinations
 from operator import itemgetter
 from typing import Any
 
-from sqlalchemy.orm import Session
-
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
 from secretariat.base.text import bare, fold
-from secretariat.members.reads import present_memberships
-from secretariat.members.records import Membership, Party
 from secretariat.members.rules import PartyKind
-from secretariat.members.rules.extra import former_names
+from secretariat.members.rules.names import LEGAL_FORMS, is_first_name
 from secretariat.members.transfer.assembly import Draft
-from secretariat.members.transfer.repeats import (
-    TELLING,
-    TELLING_ANYWHERE,
-    Doubt,
-    Matches,
-    conflict,
-    find_repeats,
-    is_shortened,
-    line_twin,
-    plain_number,
-)
-from secretariat.members.transfer.rows import Twin
+from secretariat.members.transfer.current import Corrections
+from secretariat.members.transfer.recognising import Known, member_twin, recognise
+from secretariat.members.transfer.repeats import Doubt, Matches, find_repeats, is_shortened, line_twin
 
 _NEIGHBOURS = 5
 _PUNCTUATION = {ord(sign): None for sign in "."} | {ord(sign): " " for sign in "'-,;:()/&\""}
 _FIGURES = re.compile(r"\D+")
-_LEGAL_FORMS = frozenset((
-    "asso", "association", "ets", "eurl", "sa", "sarl", "sas", "sasu", "sci", "scic", "scop", "snc", "societe", "ste",
-))  # fmt: skip
+_COMMON = 60  # members: a word that more of them bear tells nothing
 _SIMILAR_FROM = 88
 _SAME_PHONE_FROM = 70
 _BEGINNING = 4
 
 
-def known_members(session: Session) -> list[Any]:
-    """What identifies each member of the file: one statement."""
-    query = present_memberships(
-        Party.id, Party.kind, Party.name, Party.folded_name, Party.siret, Party.ridet, Party.email, Party.phone,
-        Party.postcode, Party.city, Party.born_on, Party.extra, Membership.number,
-    ).join(Party, Party.id == Membership.party_id)  # fmt: skip
-    return list(session.execute(query.order_by(Party.id)))
+def match(
+    drafts: Sequence[Draft], known: Sequence[Known], hands: Corrections, merged: Mapping[str, int], progress: Progress
+) -> Matches:
+    """Compare the readable lines with each other and with what is known; nothing is written.
 
-
-def match(drafts: Sequence[Draft], known: Sequence[Any], progress: Progress) -> Matches:
-    """Compare the readable lines with each other and with what is known; nothing is written."""
+    ``hands`` is what people corrected on the records, ``merged`` the members that lines were said to be before.
+    """
     found = Matches()
     find_repeats(drafts, found)
     if known:
-        _find_known(drafts, known, found)
+        recognise(drafts, known, found, hands, merged)
     progress.update(0, 0, _("Looking for duplicates"))
-    open_ = _open(drafts, found)
+    open_ = found.open(drafts)
     _find_shared(drafts, open_, known, found)
     _find_similar(drafts, open_, known, found, progress)
+    if known:
+        _find_placeless(drafts, known, found)
     return found
 
 
-def _open(drafts: Sequence[Draft], found: Matches) -> list[int]:
-    """The readable lines of which nothing is told yet."""
-    told = found.known.keys() | found.doubts.keys() | found.folded
-    return [index for index, draft in enumerate(drafts) if not draft.reasons and index not in told]
-
-
-def _find_known(drafts: Sequence[Draft], known: Sequence[Any], found: Matches) -> None:
-    """The strongest sign first; each member is recognised by one line only."""
-    taken: set[int] = set()
-    lookups: list[dict[Any, list[Any]]] = [defaultdict(list) for _sign in range(7)]
-    for row in known:
-        for name in (row.folded_name, *map(bare, former_names(row.extra))) if row.extra else (row.folded_name,):
-            signs = _signs(row.number, name, row.siret or row.ridet, row.email, row.phone, row.postcode)
-            for lookup, key in zip(lookups, signs, strict=True):
-                if key and lookup[key][-1:] != [row]:
-                    lookup[key].append(row)
-    pending = _open(drafts, found)
-    by_register, names = lookups[5:]
-    for draft in (drafts[index] for index in pending if drafts[index].kind is PartyKind.PERSON):
-        if draft.match_key not in names and bare(draft.values["last_name"] + draft.values["first_name"]) in names:
-            draft.turn()
-    for rank, lookup in enumerate(lookups):
-        left = []
-        for index in pending:
-            values = drafts[index].values
-            key = _signs(
-                values.get("number", ""), drafts[index].match_key, values.get("siret") or values.get("ridet", ""),
-                values.get("email", ""), values.get("phone", ""), values.get("postcode", ""),
-            )[rank]  # fmt: skip
-            row = _only([each for each in lookup.get(key, ()) if each.id not in taken], rank, values) if key else None
-            if row is None:
-                left.append(index)
-            else:
-                found.known[index] = row.id
-                taken.add(row.id)
-        pending = left
-    numbers = {plain_number(row.number): row for row in known if row.number}
-    for index in pending:
-        values = drafts[index].values
-        number = values.get("number", "")
-        is_registered = values.get("siret") in by_register
-        row = numbers.get(plain_number(number)) if number else None
-        if row is not None:
-            reason = _("The number {number} belongs to “{name}”.", number=number, name=row.name)
-            found.doubts[index] = Doubt(twin=_member_twin(row, 90), reason=reason, is_repeat=is_registered)
-            continue
-        namesakes = names.get(drafts[index].match_key, ())
-        if namesakes:
-            place = values.get("postcode", "")
-            row = next((row for row in namesakes if row.postcode == place), namesakes[0])
-            reason = _("Same name as “{name}”, but not the same particulars.", name=row.name)
-            found.doubts[index] = Doubt(twin=_member_twin(row, 95), reason=reason, is_repeat=is_registered)
-
-
-def _signs(number: str, name: str, register: str, email: str, phone: str, postcode: str) -> tuple[Any, ...]:
-    """Number and name, SIRET or RIDET and name, e-mail and name, telephone and name, name and place, SIRET or RIDET,
-    name: strongest first."""
-    return (
-        (plain_number(number), name) if number else None,
-        (register, name) if register else None,
-        (email.lower(), name) if email else None,
-        (phone, name) if phone else None,
-        (name, postcode) if postcode else None,
-        register,
-        name,
-    )
-
-
-def _only(rows: Sequence[Any], rank: int, values: dict[str, Any]) -> Any | None:
-    if rank in (3, 4, 6):
-        rows = [
-            row
-            for row in rows
-            if not conflict(values, row._mapping, TELLING[row.kind] if rank < 5 else TELLING_ANYWHERE)
-        ]
-    if rank < 5:
-        return rows[0] if rows else None
-    return rows[0] if len(rows) == 1 else None
-
-
-def _find_shared(drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[Any], found: Matches) -> None:
+def _find_shared(drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[Known], found: Matches) -> None:
     """A SIRET, a RIDET, an e-mail or a telephone that somebody else has already: no second member on one SIRET."""
     lines = [drafts[index].values for index in open_]
     for key, reason in (
@@ -165,7 +68,7 @@ def _find_shared(drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[
             row = theirs.get(value)
             if row is not None and _may_be(key, draft, row.kind, fold(row.name)):
                 text = reason.format(name=row.name)
-                found.doubts[index] = Doubt(twin=_member_twin(row, 95), reason=text, is_repeat=key == "siret")
+                found.doubts[index] = Doubt(twin=member_twin(row, 95), reason=text, is_repeat=key == "siret")
                 continue
             other = ours.setdefault(value, index)
             if other != index:
@@ -183,11 +86,24 @@ def _may_be(key: str, draft: Draft, kind: PartyKind, name: str) -> bool:
         return True
     from rapidfuzz import fuzz
 
+    if draft.kind is PartyKind.PERSON and _are_relatives(draft.folded_name, name):
+        return False
     return fuzz.token_sort_ratio(draft.folded_name, name) >= _SAME_PHONE_FROM
 
 
+def _are_relatives(name: str, other: str) -> bool:
+    """« Claire Aubert » and « Marc Aubert », « Léo » and « Léa »: first names that no slip of a finger parts."""
+    ours, theirs = set(name.split()), set(other.split())
+    one, two = " ".join(sorted(ours - theirs)), " ".join(sorted(theirs - ours))
+    if not ours & theirs or not one or not two:
+        return False
+    from rapidfuzz import fuzz
+
+    return (is_first_name(one) and is_first_name(two)) or fuzz.partial_ratio(one, two) < _SAME_PHONE_FROM
+
+
 def _find_similar(
-    drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[Any], found: Matches, progress: Progress
+    drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[Known], found: Matches, progress: Progress
 ) -> None:
     """Names that resemble each other at one place, with the same figures in them.
 
@@ -227,7 +143,7 @@ _Entry = tuple[str, str, int]
 
 def _entry(name: str, owner: int) -> _Entry:
     words = name.replace(" et ", " & ").translate(_PUNCTUATION).split()
-    parts = [word for word in words if word not in _LEGAL_FORMS]
+    parts = [word for word in words if word not in LEGAL_FORMS]
     return " ".join(sorted(parts)), " ".join(parts), owner
 
 
@@ -240,18 +156,50 @@ def _neighbours(block: list[_Entry]) -> Iterator[tuple[_Entry, _Entry]]:
             yield from zip(order, order[distance:], strict=False)
 
 
-def _doubt(drafts: Sequence[Draft], known: Sequence[Any], found: Matches, low: int, high: int, score: int) -> None:
+def _doubt(drafts: Sequence[Draft], known: Sequence[Known], found: Matches, low: int, high: int, score: int) -> None:
     """``high`` is always a line; ``low`` another line, or a member counted from -1 downwards."""
     if high in found.doubts:
         return
     if low < 0:
         row = known[-1 - low]
-        twin, name = _member_twin(row, score), row.name
+        twin, name = member_twin(row, score), row.name
     else:
         twin, name = line_twin(drafts[low], score), drafts[low].name
+    if drafts[high].kind is PartyKind.PERSON and _are_relatives(drafts[high].folded_name, fold(name)):
+        return
     found.doubts[high] = Doubt(twin=twin, reason=_("The name resembles “{name}”, at the same place.", name=name))
 
 
-def _member_twin(row: Any, score: int) -> Twin:
-    place = f"{row.postcode} {row.city}".strip()
-    return Twin(name=row.name, place=place, number=row.number, party_id=row.id, score=score)
+def _find_placeless(drafts: Sequence[Draft], known: Sequence[Known], found: Matches) -> None:
+    """A name typed from memory, without a place, may be any member's: « MARTIN P. », « Zenith Service »."""
+    lines = [at for at in found.open(drafts) if not any(map(drafts[at].values.get, ("postcode", "city")))]
+    if not lines:
+        return
+    from rapidfuzz import fuzz
+
+    by_word: dict[str, list[tuple[str, Known]]] = defaultdict(list)
+    for row in known:
+        name = _entry(fold(row.name), 0)[0]
+        for word in name.split():
+            by_word[word].append((name, row))
+    taken = set(found.known.values())
+    for index in lines:
+        name = _entry(drafts[index].folded_name, 0)[0]
+        bearers = (by_word.get(word, []) for word in name.split())
+        near = [each for some in bearers if len(some) <= _COMMON for each in some]
+        for other, row in (each for each in near if each[1].id not in taken):
+            is_short = row.kind is PartyKind.PERSON and _begins(name.split(), other.split())
+            is_like = _FIGURES.sub("", name) == _FIGURES.sub("", other) and fuzz.ratio(name, other) >= _SIMILAR_FROM
+            if is_short or is_like:
+                reason = _("The name resembles “{name}”.", name=row.name)
+                found.doubts[index] = Doubt(twin=member_twin(row, _SIMILAR_FROM), reason=reason)
+                break
+
+
+def _begins(short: Sequence[str], whole: list[str]) -> bool:
+    """Whether each word begins another one of a whole name, in any order."""
+    for word in sorted(short, key=len, reverse=True):
+        if (at := next((at for at, each in enumerate(whole) if each.startswith(word)), None)) is None:
+            return False
+        del whole[at]
+    return True

@@ -9,11 +9,13 @@ from dataclasses import dataclass, field, replace
 from itertools import zip_longest
 from typing import Any
 
+from secretariat.base.geography import is_among
 from secretariat.base.i18n import _
-from secretariat.base.text import fold, is_same_name
+from secretariat.base.text import bare_folded, fold, is_same_name
 from secretariat.members.commands import NewContact
 from secretariat.members.rules import PartyKind, Role
 from secretariat.members.rules.facts import OWN, REGISTER, telling
+from secretariat.members.rules.names import LEGAL_FORMS, FullName
 from secretariat.members.transfer.assembly import REACHED, Draft
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA
 from secretariat.members.transfer.rows import Twin
@@ -22,7 +24,7 @@ from secretariat.members.transfer.rows import Twin
 # its e-mail more often than it has a namesake next door.
 _TELLING = telling(REGISTER, OWN)
 TELLING = {PartyKind.ORGANISATION: _TELLING, PartyKind.PERSON: (*_TELLING, "email")}
-TELLING_ANYWHERE = (*TELLING[PartyKind.PERSON], "postcode", "phone")
+TELLING_ANYWHERE = (*_TELLING, *REACHED, "postcode", "city")
 _OF_CONTACT = frozenset((*REACHED, "contacts", "notes", KEPT_AS_EXTRA))
 
 
@@ -42,18 +44,28 @@ class Matches:
     known: dict[int, int] = field(default_factory=dict)
     doubts: dict[int, Doubt] = field(default_factory=dict)
     folded: set[int] = field(default_factory=set)
+    repeated: dict[int, int] = field(default_factory=dict)
+    """The earlier draft that a line repeats."""
+    called_otherwise: set[int] = field(default_factory=set)
+    """The known ones whose line was said to be them, though it bears another name."""
+
+    def open(self, drafts: Sequence[Draft]) -> list[int]:
+        """The readable lines of which nothing is told yet."""
+        told = self.known.keys() | self.doubts.keys() | self.folded
+        return [index for index, draft in enumerate(drafts) if not draft.reasons and index not in told]
 
 
 def find_repeats(drafts: Sequence[Draft], found: Matches) -> None:
     """A line with the name and an identifier, e-mail or place of an earlier one, and nothing against it, repeats it."""
-    times = Counter([draft.match_key for draft in drafts])
+    names = _names(drafts)
+    times = Counter(names)
     if len(times) == len(drafts):
         return
     by_name: dict[str, list[int]] = defaultdict(list)
     for index, draft in enumerate(drafts):
-        if draft.reasons or times[draft.match_key] == 1:
+        if draft.reasons or times[names[index]] == 1:
             continue
-        same = by_name[draft.match_key]
+        same = by_name[names[index]]
         for other in same:
             first = drafts[other]
             if _names_another_contact(draft, first):
@@ -63,10 +75,44 @@ def find_repeats(drafts: Sequence[Draft], found: Matches) -> None:
             if not conflict(draft.values, first.values, TELLING_ANYWHERE):
                 reason = _("This line repeats line {line}.", line=first.line)
                 found.doubts[index] = Doubt(twin=line_twin(first, 100), reason=reason, is_repeat=True)
+                found.repeated[index] = other
                 _join_earliest(first, draft)
                 break
         else:
             same.append(index)
+
+
+def _names(drafts: Sequence[Draft]) -> list[str]:
+    """What lines are compared by: « SARL Boulons » is « Boulons » where another line calls it so."""
+    names = [draft.match_key for draft in drafts]
+    there = set(names)
+    for index, draft in enumerate(drafts):
+        words = draft.folded_name.split(" ")
+        if words[0] in LEGAL_FORMS or words[-1] in LEGAL_FORMS:
+            short = bare_folded("".join(word for word in words if word not in LEGAL_FORMS))
+            names[index] = short if short in there else names[index]
+    return names
+
+
+def complete(first: Draft, draft: Draft) -> None:
+    """Give a line what a later one of the same member says more; what it says otherwise goes to the notes."""
+    kept = first.values
+    told, known = draft.values.get(KEPT_AS_EXTRA, {}), kept.get(KEPT_AS_EXTRA, {})
+    notes = draft.values.get("notes", "").splitlines()
+    notes += [_("{field}: {value}", field=title, value=text) for title, text in told.items()
+              if known.get(title, text) != text]  # fmt: skip
+    if told:
+        kept[KEPT_AS_EXTRA] = {**told, **known}
+    _note(kept, notes)
+    for key, value in draft.values.items():
+        if value and not kept.get(key) and key not in ("name", *FullName._fields):
+            kept[key] = value
+
+
+def _note(values: dict[str, Any], notes: Sequence[str]) -> None:
+    there = values.get("notes", "").splitlines()
+    if more := [note for note in notes if note not in there]:
+        values["notes"] = "\n".join((*there, *more))
 
 
 def _join_earliest(first: Draft, draft: Draft) -> None:
@@ -76,10 +122,12 @@ def _join_earliest(first: Draft, draft: Draft) -> None:
         first.values["joined_on"] = other
 
 
-def conflict(one: Dictionary[str, Any], other: Dictionary[str, Any], keys: Sequence[str]) -> bool:
+def conflict(
+    one: Dictionary[str, Any], other: Dictionary[str, Any], keys: Sequence[str], *, by_register: bool = True
+) -> bool:
     """Two values that both are there and differ tell two members of one name apart."""
     siren, other_siren = _siren(one), _siren(other)
-    if siren and other_siren and siren != other_siren:
+    if by_register and siren and other_siren and siren != other_siren:
         return True
     return any((mine := one.get(key)) and (theirs := other.get(key)) and not is_same(key, mine, theirs) for key in keys)
 
@@ -90,6 +138,8 @@ def is_same(key: str, mine: Any, theirs: Any) -> bool:
         return True
     if key == "email":
         return bool(mine.lower() == theirs.lower())
+    if key == "city":
+        return is_among(mine, (theirs,))
     return key == "number" and plain_number(mine) == plain_number(theirs)
 
 
@@ -133,7 +183,7 @@ def _names_another_contact(draft: Draft, first: Draft) -> bool:
     return all(
         is_same(key, value, theirs) or (isinstance(value, str) and fold(value) == fold(theirs))
         for key, value in values.items()
-        if key not in _OF_CONTACT and (theirs := others.get(key)) and value
+        if key not in _OF_CONTACT and key != "name" and (theirs := others.get(key)) and value
     )
 
 
@@ -163,9 +213,7 @@ def _fold_into(first: Draft, draft: Draft) -> None:
     for title, text in told.items():
         if known.get(title, text) != text:
             notes.append(_("{field}: {value}", field=f"{contacts[0].name} – {title}", value=text))
-    there = kept.get("notes", "").splitlines()
-    if more := [note for note in notes if note not in there]:
-        kept["notes"] = "\n".join((*there, *more))
+    _note(kept, notes)
     for key, value in values.items():
         if key not in _OF_CONTACT:
             kept.setdefault(key, value)

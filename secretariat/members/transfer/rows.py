@@ -48,6 +48,8 @@ class Source:
     table: Table
     mapping: Mapping
     was_imported: bool = False
+    own_fields: tuple[str, ...] = ()
+    """The titles of the association's own fields, which a column may fill."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,6 +71,8 @@ class Twin:
     party_id: int | None = None
     line: int = 0
     score: int = 0
+    signs: tuple[tuple[bool, str], ...] = ()
+    """What the member's record says of the facts that the line tells too, and whether both say the same."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,6 +93,12 @@ class ImportLine:
     twin: Twin | None = None
     choice: Choice = Choice.CREATE
     done: str = ""
+    is_asked: bool = False
+    """Whether it is doubtful, and nobody chose yet."""
+    is_held: bool = False
+    """Whether something in it gives way to what somebody typed, unless ``MERGE`` is chosen."""
+    may_be_member: bool = False
+    """Whether it is refused, and makes a member if ``CREATE`` is chosen."""
 
     @property
     def is_new(self) -> bool:
@@ -122,7 +132,8 @@ class ImportLine:
     def summary(self) -> str:
         """What there is to say of the line, in one sentence or a few."""
         told = self.reasons if self.status in (LineStatus.REFUSED, LineStatus.DOUBTFUL) else ()
-        return " · ".join((*told, *self.warnings, *self.changes))
+        said = (*self.warnings, *self.changes) if self.is_new else (*self.changes, *self.warnings)
+        return " · ".join((*told, *said))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -173,7 +184,10 @@ class ImportReport:
     def save(self, target: Path) -> Path:
         """Write the lines with what they do, as CSV, XLSX or ODS. Raises ``UnknownExtension``, ``EnvironmentFault``."""
         headers = (_("Line"), _("Name"), _("City"), _("Status"), _("Detail"))
-        rows = [(each.line, each.name, each.place, _(STATUS_LABELS[each.status]), each.summary) for each in self.lines]
+        rows = [
+            (each.line, each.name, each.place, each.done or _(STATUS_LABELS[each.status]), each.summary)
+            for each in self.lines
+        ]
         write_table(target, headers, rows, title=_("Import"))
         return target
 

@@ -20,6 +20,7 @@ from secretariat.members.records import ImportMapping
 from secretariat.members.transfer import mapping as mappings
 from secretariat.members.transfer.cards import cards_table
 from secretariat.members.transfer.mapping import Mapping, signature_of
+from secretariat.members.transfer.recognising import MERGED
 from secretariat.members.transfer.rows import (
     Choice,
     ImportMembers,
@@ -29,6 +30,8 @@ from secretariat.members.transfer.rows import (
 from secretariat.members.transfer.work import DuesReader, Work
 from secretariat.store.store import Store
 from secretariat.store.units import ReadUnit, WriteUnit
+
+_FILES = 60  # of one layout, that are known when they come again
 
 
 class ImportsService:
@@ -59,7 +62,8 @@ class ImportsService:
         )  # fmt: skip
         table, digest = file.table or cards_table(file.cards), file.digest
         with self._store.read() as unit:
-            mapping = mappings.automatic(table, [each.title for each in extra_fields(unit.session)])
+            own = tuple(each.title for each in extra_fields(unit.session))
+            mapping = mappings.automatic(table, own)
             row = unit.session.execute(
                 select(ImportMapping.fields, ImportMapping.source_digest).where(
                     ImportMapping.signature == signature_of(table, mapping)
@@ -67,11 +71,14 @@ class ImportsService:
             ).first()
         if row is not None and len(row.fields.get("keys", ())) == len(table.headers):
             keys = mappings.remembered(row.fields["keys"], row.fields.get("told", row.fields["keys"]), mapping)
-            is_remembered = keys != mapping.keys
-            mapping = Mapping(keys=keys, is_remembered=is_remembered, records_dues=row.fields.get("records_dues"))
-        was_imported = row is not None and row.source_digest == digest
+            owns = {int(at): name for at, name in row.fields.get("own", {}).items() if name in own}
+            is_remembered = keys != mapping.keys or bool(owns)
+            records_dues = row.fields.get("records_dues")
+            mapping = Mapping(keys=keys, is_remembered=is_remembered, records_dues=records_dues, own=owns)
+        was_imported = row is not None and digest in (row.source_digest, *row.fields.get("digests", ()))
         name = path.name if isinstance(path, Path) else _("Copied cells")
-        return Source(file_name=name, digest=digest, table=table, mapping=mapping, was_imported=was_imported)
+        return Source(file_name=name, digest=digest, table=table, mapping=mapping, was_imported=was_imported,
+                      own_fields=own)  # fmt: skip
 
     @collector_paused()
     def prepare(
@@ -95,9 +102,9 @@ class ImportsService:
             today = self._today(unit)
             work = Work(unit, today, command.source, command.mapping, command.choices, progress, self._dues)
             report = work.report(is_written=True)
-            if report.to_create or report.to_change:
+            if report.to_create or report.to_change or work.merged:
                 work.write(unit)
-                _remember(unit, command)
+                _remember(unit, command, work.merged)
                 _label(unit, report, work.payments)
             progress.update(1, 1)
         return replace(report, notes=(*report.notes, *work.notes))
@@ -152,14 +159,17 @@ def _label(unit: WriteUnit, report: ImportReport, payments: int) -> None:
         unit.label(N_("{count} members changed from “{file}”"), count=changed, file=file)
 
 
-def _remember(unit: WriteUnit, command: ImportMembers) -> None:
-    """Keep how the columns were told, for the next file of the same layout, and which file it was."""
+def _remember(unit: WriteUnit, command: ImportMembers, merged: dict[str, int]) -> None:
+    """Keep how the columns were told, for the next file of the same layout, which file it was, and who was merged."""
     source = command.source
-    told = mappings.automatic(source.table, [each.title for each in extra_fields(unit.session)])
+    told = mappings.automatic(source.table, source.own_fields)
     name = signature_of(source.table, told)
     row = unit.session.query(ImportMapping).filter_by(signature=name).first()
     fields: dict[str, Any] = {"keys": list(command.mapping.keys), "told": list(told.keys)}
     fields["records_dues"] = command.mapping.records_dues
+    fields["own"] = {str(at): name for at, name in command.mapping.own.items()}
+    fields[MERGED] = (row.fields.get(MERGED, {}) if row else {}) | merged
+    fields["digests"] = [row.source_digest, *row.fields.get("digests", ())][:_FILES] if row else []
     if row is None:
         unit.add(ImportMapping(signature=name, fields=fields, source_digest=source.digest))
     else:

@@ -5,8 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
+from secretariat.base.geography import communes, is_commune
+from secretariat.base.identifiers import are_sirets
 from secretariat.members.rules.names import is_civility
-from secretariat.members.transfer.words import kind_of, state_of
+from secretariat.members.transfer.words import country_of, kind_of, state_of
 
 Shape = Callable[[str], object]
 """Whether a cell can be what a field holds."""
@@ -34,6 +36,18 @@ STATE: Shape = state_of
 TELLING = frozenset((EMAIL, PHONE, POSTCODE, SIRET, SIREN, IBAN, SITE, APE, CIVILITY))
 """What proves its field by itself: a word of the header that is not known changes nothing."""
 
+STREET = re.compile(
+    r".{0,40}(?:\b(?:rue|av|avenue|bd|boulevard|place|chemin|route|rte|impasse|all[ée]e|quai|lieu|cours|square|faubourg"
+    r"|za|zi|zac|street|st|road|rd|lane|ave|blvd|drive|way)\b|stra(?:ss|ß)e|weg\b).{0,60}", re.I | re.S
+)  # fmt: skip
+BUILDING = _like(
+    r".{0,12}\b(?:app?t|appartement|b[âa]t|b[âa]timent|r[ée]s|r[ée]sidence|[ée]tage|escalier|immeuble|unit|suite|floor)"
+    r"\b.{0,40}"
+)
+BOX = _like(r"(?:bp|cs|tsa|case postale|lieu.dit)\b.{0,40}")
+PLACED = re.compile(r"(.*\D)?(\d{5}) \D+", re.S)
+VAT = re.compile(r"[A-Z]{2} ?[\dA-Z]{2}[\d ]{6,12}")
+
 # What is understood of « Marc Petit <marc@petit.fr> », « 41 sal. », or of a SIRET that lost its first zeros.
 _PARTS = {
     EMAIL: re.compile(r"[^\s<>()\[\],;:]+@[^\s<>()\[\],;:]+"),
@@ -42,6 +56,27 @@ _PARTS = {
     APE: re.compile(r"^\d\d\.?\d\d\s?[A-Z]\b", re.IGNORECASE),
 }
 _SIRET_LENGTH = 14
+
+
+def is_postcode(cell: str) -> bool:
+    """Whether some commune has it, with the zero that a spreadsheet took away."""
+    return bool(communes(cell.zfill(5)))
+
+
+def is_town(cell: str) -> bool:
+    """« Niort », « 79000 Niort »."""
+    found = PLACED.fullmatch(cell)
+    return is_commune(cell) if found is None else not found[1] and is_postcode(found[2])
+
+
+def is_country(cell: str) -> bool:
+    """The name of a country; two letters may be anything."""
+    return len(cell) > 2 and len(country_of(cell)) == 2
+
+
+def is_siret(cell: str) -> bool:
+    """Figures whose key is right."""
+    return are_sirets(["".join(cell.split()).zfill(_SIRET_LENGTH)])
 
 
 def part(shape: Shape | None, cell: str) -> str:

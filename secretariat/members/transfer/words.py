@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import TypeVar
 
 from secretariat.base.i18n import _
-from secretariat.base.text import fold
+from secretariat.base.text import fold, words
 from secretariat.members.rules import (
     CHANNEL_LABELS,
     PARTY_KIND_LABELS,
@@ -22,19 +22,25 @@ from secretariat.members.rules import (
 
 W = TypeVar("W")
 _OF_MEMBER = re.compile(r"(?:membre|adh[ée]rente?)\s+", re.IGNORECASE)
+_COMPUTED = frozenset(("a regler", "en retard", "exempte", "non appele", "partiel"))
+_KINDS_OF_MEMBERS = frozenset((
+    "associe", "benevole", "bienfaiteur", "couple", "donateur", "etudiant", "famille", "fondateur", "honneur",
+    "honoraire", "individuel", "partenaire", "soutien", "sympathisant", "titulaire",
+))  # fmt: skip
 
 _STATES = {
     "actif": State.ACTIVE, "active": State.ACTIVE, "a jour": State.ACTIVE, "adherent": State.ACTIVE,
     "adherente": State.ACTIVE, "membre": State.ACTIVE, "valide": State.ACTIVE, "en cours": State.ACTIVE,
     "prospect": State.PROSPECT, "candidat": State.CANDIDATE, "candidate": State.CANDIDATE,
-    "en attente": State.CANDIDATE, "pending": State.CANDIDATE,
+    "en attente": State.CANDIDATE, "pending": State.CANDIDATE, "aktiv": State.ACTIVE,
     "suspendu": State.SUSPENDED, "suspendue": State.SUSPENDED,
     "demissionnaire": State.RESIGNED, "demission": State.RESIGNED, "ancien": State.RESIGNED,
     "ancien adherent": State.RESIGNED, "ancien membre": State.RESIGNED, "inactif": State.RESIGNED,
     "parti": State.RESIGNED, "sorti": State.RESIGNED, "radie": State.STRUCK_OFF, "radiee": State.STRUCK_OFF,
     "radiation": State.STRUCK_OFF, "exclu": State.EXCLUDED, "exclue": State.EXCLUDED,
     "dissous": State.DISSOLVED, "dissoute": State.DISSOLVED, "liquidation": State.DISSOLVED, "ferme": State.DISSOLVED,
-    "fermee": State.DISSOLVED, "decede": State.DECEASED, "decedee": State.DECEASED, "deces": State.DECEASED,
+    "fermee": State.DISSOLVED, "cessee": State.DISSOLVED, "inactive": State.RESIGNED,
+    "decede": State.DECEASED, "decedee": State.DECEASED, "deces": State.DECEASED,
 }  # fmt: skip
 _ROLES = {
     "titulaire": Role.REPRESENTATIVE, "representant": Role.REPRESENTATIVE, "suppleant": Role.ALTERNATE,
@@ -71,7 +77,13 @@ def state_of(text: str) -> State | None:
 
 def is_kind_of_member(text: str) -> bool:
     """« Membre bienfaiteur » says which member, not how it stands."""
-    return bool(_OF_MEMBER.match(text)) and state_of(text) is None
+    return bool(_OF_MEMBER.match(text) or _KINDS_OF_MEMBERS.intersection(words(text))) and state_of(text) is None
+
+
+def are_computed(cells: Sequence[str]) -> bool:
+    """Whether a column holds what our own list says of dues, which nobody typed and no list changes."""
+    others = {fold(cell) for cell in cells if state_of(cell) is None}
+    return bool(others) and others <= _COMPUTED
 
 
 def kind_of(text: str) -> PartyKind | None:
@@ -97,12 +109,12 @@ def country_of(text: str) -> str:
     return _COUNTRIES.get(typed.upper()) or country_code(typed)
 
 
-def _told(text: str, labels: Mapping[W, str], words: Mapping[str, W]) -> W | None:
+def _told(text: str, labels: Mapping[W, str], others: Mapping[str, W]) -> W | None:
     typed = fold(text)
     for word, label in labels.items():
         if typed in (_folded(label), fold(_(label))) or typed == str(word):
             return word
-    return words.get(typed)
+    return others.get(typed)
 
 
 @cache

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Sequence
 from collections.abc import Mapping as Dictionary
+from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import Any, overload
@@ -15,36 +16,32 @@ from sqlalchemy.orm import Session
 from secretariat.association.records import Association
 from secretariat.association.rules import Territory
 from secretariat.base.formats import enumeration
-from secretariat.base.i18n import N_, _
+from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
 from secretariat.base.text import bare, group_key
-from secretariat.interchange.layout import folded_words
-from secretariat.interchange.statements.words import are_of_statement
-from secretariat.interchange.tables import IS_STATEMENT, Table
+from secretariat.interchange.tables import Table
 from secretariat.members.reads.own_fields import extra_fields
 from secretariat.members.records import Category, Party
 from secretariat.members.rules.extra import ExtraField, typed_extra
 from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
-from secretariat.members.rules.refusals import AnotherList, NothingToRead
+from secretariat.members.transfer.assembly import Draft, reaches_contacts
 from secretariat.members.transfer.current import Current, corrected, current_members
-from secretariat.members.transfer.differences import Change, compare, new_member
+from secretariat.members.transfer.differences import Change, compare, new_member, signs_of
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA, header_of
 from secretariat.members.transfer.lines import LineReader
-from secretariat.members.transfer.mapping import Mapping, describe_mapping, kept_title, left_out
-from secretariat.members.transfer.matching import known_members, match
-from secretariat.members.transfer.repeats import Doubt, place_of, plain_number
-from secretariat.members.transfer.rows import Choice, Difference, ImportLine, ImportReport, LineStatus, Source
-from secretariat.members.transfer.writing import Groups, apply, create, tie_to_groups
+from secretariat.members.transfer.mapping import Mapping, describe_mapping, left_out
+from secretariat.members.transfer.matching import match
+from secretariat.members.transfer.recognising import known_members, mark_of, merged_before
+from secretariat.members.transfer.repeats import Doubt, complete, line_twin, place_of, plain_number
+from secretariat.members.transfer.rows import Choice, Difference, ImportLine, ImportReport, LineStatus, Source, Twin
+from secretariat.members.transfer.strangers import doubt_numbers, nameless, refuse_other_lists
+from secretariat.members.transfer.writing import Groups, add_own_fields, apply, create, tie_to_groups
 from secretariat.store.units import ReadUnit, WriteUnit
 
 DuesReader = Callable[[Session, Table, Sequence[str], date], Any]
 """What compares the columns that speak of dues with those called here, if any: ``dues.service.lists.ListedDues``."""
 
 _NAMED = 5
-_TICKETS = frozenset(("attendee", "billet", "billets", "ticket", "tickets"))
-_OF_TICKETS = _TICKETS | {
-    "code", "de", "du", "id", "n", "no", "nom", "number", "numero", "status", "statut", "type"
-}  # fmt: skip
 _FOUND = telling(REGISTER, ANSWERS, PLACE)
 
 
@@ -90,20 +87,27 @@ class Work:
         self._source, self._mapping, self._choices = source, mapping, choices
         self._progress = progress or Progress()
         self._territory = _territory(unit.session)
-        _refuse_participants(source.table)
-        if are_of_statement(source.table.headers):
-            raise AnotherList(IS_STATEMENT, file=source.file_name)
-        reader = LineReader(source.table, mapping, today=today, territory=self._territory)
+        refuse_other_lists(source.table, source.file_name)
+        wanted = {line for line, choice in choices.items() if choice is Choice.CREATE}
+        reader = LineReader(source.table, mapping, today=today, territory=self._territory, members=wanted)
         self._drafts = list(reader.read(self._progress))
         self._told = reader.told
         if self._drafts and not any(draft.name for draft in self._drafts):
-            raise _nameless(source.table)
+            raise nameless(source.table)
         if KEPT_AS_EXTRA in mapping.keys:
             self._read_extra(extra_fields(unit.session))
         known = known_members(unit.session)
         if "parent" in mapping.keys:
             self._keep_unknown_groups({row.folded_name for row in known})
-        self._matches = match(self._drafts, known, self._progress)
+        self._hands = corrected(unit.session)
+        self._matches = match(self._drafts, known, self._hands, merged_before(unit.session), self._progress)
+        twins = {doubt.twin.party_id for doubt in self._matches.doubts.values()}
+        self._twins = {row.id: row for row in known if row.id in twins}
+        if source.was_imported:
+            self._doubt_missing()
+        foreign = doubt_numbers(self._drafts, self._matches, {row.id: row.number for row in known})
+        self._told += filter(None, [foreign])
+        self._only_fills = source.was_imported or bool(foreign)
         self._give_numbers_up({plain_number(row.number): row.id for row in known if row.number})
         self._members = {
             index: party_id
@@ -111,12 +115,32 @@ class Work:
             if (party_id := self._merged(index, self._matches.doubts.get(index))) is not None
         }
         self._created = self._new_ones()
-        self._categories = _new_categories(unit.session, [self._drafts[index].values for index in self._created])
+        self._repeats = {
+            index: first
+            for index, first in self._matches.repeated.items()
+            if self._choice(index, self._matches.doubts[index]) is not Choice.CREATE
+        }
         self._dues = dues(unit.session, source.table, mapping.keys, today)
         self._settled = self._settle_dues()
+        for index, first in self._repeats.items():
+            complete(self._drafts[first], self._drafts[index])
         self._changes = self._compare(unit)
+        written = [self._drafts[index].values for index in self._created]
+        self._categories = _new_categories(unit.session, written + [each.values for each in self._changes.values()])
         self.notes: tuple[str, ...] = ()
         self.payments = 0
+
+    def _doubt_missing(self) -> None:
+        """Who stood in this very file and is no member was deleted since, or left out on purpose."""
+        reason = _("This line was in the file when it was imported before: it was left out then, or deleted since.")
+        for index in self._matches.open(self._drafts):
+            self._matches.doubts[index] = Doubt(twin=line_twin(self._drafts[index], 100), reason=reason, is_repeat=True)
+
+    @property
+    def merged(self) -> dict[str, int]:
+        """The members that the user said doubtful lines to be, by the marks of these lines."""
+        doubts = self._matches.doubts
+        return {mark_of(self._drafts[index]): party_id for index, party_id in self._members.items() if index in doubts}
 
     def _read_extra(self, fields: Sequence[ExtraField]) -> None:
         """Read what columns hold that are called like a field of the association's own as that field does."""
@@ -187,14 +211,18 @@ class Work:
     def _settle_dues(self) -> dict[int, Any]:
         """What lines tell of dues, by line; what becomes a payment is kept nowhere else."""
         table = self._source.table
-        lines = ((at, table.rows[at].cells, self._members.get(at, 0)) for at in (*self._members, *self._created))
-        found = dict(self._dues.compare(lines)) if self._dues else {}
+        if not self._dues:
+            return {}
+        firsts = {at: at for at in (*self._members, *self._created)}
+        firsts |= {at: first for at, first in self._repeats.items() if first in firsts}
+        lines = ((at, table.rows[at].cells, self._members.get(first, 0), first) for at, first in firsts.items())
+        found = dict(self._dues.compare(lines))
         if not self._mapping.records_dues:
             return {}
         for index, settled in found.items():
             extra = self._drafts[index].values.get(KEPT_AS_EXTRA, {})
             for at in settled.columns:
-                extra.pop(kept_title(table, at), None)
+                extra.pop(self._mapping.kept_title(table, at), None)
             for warning in settled.warnings:
                 self._drafts[index].tell(warning)
         return found
@@ -202,22 +230,19 @@ class Work:
     def _compare(self, unit: ReadUnit) -> dict[int, Change]:
         current: dict[int, Current] = current_members(unit.session, set(self._members.values()), self._today)
         how: dict[str, Any] = {"with_roles": "contact.1.roles" in self._mapping.keys}
-        how["only_fills"] = self._source.was_imported
-        doubts = self._matches.doubts
-        changes = {
-            index: compare(self._drafts[index], current[party_id], self._today, keeps_name=index in doubts, **how)
-            for index, party_id in self._members.items()
-            if party_id in current
-        }
-        told = {index: change for index, change in changes.items() if change.differences}
-        ids = {change.current.party_id for change in told.values()}
-        ids |= {row.person_id for change in told.values() for row, _edits in change.contacts}
-        if typed := corrected(unit.session, ids):
-            for index, change in told.items():
-                how["keeps_name"] = index in doubts
-                changes[index] = compare(self._drafts[index], change.current, self._today, corrected=typed, **how)
-        for index in changes.keys() & self._settled.keys():
-            changes[index].differences += self._settled[index].payments
+        how["hands"] = self._hands
+        how["reaches_contacts"] = reaches_contacts(self._mapping.keys)
+        otherwise = self._matches.doubts.keys() | self._matches.called_otherwise
+        changes = {}
+        for index, party_id in self._members.items():
+            draft = self._drafts[index]
+            # Of a line that is surely a member, « merge » says that what the list says anew is right.
+            is_right = index in self._matches.known and self._choices.get(draft.line) is Choice.MERGE
+            told = how | {"only_fills": self._only_fills and not is_right, "is_right": is_right}
+            changes[index] = compare(draft, current[party_id], self._today, keeps_name=index in otherwise, **told)
+        for index, settled in self._settled.items():
+            if change := changes.get(self._repeats.get(index, index)):
+                change.differences += settled.payments
         return changes
 
     def report(self, *, is_written: bool) -> ImportReport:
@@ -278,6 +303,7 @@ class Work:
         draft = self._drafts[index]
         doubt = self._matches.doubts.get(index)
         change = self._changes.get(index)
+        is_right = index in self._matches.known and self._choices.get(draft.line) is Choice.MERGE
         return ImportLine(
             line=draft.line,
             name=draft.name,
@@ -286,17 +312,26 @@ class Work:
             reasons=draft.reasons if doubt is None else (doubt.reason,),
             warnings=draft.warnings + (tuple(change.warnings) if change else ()),
             compare=(lambda: change.differences) if change else partial(self._of_new, index),
-            twin=doubt.twin if doubt else None,
-            choice=self._choice(index, doubt),
+            twin=self._twin(draft, doubt.twin) if doubt else None,
+            choice=Choice.MERGE if is_right else self._choice(index, doubt),
             done=draft.done,
+            is_asked=doubt is not None and index not in self._matches.repeated and draft.line not in self._choices,
+            is_held=is_right or bool(change and change.is_held and doubt is None),
+            may_be_member=draft.may_be_member,
         )
 
+    def _twin(self, draft: Draft, twin: Twin) -> Twin:
+        row = self._twins.get(twin.party_id or 0)
+        return twin if row is None else replace(twin, signs=tuple(signs_of(draft.values, row._asdict())))
+
     def _of_new(self, index: int) -> Sequence[Difference]:
-        payments = self._settled[index].payments if index in self._settled else ()
+        lines = (index, *(at for at, first in self._repeats.items() if first == index))
+        payments = [each for at in lines if at in self._settled for each in self._settled[at].payments]
         return [*new_member(self._drafts[index], self._today), *payments]
 
     def write(self, unit: WriteUnit) -> None:
         """Write the new members, then the changes. Raises ``Cancelled``."""
+        add_own_fields(unit, self._mapping.own.values())
         drafts = [self._drafts[index] for index in self._created]
         created = [draft.values for draft in drafts]
         changes = [change for change in self._changes.values() if change.differences]
@@ -310,7 +345,8 @@ class Work:
         unknown = sorted(set(tie_to_groups(unit, named)))
         self.notes = tuple(_("No member is called “{name}”: the group is left empty.", name=name) for name in unknown)
         if self._settled:
-            self._record_dues(unit, self._members | dict(zip(self._created, ids, strict=True)))
+            parties = self._members | dict(zip(self._created, ids, strict=True))
+            self._record_dues(unit, parties | {at: parties[one] for at, one in self._repeats.items() if one in parties})
 
     def _record_dues(self, unit: WriteUnit, parties: dict[int, int]) -> None:
         """Record the payments; what cannot be one stays on the record as it is written."""
@@ -319,7 +355,8 @@ class Work:
         table = self._source.table
         for index in left:
             party, cells = unit.get(Party, parties[index]), table.rows[index].cells
-            party.extra = party.extra | {kept_title(table, at): cells[at] for at in self._settled[index].columns}
+            said = {self._mapping.kept_title(table, at): cells[at] for at in self._settled[index].columns}
+            party.extra = party.extra | said
         if left:
             names = [self._drafts[index].name for index in left]
             shown = enumeration(names if len(names) <= _NAMED else [*names[:_NAMED], "…"])
@@ -332,33 +369,12 @@ class Work:
             )
 
 
-def _nameless(table: Table) -> NothingToRead:
-    titles = ", ".join(f"« {header} »" for header in table.headers[:8] if header)
-    return NothingToRead(
-        N_("No column of this file tells the members’ names. Say which one does (columns: {columns})."), columns=titles
-    )
-
-
 def _new_categories(session: Session, created: Sequence[Dictionary[str, Any]]) -> list[str]:
     """The categories that the members of a list bring along, beside those that the association has."""
     names = dict.fromkeys(values["category"] for values in created if values.get("category"))
     known = set(map(group_key, session.scalars(select(Category.name)))) if names else ()
     wanted = {group_key(name): name for name in reversed(names)} if known else {}
     return sorted(name for key, name in wanted.items() if key not in known)
-
-
-def _refuse_participants(table: Table) -> None:
-    """Tickets are sold to anybody: a vote is not among what they give."""
-    named = ((header, set(folded_words(header))) for header in table.headers)
-    ticket = next((header for header, words in named if words & _TICKETS and words <= _OF_TICKETS), None)
-    if ticket is not None:
-        raise AnotherList(
-            N_(
-                "This is a list of people registered for an event, not of members: register them in the event. If "
-                "they are members all the same, delete the column “{column}” first."
-            ),
-            column=ticket,
-        )
 
 
 def _territory(session: Session) -> Territory:

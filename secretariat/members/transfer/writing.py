@@ -11,13 +11,14 @@ from typing import Any
 from secretariat.association.rules import Territory
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
-from secretariat.base.text import bare, group_key
+from secretariat.base.text import bare, fold, group_key
 from secretariat.members.changes.editing import edit_party, present_membership, set_headcount, set_roles
 from secretariat.members.changes.insertion import DEFAULTS, insert_lines, numbered
 from secretariat.members.changes.persons import contact_row, known_persons, person_key, person_row
 from secretariat.members.changes.states import move_state
 from secretariat.members.commands import EditMember, NewAddress, NewContact
-from secretariat.members.records import Category, College, Contact, Membership, Party
+from secretariat.members.reads.own_fields import extra_fields
+from secretariat.members.records import Category, College, Contact, Membership, OwnField, Party
 from secretariat.members.rules import AddressKind
 from secretariat.members.rules.facts import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.members.transfer.assembly import Draft
@@ -60,6 +61,15 @@ class Groups:
         if default is None:
             default = unit.add(Category(name=_("Member"), position=0)).id
         return cls(ids, colleges, {}, default)
+
+
+def add_own_fields(unit: WriteUnit, names: Iterable[str]) -> None:
+    """Make the fields of the association's own that columns were said to fill, where it has none of that name."""
+    there = {fold(each.title) for each in extra_fields(unit.session)}
+    for name in names:
+        if fold(name) not in there:
+            there.add(fold(name))
+            unit.add(OwnField(name=name, position=len(there)))
 
 
 def create(unit: WriteUnit, drafts: Sequence[Draft], groups: Groups, today: date, progress: Progress) -> list[int]:

@@ -24,8 +24,9 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.base.i18n import _, ngettext
+from secretariat.base.text import fold
 from secretariat.interchange.tables import Table
-from secretariat.members.transfer.fields import BY_KEY, FIELDS, OFFERED_CONTACTS
+from secretariat.members.transfer.fields import BY_KEY, FIELDS, KEPT_AS_EXTRA, OFFERED_CONTACTS
 from secretariat.members.transfer.mapping import Mapping, column_title
 from secretariat.members.transfer.rows import Source
 from secretariat.ui import theme
@@ -36,6 +37,7 @@ from secretariat.ui.widgets.panels import Panel
 
 SHOWN_ROWS = 20
 _WIDTH = 190
+_OWN = "own:"  # before the title of a field of the association's own
 _ENCODINGS = ("utf-8", "cp1252", "cp850", "utf-16")
 _DELIMITERS = (";", ",", "\t", "|")
 
@@ -76,26 +78,32 @@ class FieldCombo(QComboBox):
         painter.end()
 
 
-def _choices(parent: QWidget, keys: Sequence[str]) -> QStandardItemModel:
-    """Every field under its group; the groups cannot be chosen. As many contacts as ``keys`` need."""
+def _choices(parent: QWidget, keys: Sequence[str], own: Sequence[str]) -> QStandardItemModel:
+    """Every field under its group, the association's ``own`` first. As many contacts as ``keys`` need."""
     contacts = max([OFFERED_CONTACTS, *(BY_KEY[key].number for key in keys if key)])
     model = QStandardItemModel(parent)
-    nothing = QStandardItem(_("— not imported —"))
-    nothing.setData("", Qt.ItemDataRole.UserRole)
-    model.appendRow(nothing)
+
+    def add(text: str, key: str | None) -> None:
+        item = QStandardItem(text)
+        item.setData(key, Qt.ItemDataRole.UserRole)
+        item.setEnabled(key is not None)
+        model.appendRow(item)
+
+    add(_("— not imported —"), "")
+    add(BY_KEY[KEPT_AS_EXTRA].label, KEPT_AS_EXTRA)
+    add(_("Fields of the association"), None)
+    add(_("New field, called like the column"), _OWN)
+    for name in own:
+        add(name, _OWN + name)
     group = ""
     for field in FIELDS:
-        if field.number > contacts:
+        if field.number > contacts or field.key == KEPT_AS_EXTRA:
             continue
         title = _(field.group, number=field.number) if field.number else _(field.group)
         if title != group:
             group = title
-            heading = QStandardItem(title)
-            heading.setEnabled(False)
-            model.appendRow(heading)
-        item = QStandardItem(field.label)
-        item.setData(field.key, Qt.ItemDataRole.UserRole)
-        model.appendRow(item)
+            add(title, None)
+        add(field.label, field.key)
     return model
 
 
@@ -236,11 +244,11 @@ class ColumnsStep(QWidget):
         look = theme.current()
         self._combos = []
         self._options.deleteLater()
-        self._options = _choices(self, self._mapping.keys)
+        self._options = _choices(self, self._mapping.keys, self._own)
         for position in range(len(table.headers)):
             combo = FieldCombo(self._options, _("Field of the column “{column}”", column=column_title(table, position)))
             combo.setFixedWidth(look.px(_WIDTH) - 8)
-            combo.choose(self._mapping.keys[position])
+            combo.choose(self._shown(position))
             combo.activated.connect(lambda _index, at=position: self._chosen(at))
             self._combos.append(combo)
             fill(self._field_row, combo, 8)
@@ -289,10 +297,28 @@ class ColumnsStep(QWidget):
             self._combos[0].setFocus()
 
     def _chosen(self, position: int) -> None:
-        self._mapping = self._mapping.replaced(position, self._combos[position].key())
-        for combo, key in zip(self._combos, self._mapping.keys, strict=True):
-            combo.choose(key)
+        assert self._source is not None
+        key, own = self._combos[position].key(), ""
+        if key.startswith(_OWN):
+            title = self._mapping.replaced(position, KEPT_AS_EXTRA).kept_title(self._source.table, position)
+            key, own = KEPT_AS_EXTRA, key.removeprefix(_OWN) or title
+        self._mapping = self._mapping.replaced(position, key, own)
+        for at, combo in enumerate(self._combos):
+            combo.choose(self._shown(at))
         self.mapping_changed.emit()
+
+    @property
+    def _own(self) -> tuple[str, ...]:
+        return self._source.own_fields if self._source is not None else ()
+
+    def _shown(self, position: int) -> str:
+        """What the choice of a column shows: a field of the association's own takes a column that is called like it."""
+        key = self._mapping.keys[position]
+        if key != KEPT_AS_EXTRA or self._source is None:
+            return key
+        title = fold(self._mapping.kept_title(self._source.table, position))
+        new = _OWN if position in self._mapping.own else key
+        return next((_OWN + name for name in self._own if fold(name) == title), new)
 
     def count(self) -> str:
         """« 184 lignes, 12 colonnes importées »."""

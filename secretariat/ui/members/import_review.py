@@ -6,31 +6,33 @@ from collections import Counter
 from collections.abc import Mapping as Dictionary
 from dataclasses import dataclass, replace
 from functools import partial
-from textwrap import fill
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QShortcut
-from PySide6.QtWidgets import QButtonGroup, QRadioButton, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.base.i18n import _
+from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.members.transfer.rows import STATUS_LABELS, Choice, ImportLine, ImportReport, LineStatus
 from secretariat.ui import theme
-from secretariat.ui.widgets.basics import KeyCap, boxed, button, clear, column, label, row
+from secretariat.ui.members.import_line import LinePanel
+from secretariat.ui.widgets.basics import KeyCap, button, column, label, line, row
 from secretariat.ui.widgets.chips import ChipBar
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.notices import ResultStrip
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.panels import Panel, ScrollColumn, framed
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 
 ALL = "all"
-_LONGEST = 38
-"""Letters on one line of a choice: a button does not break its text by itself."""
+_NAMED = 5
+_NOBODY = "nobody"  # the chip of titles and totals
+_KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, figures need the shift key
 _TONES = {
     LineStatus.NEW: ("ok", "done"),
     LineStatus.CHANGED: ("info", "part"),
     LineStatus.UNCHANGED: ("neutral", "none"),
-    LineStatus.DOUBTFUL: ("warn", "wait"),
+    LineStatus.DOUBTFUL: ("warn", "act"),
     LineStatus.REFUSED: ("bad", "act"),
 }
 
@@ -46,12 +48,12 @@ class LineRow:
 def _columns() -> tuple[Column, ...]:
     return (
         Column(key="line", title=lambda: _("Line"), text=lambda row: str(row.id), sort=lambda row: row.id,
-               width=72, kind="number"),
+               width=64, kind="number"),
         Column(key="name", title=lambda: _("Name"), text=lambda row: row.line.name or "—", kind="two_lines",
-               second=lambda row: row.line.place, width=230, stretch=2),
+               second=lambda row: row.line.place, width=200, stretch=2),
         Column(key="status", title=lambda: _("What will be done"), text=lambda row: done_with(row.line), kind="pill",
-               tone=lambda row: _look(row.line)[0], sign=lambda row: _look(row.line)[1], width=190),
-        Column(key="detail", title=lambda: _("Detail"), text=lambda row: _detail(row.line), kind="muted", width=260,
+               tone=lambda row: _look(row.line)[0], sign=lambda row: _look(row.line)[1], width=150),
+        Column(key="detail", title=lambda: _("Detail"), text=lambda row: _detail(row.line), kind="muted", width=220,
                stretch=5, tip=lambda row: row.line.summary),
     )  # fmt: skip
 
@@ -64,9 +66,9 @@ def _detail(line: ImportLine) -> str:
     return " · ".join((*line.warnings, *told))
 
 
-def _status(line: ImportLine) -> LineStatus:
+def _chip(line: ImportLine) -> str:
     """Under which chip a line stands: a title or a total of the list is nobody who was refused."""
-    return LineStatus.UNCHANGED if line.done else line.status
+    return _NOBODY if line.done and line.status is LineStatus.REFUSED else str(line.status)
 
 
 def _group(row: LineRow) -> tuple[int, str]:
@@ -74,9 +76,9 @@ def _group(row: LineRow) -> tuple[int, str]:
     line = row.line
     if line.status is LineStatus.DOUBTFUL:
         return 0, _("To decide")
-    if _status(line) is LineStatus.REFUSED:
+    if _chip(line) == LineStatus.REFUSED:
         return 1, _("To correct in the list")
-    if line.warnings and line.status in (LineStatus.NEW, LineStatus.CHANGED):
+    if line.is_held or (line.warnings and line.status in (LineStatus.NEW, LineStatus.CHANGED)):
         return 2, _("To look at")
     if line.status is LineStatus.CHANGED:
         return 3, _("Changed")
@@ -85,6 +87,8 @@ def _group(row: LineRow) -> tuple[int, str]:
 
 def done_with(line: ImportLine) -> str:
     """The words of the pill: for a doubtful line, what was chosen."""
+    if line.is_asked:
+        return _("To be chosen")
     if line.done or line.choice is Choice.SKIP:
         return line.done or _("Line left out")
     if line.status is LineStatus.DOUBTFUL:
@@ -99,13 +103,24 @@ def done_with(line: ImportLine) -> str:
 
 def _look(line: ImportLine) -> tuple[str, str]:
     is_left = line.done or (line.choice is Choice.SKIP and line.status is not LineStatus.DOUBTFUL)
+    if line.status is LineStatus.DOUBTFUL and not line.is_asked:
+        chosen = {Choice.CREATE: LineStatus.NEW, Choice.MERGE: LineStatus.CHANGED, Choice.SKIP: LineStatus.UNCHANGED}
+        return _TONES[chosen[line.choice]]
     return _TONES[LineStatus.UNCHANGED if is_left else line.status]
+
+
+def _kept_aside(report: ImportReport) -> str:
+    """Which columns have no field, and where they are given one."""
+    titles = [title for title, field in report.columns if field == BY_KEY[KEPT_AS_EXTRA].label]
+    named = ", ".join(titles[:_NAMED]) + ("…" if len(titles) > _NAMED else "")
+    return _("Kept as other information: {columns}. “Columns” gives them a field.", columns=named) if titles else ""
 
 
 class ReviewStep(QWidget):
     """Chips with counts, the lines, and what there is to say of the chosen one."""
 
     choices_changed = Signal()
+    all_changed = Signal()  # by a choice: every line is to be read again
     dues_answered = Signal(bool)
     deciding = Signal(int)  # a line, of which what becomes of it is to be read
 
@@ -114,10 +129,11 @@ class ReviewStep(QWidget):
         self.report: ImportReport | None = None
         self._choices: dict[int, Choice] = {}
         self.notes = ResultStrip("info")
-        self.chips = ChipBar()
+        self.chips = ChipBar(wraps=True)
         self.chips.add_state(ALL, _("All"), 0, checked=True)
         for status in LineStatus:
             self.chips.add_state(str(status), _(STATUS_LABELS[status]), 0)
+        self.chips.add_state(_NOBODY, _("Titles and totals"), 0)
         self.model = RowsModel(_columns(), group=_group, parent=self)
         self.view = RowsView(self.model, row_height=46, name=_("Lines of the file"))
         self.panel = LinePanel()
@@ -126,14 +142,16 @@ class ReviewStep(QWidget):
         right.setMaximumWidth(theme.current().px(376))
         self.question = DuesQuestion()
         self.question.answered.connect(self.dues_answered)
-        body = row((column((self.view, 1), self.question), 2), (right, 1), spacing=16)
-        self.setLayout(column(self.notes, row(self.chips, None), (body, 1), spacing=12, margins=(0, 8, 0, 0)))
+        left = column(self.notes, self.chips, (framed(self.view), 1), self.question, spacing=10)
+        self.setLayout(row((left, 2), line(vertical=True), (right, 1), spacing=14, margins=(0, 8, 0, 0)))
         self.chips.chosen.connect(self._filter)
         self.view.current_changed.connect(self._show_line)
         self.panel.chosen.connect(self._choose)
-        for key, choice in enumerate(Choice, start=1):
-            shortcut = QShortcut(QKeySequence(str(key)), self, autoRepeat=False)  # held down, it would decide of all
-            shortcut.activated.connect(partial(self._decide, choice))
+        self.view.activated_row.connect(self._enter)
+        for card, keys in enumerate(_KEYS):
+            for key in keys:
+                shortcut = QShortcut(QKeySequence(key), self, autoRepeat=False)  # held down, it would decide of all
+                shortcut.activated.connect(partial(self._decide, card))
 
     def show_report(
         self, report: ImportReport, choices: Dictionary[int, Choice] | None = None, answer: bool | None = None
@@ -145,10 +163,14 @@ class ReviewStep(QWidget):
         before = self.view.current_row()
         self.report, self._choices = report, dict(choices or {})
         self.question.ask(report.question, answer)
-        self.notes.set_result("info", report.notes[0] if report.notes else "", " ".join(report.notes[1:]))
-        counts = Counter(map(_status, report.lines))
-        self.chips.set_counts({ALL: len(report.lines), **{str(status): counts[status] for status in LineStatus}})
-        self.model.replace([LineRow(id=line.line, line=line) for line in report.lines])
+        notes = (*report.notes, *filter(None, [_kept_aside(report)]))
+        self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
+        counts = Counter(map(_chip, report.lines))
+        kinds = (*map(str, LineStatus), _NOBODY)
+        self.chips.set_counts({ALL: len(report.lines), **{kind: counts[kind] for kind in kinds}})
+        for kind in kinds:
+            self.chips.chip(kind).setVisible(counts[kind] > 0)
+        self.model.replace([LineRow(id=each.line, line=each) for each in report.lines])
         self.chips.choose(ALL)
         if rows := self.model.shown_rows():
             self.view.select_id(rows[0].id)
@@ -157,42 +179,57 @@ class ReviewStep(QWidget):
 
     def take_focus(self) -> None:
         """Begin with the question, when it waits for an answer."""
-        is_asked = self.question.isVisibleTo(self) and self.question.is_open
-        (self.question.buttons[True] if is_asked else self.view).setFocus()
+        (self.question.buttons[True] if self.waits else self.view).setFocus()
+
+    @property
+    def waits(self) -> bool:
+        """Whether the question about dues has no answer yet."""
+        return self.question.isVisibleTo(self) and self.question.is_open
 
     def choices(self) -> Dictionary[int, Choice]:
         """What the user decided of doubtful lines, by line."""
         return dict(self._choices)
 
+    def undecided(self) -> list[int]:
+        """The doubtful lines of which nobody chose what they are: they are not imported."""
+        return [each.id for each in self.model.rows if each.line.is_asked]
+
     def written_count(self) -> int:
         """How many members the import creates or changes, as decided."""
-        return sum(1 for each in self.model.rows if each.line.is_written)
+        return sum(1 for each in self.model.rows if each.line.is_written and not each.line.is_asked)
 
     def _filter(self, key: str) -> None:
-        self.model.set_filter("status", None if key == ALL else lambda row: str(_status(row.line)) == key)
+        self.model.set_filter("status", None if key == ALL else lambda row: _chip(row.line) == key)
 
     def _show_line(self, row: LineRow | None) -> None:
         self.panel.show_line(row.line if row is not None else None)
 
     def _choose(self, choice: Choice) -> None:
         row = self.view.current_row()
-        if row is None or row.line.choice is choice:
+        if row is None or (row.line.choice is choice and not row.line.is_asked and not row.line.may_be_member):
             return
         self._choices[row.id] = choice
-        self._replace(replace(row.line, choice=choice, compare=tuple))
+        if row.line.may_be_member:  # the lines below it may be others too
+            self.all_changed.emit()
+            return
+        self._replace(replace(row.line, choice=choice, compare=tuple, is_asked=False))
         self.choices_changed.emit()
         self.deciding.emit(row.id)
 
-    def _decide(self, choice: Choice) -> None:
-        """A key decides of a doubtful line and goes to the next one that nobody decided of."""
-        row = self.view.current_row()
-        if row is None or not self.panel.buttons[choice].isVisible():
+    def _decide(self, card: int) -> None:
+        """A key decides of a line and goes to the next one that nobody decided of."""
+        if self.view.current_row() is None or card >= len(self.panel.offers):
             return
-        self._choices.setdefault(row.id, choice)
-        self._choose(choice)
-        waiting = (each for each in self.model.shown_rows() if each.line.status is LineStatus.DOUBTFUL)
-        if following := next((each for each in waiting if each.id not in self._choices), None):
+        self._choose(self.panel.offers[card])
+        if following := next((each for each in self.model.shown_rows() if each.line.is_asked), None):
             self.view.select_id(following.id)
+
+    def _enter(self, row: LineRow) -> None:
+        """Entrée takes the first card of a line that is asked about; elsewhere it goes to the question that waits."""
+        if row.line.is_asked:
+            self._decide(0)
+        else:
+            self.take_focus()
 
     def show_decided(self, line: ImportLine) -> None:
         """Show what becomes of a line, unless the user chose otherwise meanwhile."""
@@ -224,14 +261,16 @@ class DuesQuestion(Panel):
         }
         self._caps = {True: KeyCap("Return"), False: KeyCap("Delete")}
         parts = [part for answer, made in self.buttons.items() for part in (made, self._caps[answer])]
-        self.add(row((self.text, 1), *parts))
+        self.source = label("", "small", wrap=True)
+        self.add(row((column(self.text, self.source, spacing=2), 1), *parts))
 
     def ask(self, question: str, answer: bool | None) -> None:
         """Show the question, or what was answered and the other answer; nothing without a question."""
         self.is_open = answer is None
         told = {None: question, True: _("What the list says was paid is recorded with the import."),
                 False: _("What the list says was paid stays written on the records.")}  # fmt: skip
-        self.text.setText(told[answer])
+        self.text.setText(told[answer].partition("\n")[0])
+        self.source.setText(question.partition("\n")[2])
         for each, made in self.buttons.items():
             made.setVisible(each is not answer)
             self._caps[each].setVisible(self.is_open)
@@ -242,67 +281,3 @@ class DuesQuestion(Panel):
             self.answered.emit(False)
         else:
             super().keyPressEvent(event)
-
-
-class LinePanel(Panel):
-    """One line: why it is refused or doubtful, what it gives field by field, what was read otherwise than written."""
-
-    chosen = Signal(object)
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__("card", margins=(16,), spacing=10, parent=parent)
-        self.name = label("", "sub", wrap=True)
-        self.place = label("", "small", wrap=True)
-        self.reason = ResultStrip("warn")
-        self.group = QButtonGroup(self)
-        self.buttons: dict[Choice, QRadioButton] = {}
-        self.add(self.name, self.place, self.reason)
-        for choice in (Choice.CREATE, Choice.MERGE, Choice.SKIP):
-            made = QRadioButton()
-            self.buttons[choice] = made
-            self.group.addButton(made)
-            made.clicked.connect(lambda _checked=False, chosen=choice: self.chosen.emit(chosen))
-            self.add(made)
-        self._texts = QWidget()
-        self._list = column(spacing=10)
-        self._texts.setLayout(self._list)
-        self.add(self._texts, None)
-        self.show_line(None)
-
-    def show_line(self, line: ImportLine | None) -> None:
-        """Show another line, or that there is none."""
-        clear(self._list)
-        self.name.setText(_("Choose a line") if line is None else line.name or _("Line {line}", line=line.line))
-        self.place.setText("" if line is None else line.place)
-        self.place.setVisible(bool(self.place.text()))
-        is_refused = line is not None and line.status is LineStatus.REFUSED
-        reasons = line.reasons if line is not None and (is_refused or line.twin is not None) else ()
-        self.reason.set_result("bad" if is_refused else "warn", " ".join(reasons))
-        self._show_choices(line)
-        if line is None:
-            return
-        for each in line.differences:
-            self._add(each.label, each.after, _("before: {value}", value=each.before) if each.before else "")
-        for text in line.warnings:
-            self._add(_("To look at"), text)
-
-    def _show_choices(self, line: ImportLine | None) -> None:
-        twin = line.twin if line is not None else None
-        texts = {Choice.CREATE: "", Choice.MERGE: "", Choice.SKIP: ""}
-        if line is not None and (line.is_written or line.choice is Choice.SKIP):
-            texts[Choice.CREATE], texts[Choice.SKIP] = _("Import this line"), _("Leave this line out")
-        if twin is not None:
-            texts[Choice.CREATE] = _("Create another member")
-            if twin.party_id is not None:
-                texts[Choice.MERGE] = _("Merge with “{name}”", name=twin.name)
-        for key, (choice, made) in enumerate(self.buttons.items(), start=1):
-            made.setText(fill(f"{key} · {texts[choice]}", _LONGEST) if texts[choice] else "")
-            made.setVisible(bool(texts[choice]))
-            made.setChecked(line is not None and line.choice is choice)
-            # Tab comes to what is chosen, the arrows go on from there.
-            made.setFocusPolicy(Qt.FocusPolicy.StrongFocus if made.isChecked() else Qt.FocusPolicy.ClickFocus)
-
-    def _add(self, title: str, text: str, below: str = "") -> None:
-        texts = ((title, "caption"), (text, ""), (below, "small"))
-        said = [label(words, role, wrap=True) for words, role in texts if words]
-        self._list.addWidget(boxed(column(*said, spacing=2)))

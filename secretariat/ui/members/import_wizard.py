@@ -23,7 +23,7 @@ from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.jobs import Job
 from secretariat.ui.members.import_columns import ColumnsStep
 from secretariat.ui.members.import_review import ReviewStep
-from secretariat.ui.widgets.basics import KeyCap, button, column, fill, line, row
+from secretariat.ui.widgets.basics import KeyCap, button, column, fill, label, line, row
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import EmptyState, Panel
 from secretariat.ui.widgets.progress import JobBar
@@ -110,6 +110,8 @@ class ImportWizard(SheetDialog):
         self.footer.insertWidget(0, self.progress, 1)
         self.save = button(_("Save the report…"), "quiet", icon="download", on=self.save_report)
         self.footer.insertWidget(0, self.save)
+        self.waiting = label("", "small", tone="warn")
+        self.footer.addWidget(self.waiting)
         self.back = self.add_button(_("Back"), icon="left")
         self.leave = self.add_button(_("Cancel"))
         self.next: QPushButton = self.add_button(_("Continue"), "primary", icon="right", is_default=True)
@@ -128,7 +130,8 @@ class ImportWizard(SheetDialog):
             QShortcut(QKeySequence(keys), self, autoRepeat=False).activated.connect(call)
         self.columns_step.mapping_changed.connect(self._refresh)
         self.columns_step.reading_changed.connect(self._read_again)
-        self.review_step.choices_changed.connect(self._refresh)
+        self.review_step.choices_changed.connect(self._keep_choices)
+        self.review_step.all_changed.connect(lambda: self.check(self.review_step.choices()))
         self.review_step.deciding.connect(self._read_decided)
         self.review_step.dues_answered.connect(self._record_dues)
 
@@ -161,7 +164,19 @@ class ImportWizard(SheetDialog):
         """Go straight to the lines; where no column tells a name, the columns say so and ask for it."""
         self._show_columns(source)
         self.job = None
-        self.check()
+        kept = self.context.drafts.get(self._draft) or {}
+        self._decided = {int(line): Choice(choice) for line, choice in kept.items()}
+        self.check(self._decided)
+
+    @property
+    def _draft(self) -> str:
+        """Under which name what was chosen for a file outlives Échap."""
+        return f"import:{self.source.digest}:{self.source.table.sheet}" if self.source is not None else ""
+
+    def _keep_choices(self) -> None:
+        chosen = self.review_step.choices()
+        self.context.drafts.keep(self._draft, {str(line): str(choice) for line, choice in chosen.items()})
+        self._refresh()
 
     def _show_columns(self, source: Source) -> None:
         self.source, self._decided = source, {}
@@ -207,17 +222,30 @@ class ImportWizard(SheetDialog):
         source, imports = self.source, self._imports()
         if source is None:
             return
-        command = ImportMembers(source=source, mapping=self.columns_step.mapping(), choices=self.review_step.choices())
+        if self.review_step.waits:  # money is neither recorded nor left out unasked
+            self.problem.set_result("warn", _("Say first whether the payments are to be recorded."))
+            self.review_step.take_focus()
+            return
+        choices = dict.fromkeys(self.review_step.undecided(), Choice.SKIP) | dict(self.review_step.choices())
+        command = ImportMembers(source=source, mapping=self.columns_step.mapping(), choices=choices)
         self._run(lambda progress: imports.run(command, progress), self._written, _("Importing the members"))
 
     def _written(self, report: ImportReport) -> None:
+        self.context.drafts.forget(self._draft)
         self.accept()
-        for note in report.notes:
+        for note in (*report.notes, *filter(None, [self._left_out()])):
             # It covers the notice that takes the import back, and does so too; what the steps said already would only
             # be in its way.
             if note not in self._told:
                 self.context.notify(note, kind="warning", undo=True)
         self.context.go_to(Members())
+
+    def _left_out(self) -> str:
+        """What is said of the lines that nobody decided of."""
+        count = len(self.review_step.undecided())
+        return ngettext(
+            "{count} line to choose is not imported.", "{count} lines to choose are not imported.", count
+        ) if count else ""  # fmt: skip
 
     def go_on(self) -> None:
         """Do what the main button says."""
@@ -301,6 +329,7 @@ class ImportWizard(SheetDialog):
         is_free = self.job is None
         self.back.setVisible(step > FILE)
         self.back.setText(_("Columns") if step == REVIEW else _("Back"))
+        self.waiting.setText(self._left_out() if step == REVIEW and is_free else "")
         self.save.setVisible(step == REVIEW and is_free)
         self.back.setEnabled(is_free)
         self.steps.setEnabled(is_free)

@@ -1,0 +1,244 @@
+"""Lists that are kept by hand and come every month: nobody twice, nothing taken back, nobody's details to another."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+import xlsxwriter
+
+from secretariat.application import Application
+from secretariat.base.i18n import _
+from secretariat.directory.rules import STATUS_LABELS
+from secretariat.members.commands import EditMember
+from secretariat.members.rows import MemberDetail
+from secretariat.members.rules import PartyKind, State
+from secretariat.members.rules.refusals import AnotherList
+from secretariat.members.transfer.rows import Choice, ImportMembers, ImportReport
+from secretariat.members.transfer.words import are_computed, state_of
+from tests.services.import_files import counts, found, names
+
+
+class Office:
+    """An association into which lists are imported, one file each."""
+
+    def __init__(self, app: Application, folder: Path) -> None:
+        self.app, self._folder = found(app), folder
+
+    def take(self, *lines: str, choices: dict[int, Choice] | None = None, end: str = "\n") -> ImportReport:
+        path = self._folder / "liste.csv"
+        path.write_text("\n".join(lines) + end, encoding="utf-8")
+        source = self.app.imports.read_source(path)
+        return self.app.imports.run(ImportMembers(source=source, mapping=source.mapping, choices=choices or {}))
+
+    def __getitem__(self, name: str) -> MemberDetail:
+        (row,) = (row for row in self.app.directory.rows() if row.name == name)
+        return self.app.members.member(row.id)
+
+    def correct(self, name: str, /, **typed: Any) -> None:
+        self.app.members.edit_member(EditMember(party_id=self[name].id, version=None, **typed))
+
+    def state(self, name: str) -> State:
+        return next(row.state for row in self.app.directory.rows() if row.name == name)
+
+
+@pytest.fixture
+def office(app: Application, tmp_path: Path) -> Office:
+    return Office(app, tmp_path)
+
+
+PEOPLE = "Nom;Prénom;E-mail;Téléphone;Ville;Taille"
+JEAN, NEW = "Dupond;Jean;j@example.org;0545123401;Lyon;M", "Neuf;Zoé;;;Pau;S"
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        {"last_name": "Dupont"}, {"email": ""}, {"phone": ""}, {"extra": {"Taille": "XL"}}, {"extra": {}},
+        {"last_name": "Dupont", "email": "jean@example.org", "phone": "0545123499", "city": "Brest"},
+    ],
+    ids=str,
+)  # fmt: skip
+def test_what_was_corrected_or_erased_by_hand_stays_and_the_member_is_still_known(
+    office: Office, typed: dict[str, Any]
+) -> None:
+    office.take(PEOPLE, JEAN)
+    party_id = office["Jean Dupond"].id
+    office.correct("Jean Dupond", **typed)
+    before = office.app.members.member(party_id)
+    for lines in ((JEAN,), (JEAN, NEW)):
+        assert "doubtful" not in counts(office.take(PEOPLE, *lines))
+        assert office.app.members.member(party_id) == before
+    assert len(names(office.app)) == 2
+
+
+def test_who_a_line_was_said_to_be_is_remembered(office: Office) -> None:
+    office.take("Nom;Prénom;Ville", "Dupont;Jean;Lyon")
+    assert counts(office.take("Nom;Prénom;Ville", "Dupond;Jean;Lyon", choices={2: Choice.MERGE})) == {"doubtful": 1}
+    assert counts(office.take(PEOPLE, JEAN, NEW)) == {"changed": 1, "new": 1}
+    assert office["Jean Dupont"].email == "j@example.org"
+
+
+def test_an_older_file_that_comes_again_takes_nothing_back(office: Office) -> None:
+    for town in ("Niort", "Pau", "Niort"):
+        report = office.take("Société;E-mail;Ville", f"Alpha;a@example.org;{town}")
+    assert (report.was_imported, office["Alpha"].city) == (True, "Pau")
+
+
+def test_who_was_left_out_of_a_file_does_not_come_in_with_it_again(office: Office) -> None:
+    office.take(PEOPLE, JEAN, NEW, choices={3: Choice.SKIP})
+    assert counts(office.take(PEOPLE, JEAN, NEW)) == {"unchanged": 1, "doubtful": 1}
+    assert names(office.app) == ["Jean Dupond"]
+
+
+@pytest.mark.parametrize(
+    ("headers", "first", "second", "status"),
+    [
+        ("Ville;Portable", "Niort;0612345601", "Lille;0612345602", "doubtful"),
+        ("E-mail;Né le", "m@example.org;01/02/1950", "m@example.org;03/04/2012", "doubtful"),
+        ("E-mail;Né le", "a@example.org;01/02/1950", "b@example.org;01/02/1950", "changed"),
+        ("E-mail;Portable", "a@example.org;0612345601", "b@example.org;0612345601", "changed"),
+    ],
+)
+def test_a_namesake_overwrites_nobody_and_a_birthday_or_a_mobile_tells_the_same_person(
+    office: Office, headers: str, first: str, second: str, status: str
+) -> None:
+    office.take(f"Nom;Prénom;{headers}", f"Martin;Jean;{first}")
+    assert counts(office.take(f"Nom;Prénom;{headers}", f"Martin;Jean;{second}")) == {status: 1}
+
+
+def test_a_family_that_shares_everything_is_not_asked_about(office: Office) -> None:
+    lines = (f"Aubert;{first};f@example.org;0545123401;Niort;" for first in ("Claire", "Marc", "Léo", "Léa"))
+    assert counts(office.take(PEOPLE, *lines)) == {"new": 4}
+
+
+@pytest.mark.parametrize("typed", ["MARTIN P.", "Sylvie Rou", "Mme Roux"])
+def test_a_name_typed_from_memory_is_asked_about(office: Office, typed: str) -> None:
+    office.take("Nom;Prénom;Ville", "Martin;Paul;Niort", "Roux;Sylvie;Niort")
+    assert counts(office.take("Nom et prénom;Taille", f"{typed};M")) == {"doubtful": 1}
+
+
+def test_a_firm_with_and_without_its_legal_form_is_one(office: Office) -> None:
+    office.take("Société;Contact;Ville", "SARL Boulons Réunis;Jean Vidal;Niort", "Boulons Réunis;Pierre Durand;")
+    assert [each.name for each in office["SARL Boulons Réunis"].contacts] == ["Jean Vidal", "Pierre Durand"]
+
+
+def test_a_new_contact_s_details_are_not_the_firm_s(office: Office) -> None:
+    office.take("Société;E-mail;Tél;Ville", "Tilleul;contact@tilleul.example;0545123401;Niort")
+    office.take("Société;Contact;E-mail;Tél", "Tilleul;Max Roy;stagiaire@example.org;")
+    firm = office["Tilleul"]
+    assert (firm.email, firm.contacts[0].email) == ("contact@tilleul.example", "stagiaire@example.org")
+    office.take("Société;Contact;E-mail;Tél;Ville", "Tilleul;Max Roy;accueil@tilleul.example;0612345601;Niort")
+    firm = office["Tilleul"]
+    assert (firm.email, firm.phone) == ("accueil@tilleul.example", "+33545123401")
+    assert firm.contacts[0].phone == "+33612345601"
+
+
+def test_a_line_that_repeats_another_gives_it_what_it_says_more(office: Office) -> None:
+    office.take("Nom;Prénom;Tél;Activité;Remarque", "Martin;Jean;;Judo;", "Martin;Jean;0612345601;Yoga;allergie")
+    jean = office["Jean Martin"]
+    assert (jean.phone, jean.extra) == ("+33612345601", {"Activité": "Judo"})
+    assert jean.notes.splitlines() == ["allergie", "Activité\u00a0: Yoga"]
+
+
+def test_two_columns_of_one_title_and_two_telephones_in_a_cell_are_both_kept(office: Office) -> None:
+    office.take("Société;Activité;Activité;Tél", "Alpha;Judo;Yoga;05 45 12 34 01, 05 45 12 34 02")
+    assert office["Alpha"].extra == {"Activité": "Judo", "Activité (2)": "Yoga"}
+    assert "05 45 12 34 02" in office["Alpha"].notes
+
+
+def test_who_moves_leaves_the_rest_of_the_old_address(office: Office) -> None:
+    headers = "Société;E-mail;Adresse;Complément;CP;Ville"
+    office.take(headers, "Alpha;a@example.org;1 rue A;Bât. C;69001;Lyon", "Beta;b@example.org;2 rue B;;69001;Lyon")
+    office.take(headers, "Alpha;a@example.org;8 route de Brest;;29000;Quimper", "Beta;b@example.org;;;;Paris")
+    assert (office["Alpha"].building, office["Beta"].postcode) == ("", "")
+
+
+def test_titles_speak_of_the_lines_below_them_and_totals_of_nobody(office: Office) -> None:
+    report = office.take(
+        "N°;Nom;Prénom;Adresse;Ville;Don", "ADULTES;;;;;", "17;Garcia;Inès;7 rue Bara;Niort;30",
+        "12;Garcia;Hugo;idem;;30", ";Sous-total Niort;;;;60", "ANCIENS MEMBRES;;;;;", "31;Moreau;Denis;;Pau;",
+        ";Total;3;;;", ";Reste à encaisser;;;;30",
+    )  # fmt: skip
+    assert names(office.app) == ["Hugo Garcia", "Inès Garcia", "Denis Moreau"]
+    assert all(line.done for line in report.lines if line.reasons)
+    hugo = office["Hugo Garcia"]
+    assert (hugo.street, hugo.city, hugo.extra["Section"]) == ("7 rue Bara", "Niort", "ADULTES")
+    assert hugo.membership is not None
+    assert hugo.membership.number == "12"
+    assert (office.state("Hugo Garcia"), office.state("Denis Moreau")) == (State.ACTIVE, State.RESIGNED)
+
+
+def test_a_title_changes_the_state_of_nobody_who_is_a_member(office: Office) -> None:
+    office.take("Nom;Prénom;Ville", "Moreau;Denis;Pau")
+    office.take("Nom;Prénom;Ville", "Adam;Lucie;Pau", "Cler;Tom;Pau", "Ont démissionné;;", "Moreau;Denis;Pau")
+    assert office.state("Denis Moreau") is State.ACTIVE
+
+
+def test_somebody_without_a_firm_in_a_list_of_firms_is_a_member_if_she_says_so(office: Office) -> None:
+    lines = ("Société;Contact;Fonction;Ville", "Alpha;Jean Vidal;Gérant;Niort", ";Yves Colin;retraité;Pau")
+    assert office.take(*lines, choices={3: Choice.CREATE}).to_create == 2
+    assert (office["Yves Colin"].kind, office["Yves Colin"].city) == (PartyKind.PERSON, "Pau")
+
+
+def test_firms_among_people_and_people_among_firms_are_told_by_their_names(office: Office) -> None:
+    office.take("Nom;Ville", "AUBERT Claire;Niort", "MARTIN Paul;Niort", "LE GALL Anne;Pau", "Boulangerie du Port;Pau")
+    office.take("Nom;CP", "Alpha;16000", "Mr Bricolage;17000", "M. et Mme Dupont;79000")
+    kinds = {row.name: row.kind for row in office.app.directory.rows() if row.kind is PartyKind.ORGANISATION}
+    assert sorted(kinds) == ["Alpha", "Boulangerie du Port", "Mr Bricolage"]
+
+
+def test_a_second_list_below_the_first_is_told_and_left_out(office: Office) -> None:
+    first = ("Nom;Prénom;Ville", "Aubert;Claire;Niort", "Martin;Paul;Lyon")
+    report = office.take(*first, "NOM;PRENOM;COMMUNE", "Roux;Eve;Pau", "Société;Contact;Téléphone", "Garage;Eve;0545")
+    assert names(office.app) == ["Claire Aubert", "Paul Martin", "Eve Roux"]
+    assert "ligne 6" in report.lines[-1].reasons[0]
+
+
+def test_the_line_in_which_a_file_stops_is_told_and_left_out(office: Office) -> None:
+    report = office.take("Nom;Prénom;Adresse;Ville", "Aubert;Claire;1 rue A;Niort", "Roux;Eve;14 av", end="")
+    assert names(office.app) == ["Claire Aubert"]
+    assert "ligne 3" in report.notes[0]
+
+
+def test_the_list_of_another_association_changes_neither_numbers_nor_categories(office: Office) -> None:
+    headers = "N° adhérent;Nom;Prénom;E-mail;Catégorie"
+    office.take(headers, "1;Aubert;Claire;c@example.org;Honneur")
+    report = office.take(headers, "457;Aubert;Claire;c@example.org;Judoka", "1;Roux;Eve;;", "900;Blanc;Luc;;")
+    assert "autre association" in report.notes[0]
+    assert ("1", "Honneur") in [(row.number, row.category) for row in office.app.directory.rows()]
+    assert sorted(row.number for row in office.app.directory.rows()) == ["1", "2", "3"]
+
+
+def test_a_statement_that_names_who_paid_is_a_statement(office: Office) -> None:
+    with pytest.raises(AnotherList, match="relevé"):
+        office.take("Date;Nom;Référence;Montant;Solde", "02/01/2027;EDF;F12;-45,00;955,00")
+
+
+def test_our_own_list_as_the_screen_shows_it_changes_nothing(office: Office) -> None:
+    office.take("Nom;Prénom;Ville", "Aubert;Claire;Niort")
+    headers = "N°;Organisation;Représentant;Ville;Statut;Cotisation 2027"
+    report = office.take(headers, "0001;Claire Aubert;;Niort;À régler;45 € à venir")
+    assert (counts(report), report.warnings) == ({"unchanged": 1}, 0)
+    assert all(state_of(_(word)) or are_computed([_(word)]) for word in STATUS_LABELS.values())
+
+
+def test_who_is_active_again_has_not_joined_that_day(office: Office) -> None:
+    for state in ("Suspendu", "Actif"):
+        office.take("Société;Statut", f"Alpha;{state}")
+    assert office.app.directory.rows()[0].joined_on is None
+
+
+def test_colours_and_comments_are_told_and_stripes_are_not(office: Office, tmp_path: Path) -> None:
+    with xlsxwriter.Workbook(str(tmp_path / "a.xlsx")) as book:
+        sheet = book.add_worksheet()
+        sheet.write_row(0, 0, ("Société", "Ville"), book.add_format({"bg_color": "#2746A6"}))
+        for at in range(1, 11):
+            looks = {"bg_color": "#EEEEEE"} if at % 2 else {}
+            looks |= {4: {"font_color": "#FF0000"}, 7: {"font_strikeout": True}}.get(at, {})
+            sheet.write_row(at, 0, (f"Société {at}", "Niort"), book.add_format(looks))
+        sheet.write_comment(2, 0, "décédé")
+    colours, comments = office.app.imports.import_file(tmp_path / "a.xlsx").notes
+    assert colours.endswith("lignes 5, 8.")
+    assert "commentaires" in comments
