@@ -7,10 +7,9 @@ from __future__ import annotations
 
 import hashlib
 import logging
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -19,12 +18,11 @@ from secretariat.base.collector import collector_paused
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
-from secretariat.interchange.long_lists import LONG, long_table
-from secretariat.interchange.shapes import Row, Table, UnreadableFile
+from secretariat.interchange.long_lists import LONG, long_table, rows_of
+from secretariat.interchange.shapes import Table, UnreadableFile
 from secretariat.interchange.statements.shapes import Question, Section, StatementFile, StatementLine, plain_day
 from secretariat.interchange.vcards import VCard, card_of
 
-_row: Callable[[tuple[int, tuple[str, ...]]], Row] = partial(tuple.__new__, Row)
 _LONG_S = 1_200
 _log = logging.getLogger(__name__)
 
@@ -60,7 +58,7 @@ def open_file(
         kind, about = next(answer)
         if kind == "cards":
             return ForeignFile(digest=digest, cards=tuple(card_of(plain) for block in answer for plain in block))
-        rows = [_row((line, tuple(cells))) for block in answer for line, cells in block]
+        rows = rows_of(answer)
     lists = {key: tuple(value) for key, value in about.items() if isinstance(value, list)}
     return ForeignFile(digest=digest, table=Table(**{**about, **lists, "rows": rows}))
 

@@ -3,52 +3,49 @@
 from __future__ import annotations
 
 import hashlib
-import marshal
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
-from tempfile import TemporaryFile
-from threading import Lock
 from typing import Any, overload
 
 from secretariat.base.apart import Apart, Perished
 from secretariat.base.databases import pieces_of
 from secretariat.base.errors import Refusal
 from secretariat.base.progress import Progress
+from secretariat.base.spool import Spool
 from secretariat.interchange.shapes import Row, Table
 
 LONG = 30_000_000
 """Bytes: what is shorter is read in one piece."""
 
-_PART = 8_000_000
+_PART = 4_000_000
+_BLOCK = 500  # rows
+_HELD = 3_000_000  # cells
 _row: Callable[[tuple[int, tuple[str, ...]]], Row] = partial(tuple.__new__, Row)
 
 
 class Shelf(Sequence[Row]):
-    """Rows that wait in a file without a name; only the block that was looked at last is in memory."""
+    """Rows that wait in a file without a name; only the first block and the one looked at last are in memory."""
 
     def __init__(self) -> None:
-        self._file = TemporaryFile()  # noqa: SIM115  # it lives as long as the rows
-        self._reading = Lock()
-        self._places: list[int] = []
+        self._blocks: Spool[list[Row]] = Spool()
         self._firsts: list[int] = []
         self._count = 0
+        self._top: list[Row] = []
         self._open: tuple[int, list[Row]] = (-1, [])
 
-    def put(self, rows: list[tuple[int, tuple[str, ...]]]) -> None:
-        """Add a block of rows; once one was looked at, none is added."""
-        self._places.append(self._file.tell())
+    def put(self, rows: list[Row]) -> None:
+        """Add a block of rows."""
+        self._top = self._top or rows
+        self._blocks[len(self._firsts)] = rows
         self._firsts.append(self._count)
         self._count += len(rows)
-        marshal.dump(rows, self._file)
 
     def _block(self, rank: int) -> list[Row]:
-        held, rows = self._open
+        held, rows = self._open if rank else (0, self._top)
         if held != rank:
-            with self._reading:
-                self._file.seek(self._places[rank])
-                rows = list(map(_row, marshal.load(self._file)))
+            rows = self._blocks[rank]
             self._open = rank, rows
         return rows
 
@@ -56,7 +53,7 @@ class Shelf(Sequence[Row]):
         return self._count
 
     def __iter__(self) -> Iterator[Row]:
-        for rank in range(len(self._places)):
+        for rank in range(len(self._firsts)):
             yield from self._block(rank)
 
     @overload
@@ -73,12 +70,26 @@ class Shelf(Sequence[Row]):
         return self._block(rank)[at - self._firsts[rank]]
 
 
+def rows_of(blocks: Iterable[Iterable[Any]], *, shelf: Shelf | None = None) -> Sequence[Row]:
+    """The rows that a process apart sends: on this shelf, or on one of their own as soon as they are very many."""
+    held: list[Row] = []
+    for block in blocks:
+        held += [_row((line, tuple(cells))) for line, cells in block]
+        if shelf is None and held and len(held) * len(held[0].cells) > _HELD:
+            shelf = Shelf()
+        if shelf is not None:
+            for start in range(0, len(held), _BLOCK):
+                shelf.put(held[start : start + _BLOCK])
+            held = []
+    return held if shelf is None else shelf
+
+
 def long_table(source: Path, progress: Progress | None, **how: Any) -> tuple[str, Table] | None:
     """The digest and the table of a long text, whose lines below the first part are all of one kind.
 
-    None when it is anything else, or when anything is to be said of it: then it is read in one piece.
+    None when it is anything else, or when a part has other columns: then it is read in one piece.
     """
-    digest, rows, above = hashlib.sha256(), Shelf(), 0
+    digest, rows = hashlib.sha256(), Shelf()
     about: dict[str, Any] = {}
     with Apart() as process:
         try:
@@ -86,21 +97,17 @@ def long_table(source: Path, progress: Progress | None, **how: Any) -> tuple[str
                 digest.update(part)
                 answer = process.ask("secretariat.interchange.tables:parts", part, progress=progress, **how)
                 kind, told = next(answer)
-                if kind != "table" or told["format"] != "csv" or (about and _differs(told, about)):
+                if kind != "table" or told["format"] != "csv" or (about and told["headers"] != about["headers"]):
                     return None
-                for block in answer:
-                    rows.put([(line + above, tuple(cells)) for line, cells in block])
-                above += part.count(b"\n")
+                rows_of(answer, shelf=rows)
                 about = about or told
+                about["warnings"] = list(dict.fromkeys((*about["warnings"], *told["warnings"])))
                 how |= {name: about[name] for name in ("encoding", "delimiter", "headers")}
+                how["above"] = how.get("above", 0) + part.count(b"\n")
         except (Refusal, Perished):
             return None
     lists = {name: tuple(value) for name, value in about.items() if isinstance(value, list)}
     return digest.hexdigest(), Table(**{**about, **lists, "rows": rows})
-
-
-def _differs(told: dict[str, Any], about: dict[str, Any]) -> bool:
-    return bool(told["warnings"]) or told["headers"] != about["headers"]
 
 
 def _parts(pieces: Iterable[bytes]) -> Iterator[bytes]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import NamedTuple
 
 from secretariat.base.errors import Refusal
@@ -20,7 +21,7 @@ class Row(NamedTuple):
     cells: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class Table:
     """A table as the file holds it; every row has as many cells as there are headers.
 
@@ -42,3 +43,20 @@ class Table:
     preamble_count: int
     warnings: tuple[str, ...]
     title: str = ""
+
+    @property
+    def is_long(self) -> bool:
+        """Whether the rows are too many to be held in memory: what is made of them should not be either."""
+        return not isinstance(self.rows, list | tuple)
+
+    @cached_property
+    def first_filled(self) -> dict[int, Row]:
+        """The first row that fills each column, by position; empty columns have none."""
+        found: dict[int, Row] = {}
+        empty = list(range(len(self.headers)))
+        for row in self.rows:
+            if any(map(row.cells.__getitem__, empty)):
+                found |= {at: row for at in empty if row.cells[at]}
+                if not (empty := [at for at in empty if at not in found]):
+                    break
+        return found

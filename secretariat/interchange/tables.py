@@ -52,12 +52,13 @@ def read_table(
     sheet: str | None = None,
     has_header: bool | None = None,
     headers: Sequence[str] = (),
+    above: int = 0,
 ) -> Table:
     """Read a table, told by its content, never by its extension; ``file_name`` only serves the sentences.
 
     ``encoding``, ``delimiter``, ``sheet`` and ``has_header`` impose what is otherwise found out; the rows of a part of
-    a list stand below its ``headers``. Empty rows are left out, the others keep their line. Raises
-    :class:`UnreadableFile` for a wrong or broken file and :class:`EnvironmentFault` when the disk does not give it.
+    a list stand below its ``headers`` and so many lines ``above``. Empty rows are left out, the others keep their line.
+    Raises :class:`UnreadableFile` for a wrong or broken file, :class:`EnvironmentFault` when the disk does not give it.
     """
     if isinstance(source, Path):
         file_name = file_name or source.name
@@ -97,6 +98,7 @@ def read_table(
         if text != written:
             told.append(_("Broken accents were mended: “Ã©” is “é” again."))
         kind, rows, used_delimiter = _read_text(text, delimiter)
+        rows = [Row(line + above, cells) for line, cells in rows] if above else rows
         if kind == "html":
             used_delimiter = ""
         elif _is_cut(text, rows):
@@ -105,7 +107,7 @@ def read_table(
     if not rows:
         raise UnreadableFile(N_("“{file}” holds no line: check that it is the right file."), file=file_name or "?")
     if headers:
-        rows.insert(0, Row(0, tuple(headers)))
+        rows.insert(0, _fitted(Row(0, tuple(headers)), max(len(headers), len(rows[0].cells))))
         layout = Layout(header_index=0, first_index=1, known_count=0, is_certain=True)
     else:
         layout = find_layout(rows, has_header=has_header)

@@ -66,11 +66,11 @@ APART = {
     "interchange/announcements.py", "interchange/reports.py",
 }  # fmt: skip
 OWN = {
+    "base/spool.py": "values written here a moment ago, in a file without a name",
     "documents/fonts.py": "the program's own fonts",
     "documents/merging.py": "PDFs written here, or anew by the process apart",
     "documents/minutes.py": "PDFs written here",
     "documents/page.py": "pictures drawn anew when they were chosen",
-    "interchange/long_lists.py": "rows read a moment ago by the process apart, in a file without a name",
     "mailing/service/taking.py": "messages written here a moment ago, in a file without a name",
     "selftest.py": "PDFs written here",
     "ui/theme.py": "the program's own fonts",

@@ -5,9 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+import xlsxwriter
 
 from secretariat.interchange import foreign, long_lists
-from secretariat.interchange.foreign import open_file
+from secretariat.interchange.foreign import open_file, open_table
 from secretariat.interchange.tables import read_table
 
 LINES = [f"{rank};Société {rank};{'Niort' if rank % 3 else ''};\n" for rank in range(1, 400)]
@@ -21,6 +22,8 @@ QUOTED = [f'{rank};"Société ""{rank}""\nà l’étage; au fond";Niort;\n' for 
         ("".join(["Numéro;Nom;Ville;\n", *QUOTED, "\n", *LINES]), "utf-8", True),
         ("".join(["Liste au 1er mai\n", "\n", "Numéro;Nom;Ville;\n", *LINES]).replace("\n", "\r\n"), "cp1252", True),
         ("".join(["Numéro;Nom;Ville;\n", *LINES, "400;Longue;Niort;;de trop\n"]), "utf-8", False),
+        ("".join(["Numéro;Nom;Ville;\n", *LINES, "400;Cou"]), "utf-8", True),
+        ("".join(["Numéro;Nom;Ville;\n", *LINES, "Numéro;Nom;Ville;\n", *LINES]), "utf-8", True),
         ("".join(["Numéro;Nom;Ville;\n", *LINES, '400;"Ouverte;Niort\n401;Suite;\n']), "utf-8", None),
     ],
 )
@@ -49,3 +52,16 @@ def test_a_long_list_is_the_same_read_in_parts(
 def vars_of(table: object) -> dict[str, object]:
     """The fields of a table."""
     return {name: getattr(table, name) for name in table.__dataclass_fields__}  # type: ignore[attr-defined]
+
+
+def test_a_wide_workbook_waits_on_the_disk_too(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(long_lists, "_HELD", 100)
+    monkeypatch.setattr(long_lists, "_BLOCK", 70)
+    file = tmp_path / "liste.xlsx"
+    with xlsxwriter.Workbook(str(file)) as book:
+        sheet = book.add_worksheet()
+        for at, line in enumerate(["Numéro;Nom;Ville;\n", *LINES]):
+            sheet.write_row(at, 0, line.split(";")[:3])
+    table = open_table(file)
+    assert table.is_long
+    assert list(table.rows) == read_table(file).rows

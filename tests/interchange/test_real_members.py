@@ -16,7 +16,7 @@ import pytest
 from secretariat.association.rules import Territory
 from secretariat.base.text import fold
 from secretariat.interchange.tables import read_table
-from secretariat.members.transfer.assembly import Draft
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.fields import FIELDS
 from secretariat.members.transfer.lines import LineReader
 from secretariat.members.transfer.mapping import automatic, left_out

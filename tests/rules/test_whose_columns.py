@@ -74,6 +74,18 @@ LISTS = {
     "the number of a house": (
         "Société;Numéro;Voie", "Tannerie;12;rue Haute\nVerrerie;3;quai du Port", "name street street",
     ),
+    "the letters that begin every header say nothing": (
+        "CT_NUM;CT_INTITULE;CT_ADRESSE;CT_VILLE", "C1;Tannerie;12 rue Haute;Niort\nC2;Verrerie;3 quai du Port;Pau",
+        "number name street city",
+    ),
+    "what stands first, where only a contact is named, is the organisation": (
+        "Startup;Nom du contact;Mail", "Verdantis;Claire Aubert;c@example.org\nMediplume;Paul Caron;p@example.org",
+        "name contact.1.last_name email",
+    ),
+    "the state of a ticket and the address of its code are not the member's": (
+        "Nom;Prénom;Statut du billet;qr_code_url", "Aubert;Claire;Valide;https://example.org/1",
+        "last_name first_name extra extra",
+    ),
     "a card's number is no SIRET": ("Société;Carte", "Tannerie;23529000120051", "name extra"),
 }  # fmt: skip
 

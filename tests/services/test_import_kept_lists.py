@@ -43,8 +43,11 @@ class Office:
         return next(row.state for row in self.app.directory.rows() if row.name == name)
 
 
-@pytest.fixture
-def office(app: Application, tmp_path: Path) -> Office:
+@pytest.fixture(params=["in memory", "on the disk"])
+def office(app: Application, tmp_path: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Office:
+    """Each rule holds too for lists so long that their lines wait on the disk."""
+    if request.param == "on the disk":
+        monkeypatch.setattr("secretariat.interchange.long_lists._HELD", 0)
     return Office(app, tmp_path)
 
 

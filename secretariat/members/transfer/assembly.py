@@ -13,11 +13,12 @@ from secretariat.base.formats import siret as siret_text
 from secretariat.base.geography import Territory, town_name
 from secretariat.base.i18n import _
 from secretariat.base.identifiers import check_phone, check_siret, plain_phone
-from secretariat.base.text import bare, bare_folded, fold
+from secretariat.base.text import bare
 from secretariat.members.commands import NewAddress, NewContact
 from secretariat.members.rules import AddressKind, PartyKind, Role, State, said_of
-from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, PERSON_FACTS, telling
+from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, telling
 from secretariat.members.rules.names import FullName, bears_name, is_addressed, is_of_firm, split_full_name
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.fields import BY_KEY
 from secretariat.members.transfer.places import FRENCH, is_spelled, settle
 
@@ -29,78 +30,6 @@ WHOLE_NAMES = ("listed_name", "full_name")
 REACHED = telling(ANSWERS)
 _OF_A_PERSON = ("born_on", "nationality")
 _OF_PERSON = frozenset((*FullName._fields, *_OF_A_PERSON, "profession", *WHOLE_NAMES))
-
-
-class Draft:
-    """One line on its way: ``values`` by field, what was kept aside, why it may be refused, and in a few words what was
-    ``done`` with a line that is nobody of its own."""
-
-    __slots__ = (
-        "done", "folded_name", "has_left", "is_ordered", "kept", "kind", "line", "match_key", "may_be_member", "name",
-        "reasons", "values", "warnings",
-    )  # fmt: skip
-
-    def __init__(self, line: int, values: dict[str, Any]) -> None:
-        self.line = line
-        self.values = values
-        self.kind = PartyKind.ORGANISATION
-        self.warnings: tuple[str, ...] = ()
-        self.reasons: tuple[str, ...] = ()
-        self.kept: tuple[str, ...] = ()
-        self.done = self.name = self.folded_name = self.match_key = ""
-        self.has_left = False
-        """Whether a past day of leaving, no word, makes the state: it serves new members only."""
-        self.may_be_member = False
-        """Whether a line that is refused would make a member if the user said so."""
-        self.is_ordered = False
-        """Whether the day of joining is that of an order: a renewal has one too."""
-
-    def warn(self, key: str, cell: str, refusal: Refusal) -> None:
-        """What a cell says cannot stand in its field: it goes to the notes, and the report tells it."""
-        field = BY_KEY[key].label
-        self.tell(_("{field}: {reason} Kept in the notes.", field=field, reason=str(refusal)))
-        self.keep(key, cell)
-
-    def tell(self, warning: str) -> None:
-        """Something to know of a line that is imported all the same."""
-        self.warnings += (warning,)
-
-    def keep(self, key: str, cell: str) -> None:
-        """Keep a cell in the notes, under the title of its field."""
-        note = _("{field}: {value}", field=BY_KEY[key].label, value=" ".join(cell.split()))
-        if note not in self.kept:
-            self.kept += (note,)
-
-    def refuse(self, reason: str) -> None:
-        self.reasons += (reason,)
-
-    def call(self, name: str) -> None:
-        """Give the member its name, and what it is recognised by."""
-        self.name, self.folded_name = name, fold(name)
-        self.match_key = bare_folded(self.folded_name)
-
-    def speak_of(self, above: Draft) -> None:
-        """Name another contact of the organisation of an earlier line, as lists do that write it once."""
-        self.reasons = ()
-        self.call(above.name)
-
-    def become_person(self) -> None:
-        """Make a member of the contact whom a line names without an organisation."""
-        contacts = self.values.pop("contacts", ())
-        if contacts:
-            told = {name: value for name in PERSON_FACTS if (value := getattr(contacts[0], name))}
-            self.values |= {"first_name": "", **told}
-            self.values.pop("name", None)
-            if contacts[0].function:
-                self.values.setdefault("extra", {})[BY_KEY["function"].label] = contacts[0].function
-            self.kind, self.reasons, self.may_be_member = PartyKind.PERSON, (), False
-            self.call(contacts[0].name)
-
-    def turn(self) -> None:
-        """Take the first name for the family's, as the record of this person has them."""
-        first, last = self.values["last_name"], self.values["first_name"]
-        self.values |= {"first_name": first, "last_name": last}
-        self.call(f"{first} {last}")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

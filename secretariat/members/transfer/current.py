@@ -40,7 +40,9 @@ from secretariat.members.rules.facts import ADDRESS_FACTS, PARTY_FACTS
 from secretariat.members.transfer.fields import BY_KEY, meaning
 from secretariat.store.journal import journal_change, journal_entry, unpack
 
-_FEW = 900
+FEW = 900
+"""So many members are asked for by their ids."""
+
 PARTY_FIELDS = ("kind", *PARTY_FACTS)
 MEMBERSHIP_FIELDS = tuple(each.name for each in Membership.__table__.columns if each.name in BY_KEY)
 
@@ -171,7 +173,7 @@ def _parties(session: Session, party_ids: Collection[int] | None) -> Iterable[Cu
 
 
 def _contacts(session: Session, found: dict[int, Current], on: date) -> None:
-    ids = None if len(found) > _FEW else list(found)
+    ids = None if len(found) > FEW else list(found)
     for row in reads.contacts(session, on, organisation_ids=ids):
         if row.organisation_id in found and row.is_present(on):
             found[row.organisation_id].contacts.append(row)
@@ -179,7 +181,7 @@ def _contacts(session: Session, found: dict[int, Current], on: date) -> None:
 
 def _chosen(session: Session, query: Any, column: InstrumentedAttribute[Any], ids: Collection[int]) -> Iterable[Any]:
     """The rows of these ids: asked for by name when they are few, taken from all when they are many."""
-    return session.execute(query.where(column.in_(ids)) if len(ids) <= _FEW else query)
+    return session.execute(query.where(column.in_(ids)) if len(ids) <= FEW else query)
 
 
 def shown(key: str, value: Any) -> str:

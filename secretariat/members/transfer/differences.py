@@ -31,8 +31,9 @@ from secretariat.members.rules.facts import (
     telling,
 )
 from secretariat.members.rules.names import FullName, bears_name
-from secretariat.members.transfer.assembly import MOBILES, REACHED, Draft
+from secretariat.members.transfer.assembly import MOBILES, REACHED
 from secretariat.members.transfer.current import MEMBERSHIP_FIELDS, Corrections, Current, Hand, shown
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.members.transfer.places import FRENCH
 from secretariat.members.transfer.repeats import is_same, is_shortened

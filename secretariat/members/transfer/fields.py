@@ -104,7 +104,7 @@ _SIMPLE = (
            "organisation, nom organisation, nom de l association, nom association, nom de l etablissement,"
            "etablissement, company name, organization name, organisation name, name of the organisation, firma,"
            "firmenname, company, organization, tiers, nom du tiers, client, adherent, membre, nom complet,"
-           "display name, full name, name, personne morale, nom a afficher, nom commercial", Several.FILLED),
+           "display name, full name, name, personne morale, nom a afficher, nom commercial, intitule", Several.FILLED),
     _field("listed_name", N_("Family name and first name"), IDENTITY,
            "nom prenom, nom et prenom, noms prenoms, nom et prenoms, noms et prenoms, nom prenom adherent,"
            "nom et prenom de l adherent, nom prenom du membre, last name first name, surname and first name",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Sequence
 from functools import cache
 
@@ -13,6 +14,7 @@ from secretariat.members.transfer.fields import FIELDS, Field
 _LITTLE_TEXT = "a an and as au aux d de des du e en et for in l la le les of or ou par s sa ses son sur the to un une"
 LITTLE = frozenset(_LITTLE_TEXT.split())
 _JOINTS = re.compile(r"(?<=[A-Z])(?=[A-Z][a-z]{2})|(?<=[^\W\d])(?=\d)")
+_PREFIX = re.compile(r"[A-Za-z]{1,3}_")
 _GLUED = 4  # letters that a word has at least, to be looked for in a longer one
 
 
@@ -77,6 +79,14 @@ def _shortens(short: str, word: str) -> bool:
 
 def _telling(words: Sequence[str]) -> list[str]:
     return [word for word in words if word not in LITTLE and word != "on"]
+
+
+def without_prefix(headers: Sequence[str]) -> list[str]:
+    """« CT_NUM, CT_INTITULE, CT_VILLE »: the letters by which a program knows its table say nothing of a column."""
+    found = Counter(begun[0] for header in headers if (begun := _PREFIX.match(header)))
+    prefix, times = found.most_common(1)[0] if found else ("", 0)
+    is_of_all = times > 2 and times * 2 > len(headers) and folded(prefix) not in vocabulary()
+    return [header.removeprefix(prefix) if is_of_all else header for header in headers]
 
 
 def folded(header: str) -> str:

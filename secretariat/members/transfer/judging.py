@@ -26,10 +26,10 @@ _OURS_TEXT = """
 """
 # Somebody else's, or something that looks like a field and is none.
 _ELSE_TEXT = """
-    accident acheteur birth buyer compagne compagnon conjoint conjointe docteur doctor ecole emergency employeur epouse
-    epoux fax fille fils formatted guardian label legal livraison maiden maman mari medecin mere naissance
-    notfallnummer nounou owner pager papa parent parents parrain partner payer payeur pere phonetic photo prevenir
-    proprietaire shipping spouse telecopie telecopieur tuteur urgence urgences
+    accident acheteur billet birth buyer compagne compagnon conjoint conjointe docteur doctor ecole emergency employeur
+    epouse epoux fax fille fils formatted guardian label legal livraison maiden maman mari medecin mere
+    naissance notfallnummer nounou owner pager papa parent parents parrain partner payer payeur pere phonetic photo
+    prevenir proprietaire qr shipping spouse telecopie telecopieur ticket tuteur urgence urgences
 """
 _TECHNICAL_TEXT = """
     file formatted id identifiant identifier label langue language login maj modification modifie modified

@@ -19,9 +19,10 @@ from secretariat.interchange.tables import Row, Table
 from secretariat.members.rules import State
 from secretariat.members.rules.names import lists_family_first
 from secretariat.members.transfer import shapes
-from secretariat.members.transfer.assembly import WHOLE_NAMES, Draft, Shape, assemble
+from secretariat.members.transfer.assembly import WHOLE_NAMES, Shape, assemble
 from secretariat.members.transfer.cells import KEPT, Reader, email, read_column
 from secretariat.members.transfer.content import SAMPLE
+from secretariat.members.transfer.drafts import BULK, Draft
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA, Field, Several, meaning
 from secretariat.members.transfer.headers import by_header, folded
 from secretariat.members.transfer.mapping import Mapping, column_title
@@ -54,6 +55,7 @@ class LineReader:
         self._columns = [self._column(at, key) for at, key in _ordered(table, mapping)]
         keys = [key for _at, key, *_rest in self._columns]
         self._is_straight = len(set(keys)) == len(keys) and KEPT_AS_EXTRA not in keys
+        self._titles = [mapping.kept_title(table, at) for at in range(len(mapping.keys))]
         self._places = _places(mapping.keys)
         self._mapping, self._members = mapping, members
         self._sections = Sections(table, mapping, members)
@@ -162,7 +164,7 @@ class LineReader:
     def _join(self, draft: Draft, at: int, key: str, value: Any) -> None:
         values = draft.values
         if key == KEPT_AS_EXTRA:
-            values.setdefault(key, {})[self._mapping.kept_title(self._table, at)] = value
+            values.setdefault(key, {})[self._titles[at]] = value
         elif key == "notes":
             values[key] = f"{values[key]}\n{value}" if key in values else value
         elif key == "domains":
@@ -223,11 +225,11 @@ class LineReader:
     def _column(self, at: int, key: str) -> tuple[int, str, Reader, Several, dict[str, Any] | None]:
         read = self._reader(meaning(key), at)
         # What most cells hold as it is meant is read as quickly as it is remembered.
-        return at, key, read, BY_KEY[key].several, None if read in KEPT else {}
+        return at, key, read, BY_KEY[key].several, None if read in KEPT or key in BULK else {}
 
     def _reader(self, field: Field, at: int) -> Reader:
         if (tense := field.tense) is not None:
-            if _has_month_first(row.cells[at] for row in self._table.rows):
+            if at in self._table.first_filled and _has_month_first(row.cells[at] for row in self._table.rows):
                 title = column_title(self._table, at)
                 self.told.append(_("“{column}”: the month stands before the day.", column=title))
                 return lambda cell: self._date(_MONTH_FIRST.sub(r"\2/\1/", cell), tense)

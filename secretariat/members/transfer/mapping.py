@@ -25,7 +25,7 @@ from secretariat.members.transfer.content import (
     proves,
 )
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, FIELDS, KEPT_AS_EXTRA, Several
-from secretariat.members.transfer.headers import by_header, folded, header_words
+from secretariat.members.transfer.headers import by_header, folded, header_words, without_prefix
 from secretariat.members.transfer.judging import (
     BY_CELLS,
     ELSE,
@@ -86,7 +86,7 @@ def automatic(table: Table, own: Collection[str] = ()) -> Mapping:
     """
     if not table.has_header:
         return Mapping(keys=tuple(by_content(table)))
-    headers = table.headers
+    headers = without_prefix(table.headers)
     names = [name_of(header) for header in headers]
     lines = [row.cells for row in table.rows[:SAMPLE]]
     told = [cells for cells in lines if sum(map(bool, cells)) > 1]  # what stands alone on its line is a title
@@ -102,7 +102,7 @@ def automatic(table: Table, own: Collection[str] = ()) -> Mapping:
     keys = _shared_out(found, table)
     for at, header in enumerate(headers):
         key = each.key if (each := found[at]) else None
-        if not keys[at] and key != "" and any(row.cells[at] for row in table.rows):
+        if not keys[at] and key != "" and at in table.first_filled:
             is_left = key in (None, "number") and is_technical(header) and names[at] not in own_names
             keys[at] = "" if is_left or _is_repeated(table, keys, at) else KEPT_AS_EXTRA
     _name_somebody(table, headers, keys)
@@ -143,7 +143,7 @@ def _shared_out(found: Sequence[Claim | None], table: Table) -> list[str]:
     keys = [each.key if each and each.key == KEPT_AS_EXTRA else "" for each in found]
     for key in {each[0] for each in found if each and each[0]} - {KEPT_AS_EXTRA}:
         columns = [(each[1], at) for at, each in enumerate(found) if each and each[0] == key]
-        sure = [each for each in columns if each[0] < STANDS_IN and any(row.cells[each[1]] for row in table.rows)]
+        sure = [each for each in columns if each[0] < STANDS_IN and each[1] in table.first_filled]
         own = [each for each in sure if not is_payers(table.headers[each[1]])]
         if not own:
             first = found[min(sure or [each for each in columns if each[0] >= STANDS_IN] or columns)[1]]
@@ -159,9 +159,11 @@ def _shared_out(found: Sequence[Claim | None], table: Table) -> list[str]:
 
 def _is_repeated(table: Table, keys: Sequence[str], at: int) -> bool:
     """Whether a column only says again what another one says, on every line."""
+    first = table.first_filled[at].cells
     return any(
-        key not in ("", KEPT_AS_EXTRA) and all(row.cells[at] in ("", row.cells[other]) for row in table.rows)
+        all(row.cells[at] in ("", row.cells[other]) for row in table.rows)
         for other, key in enumerate(keys)
+        if key not in ("", KEPT_AS_EXTRA) and first[other] == first[at]
     )
 
 
@@ -242,7 +244,7 @@ def left_out(table: Table, mapping: Mapping) -> list[str]:
     found = [
         title if table.headers.count(title) < 2 else _("{header} (column {number})", header=title, number=at + 1)
         for at, key in enumerate(mapping.keys)
-        if not key and any(row.cells[at] for row in table.rows)
+        if not key and at in table.first_filled
         for title in [column_title(table, at)]
     ]
     return found if len(found) <= _SHOWN else [*found[:_SHOWN], "…"]

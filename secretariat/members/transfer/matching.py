@@ -14,8 +14,8 @@ from secretariat.base.progress import Progress
 from secretariat.base.text import bare, fold
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.names import LEGAL_FORMS, is_first_name
-from secretariat.members.transfer.assembly import Draft
 from secretariat.members.transfer.current import Corrections
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.recognising import Known, member_twin, recognise
 from secretariat.members.transfer.repeats import Doubt, Matches, find_repeats, is_shortened, line_twin
 

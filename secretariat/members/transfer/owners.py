@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.facts import REGISTER, telling
-from secretariat.members.transfer.content import are_people
+from secretariat.members.transfer.content import are_people, holds
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA
 from secretariat.members.transfer.judging import BARE, BILLED, ELSE, FIRM, NAME, ROLES, STANDS_IN, UNPROVEN, Claim
 
@@ -21,6 +21,7 @@ _KEPT = Claim(KEPT_AS_EXTRA, FIRM)
 _BLOCK = 3  # so many fields under the same words are no chance
 _WHOLE = ("listed_name", "full_name")
 _OF_CONTACT = "contact.1."
+_CONTACT_NAMES = (f"{_OF_CONTACT}last_name", f"{_OF_CONTACT}name")
 _OF_ADDRESS = frozenset(key for key, each in BY_KEY.items() if each.group is ADDRESS)
 _OF_FIRMS = (NAME, "kind", *telling(REGISTER), *(key for key in BY_KEY if BY_KEY[key].form is PartyKind.ORGANISATION))
 _OFTEN = 3  # a firm seldom has more contacts in a list
@@ -35,6 +36,7 @@ class Owners:
     def settle(self) -> None:
         """Leave to each column a field of the member or of a contact, or none."""
         self._bill()
+        self._name_firm()
         self._name_contact()
         people = self._people()
         subject = self._subject(people)
@@ -59,6 +61,19 @@ class Owners:
             if each and each.owner and each.owner <= BILLED:
                 is_billed = BY_KEY[each.key].group is ADDRESS and f"billing.{each.key}" in BY_KEY
                 self._claims[at] = Claim(f"billing.{each.key}" if is_billed else each.key, min(each.rank, FIRM + 9))
+
+    def _name_firm(self) -> None:
+        """Where only a contact is named, the first words of each line are whom that contact speaks for."""
+        if self._places(NAME, "first_name", "last_name", *_WHOLE) or not self._places(*_CONTACT_NAMES):
+            return
+        at = next((at for at, values in enumerate(self._columns) if values and not self._are_codes(at)), 0)
+        values = self._columns[at]
+        is_named = len(values) > 1 and holds(NAME, values) and self._are_distinct(at) and not are_people(values)
+        if is_named and self._claims[at] is None:
+            self._claims[at] = Claim(NAME, FIRM)
+
+    def _are_codes(self, at: int) -> bool:
+        return all(any(map(str.isdecimal, value)) for value in self._columns[at])
 
     def _name_contact(self) -> None:
         """« Prénom » beside « Nom du contact », far from any other name, is the contact's."""
@@ -172,7 +187,7 @@ class Owners:
         theirs = {at: each.key for at, each in enumerate(self._claims) if each and each.key.startswith("contact.")}
         if self._places(*_OF_FIRMS) or not theirs:
             return
-        named = self._places(f"{_OF_CONTACT}last_name", f"{_OF_CONTACT}name")
+        named = self._places(*_CONTACT_NAMES)
         is_member = not self._places("last_name", *_WHOLE)
         for at, key in theirs.items():
             own = "full_name" if key.endswith(".name") else key.removeprefix(_OF_CONTACT)

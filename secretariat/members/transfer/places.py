@@ -4,16 +4,14 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from secretariat.base.errors import Refusal
 from secretariat.base.geography import Territory, check_postcode, communes, is_among, is_commune, town_name
 from secretariat.base.i18n import _
 from secretariat.base.text import fold
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.words import country_of
-
-if TYPE_CHECKING:
-    from secretariat.members.transfer.assembly import Draft
 
 FRENCH = frozenset(("", "FR", "NC", "MC", "PF", "WF", "PM"))
 _POSTCODE_AND_CITY = re.compile(r"(\d{5})\s+(\D.*)")

@@ -17,8 +17,9 @@ from secretariat.members.reads import present_memberships
 from secretariat.members.records import ImportMapping, Membership, Party
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.extra import former_names
-from secretariat.members.transfer.assembly import MOBILES, REACHED, Draft
+from secretariat.members.transfer.assembly import MOBILES, REACHED
 from secretariat.members.transfer.current import Corrections
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.repeats import (
     TELLING,
     TELLING_ANYWHERE,
@@ -28,6 +29,8 @@ from secretariat.members.transfer.repeats import (
     plain_number,
 )
 from secretariat.members.transfer.rows import Twin
+
+_BLOCK = 1_000
 
 MERGED = "merged"
 """Under which a layout remembers the lines that somebody said to be a member: see :func:`mark_of`."""
@@ -49,15 +52,16 @@ class Known(NamedTuple):
     postcode: str
     city: str
     born_on: date | None
-    extra: dict[str, Any]
+    former_names: Sequence[str]
     number: str
 
 
 def known_members(session: Session) -> list[Known]:
     """Every member of the file: one statement."""
-    columns = (getattr(Party, name) for name in Known._fields[:-1])
-    query = present_memberships(*columns, Membership.number).join(Party, Party.id == Membership.party_id)
-    return list(map(Known._make, session.execute(query.order_by(Party.id))))
+    columns = (getattr(Party, name) for name in Known._fields[:-2])
+    query = present_memberships(*columns, Party.extra, Membership.number).join(Party, Party.id == Membership.party_id)
+    rows = session.execute(query.order_by(Party.id)).yield_per(_BLOCK)
+    return [Known._make((*facts, former_names(extra) if extra else (), number)) for *facts, extra, number in rows]
 
 
 def merged_before(session: Session) -> dict[str, int]:
@@ -112,7 +116,7 @@ def recognise(
 def _as_ever(member: Known, hands: Corrections) -> Iterator[Known]:
     """A member as it is, under its former names, and as it was before somebody corrected it: lists go on saying so."""
     yield member
-    for name in former_names(member.extra) if member.extra else ():
+    for name in member.former_names:
         yield member._replace(folded_name=bare(name))
     replaced = {key: hand.replaced for key, hand in hands.get(member.id, {}).items() if key in Known._fields[3:-2]}
     for at in (0, -1) if replaced else ():

@@ -16,7 +16,8 @@ from secretariat.members.commands import NewContact
 from secretariat.members.rules import PartyKind, Role
 from secretariat.members.rules.facts import OWN, REGISTER, telling
 from secretariat.members.rules.names import LEGAL_FORMS, FullName
-from secretariat.members.transfer.assembly import REACHED, Draft
+from secretariat.members.transfer.assembly import REACHED
+from secretariat.members.transfer.drafts import BULK, Draft
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA
 from secretariat.members.transfer.rows import Twin
 
@@ -25,7 +26,7 @@ from secretariat.members.transfer.rows import Twin
 _TELLING = telling(REGISTER, OWN)
 TELLING = {PartyKind.ORGANISATION: _TELLING, PartyKind.PERSON: (*_TELLING, "email")}
 TELLING_ANYWHERE = (*_TELLING, *REACHED, "postcode", "city")
-_OF_CONTACT = frozenset((*REACHED, "contacts", "notes", KEPT_AS_EXTRA))
+_OF_CONTACT = frozenset((*REACHED, "contacts", *BULK))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,7 +70,8 @@ def find_repeats(drafts: Sequence[Draft], found: Matches) -> None:
         for other in same:
             first = drafts[other]
             if _names_another_contact(draft, first):
-                _fold_into(first, draft)
+                with first.opened(), draft.opened():
+                    _fold_into(first, draft)
                 found.folded.add(index)
                 break
             if not conflict(draft.values, first.values, TELLING_ANYWHERE):

@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import overload
 
 from secretariat.base.i18n import N_, _
 from secretariat.interchange.tables import Table
@@ -207,3 +208,28 @@ class ImportMembers:
     source: Source
     mapping: Mapping
     choices: Dictionary[int, Choice] = field(default_factory=dict)
+
+
+class LazyLines(Sequence[ImportLine]):
+    """The lines of a report, made when they are looked at: long files are often imported without a look."""
+
+    def __init__(self, make: Callable[[int], ImportLine], count: int) -> None:
+        self._make = make
+        self._made: list[ImportLine | None] = [None] * count
+
+    def __len__(self) -> int:
+        return len(self._made)
+
+    @overload
+    def __getitem__(self, index: int) -> ImportLine: ...
+
+    @overload
+    def __getitem__(self, index: slice) -> list[ImportLine]: ...
+
+    def __getitem__(self, index: int | slice) -> ImportLine | list[ImportLine]:
+        if isinstance(index, slice):
+            return [self[at] for at in range(*index.indices(len(self)))]
+        line = self._made[index]
+        if line is None:
+            line = self._made[index] = self._make(range(len(self))[index])
+        return line

@@ -10,8 +10,8 @@ from secretariat.base.text import fold
 from secretariat.interchange.tables import Table
 from secretariat.members.rules import STATE_LABELS, PartyKind, State, said_of
 from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
-from secretariat.members.transfer.assembly import Draft
 from secretariat.members.transfer.content import SAMPLE
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA, meaning
 from secretariat.members.transfer.headers import by_header, folded, vocabulary
 from secretariat.members.transfer.mapping import Mapping

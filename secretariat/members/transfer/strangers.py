@@ -9,7 +9,7 @@ from secretariat.interchange.layout import folded_words
 from secretariat.interchange.statements.words import are_of_statement
 from secretariat.interchange.tables import IS_STATEMENT, Table
 from secretariat.members.rules.refusals import AnotherList, NothingToRead
-from secretariat.members.transfer.assembly import Draft
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.repeats import Matches, plain_number
 
 _TICKETS = frozenset(("attendee", "billet", "billets", "ticket", "tickets"))

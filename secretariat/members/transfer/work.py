@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date
-from functools import partial
-from typing import Any, overload
+from functools import cache, partial
+from typing import Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -18,22 +18,33 @@ from secretariat.association.rules import Territory
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
-from secretariat.base.text import bare, group_key
+from secretariat.base.spool import Spool
+from secretariat.base.text import bare, fold, group_key
 from secretariat.interchange.tables import Table
 from secretariat.members.reads.own_fields import extra_fields
 from secretariat.members.records import Category, Party
 from secretariat.members.rules.extra import ExtraField, typed_extra
 from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
-from secretariat.members.transfer.assembly import Draft, reaches_contacts
-from secretariat.members.transfer.current import Current, corrected, current_members
+from secretariat.members.transfer.assembly import reaches_contacts
+from secretariat.members.transfer.current import FEW, corrected, current_members
 from secretariat.members.transfer.differences import Change, compare, new_member, signs_of
+from secretariat.members.transfer.drafts import BULK, Draft
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA, header_of
 from secretariat.members.transfer.lines import LineReader
 from secretariat.members.transfer.mapping import Mapping, describe_mapping, left_out
 from secretariat.members.transfer.matching import match
 from secretariat.members.transfer.recognising import known_members, mark_of, merged_before
 from secretariat.members.transfer.repeats import Doubt, complete, line_twin, place_of, plain_number
-from secretariat.members.transfer.rows import Choice, Difference, ImportLine, ImportReport, LineStatus, Source, Twin
+from secretariat.members.transfer.rows import (
+    Choice,
+    Difference,
+    ImportLine,
+    ImportReport,
+    LazyLines,
+    LineStatus,
+    Source,
+    Twin,
+)
 from secretariat.members.transfer.strangers import doubt_numbers, nameless, refuse_other_lists
 from secretariat.members.transfer.writing import Groups, add_own_fields, apply, create, tie_to_groups
 from secretariat.store.units import ReadUnit, WriteUnit
@@ -43,31 +54,6 @@ DuesReader = Callable[[Session, Table, Sequence[str], date], Any]
 
 _NAMED = 5
 _FOUND = telling(REGISTER, ANSWERS, PLACE)
-
-
-class _Lines(Sequence[ImportLine]):
-    """The lines of a report, made when they are looked at: long files are often imported without a look."""
-
-    def __init__(self, make: Callable[[int], ImportLine], count: int) -> None:
-        self._make = make
-        self._made: list[ImportLine | None] = [None] * count
-
-    def __len__(self) -> int:
-        return len(self._made)
-
-    @overload
-    def __getitem__(self, index: int) -> ImportLine: ...
-
-    @overload
-    def __getitem__(self, index: slice) -> list[ImportLine]: ...
-
-    def __getitem__(self, index: int | slice) -> ImportLine | list[ImportLine]:
-        if isinstance(index, slice):
-            return [self[at] for at in range(*index.indices(len(self)))]
-        line = self._made[index]
-        if line is None:
-            line = self._made[index] = self._make(range(len(self))[index])
-        return line
 
 
 class Work:
@@ -90,12 +76,10 @@ class Work:
         refuse_other_lists(source.table, source.file_name)
         wanted = {line for line, choice in choices.items() if choice is Choice.CREATE}
         reader = LineReader(source.table, mapping, today=today, territory=self._territory, members=wanted)
-        self._drafts = list(reader.read(self._progress))
+        self._drafts = list(self._read(reader, extra_fields(unit.session)))
         self._told = reader.told
         if self._drafts and not any(draft.name for draft in self._drafts):
             raise nameless(source.table)
-        if KEPT_AS_EXTRA in mapping.keys:
-            self._read_extra(extra_fields(unit.session))
         known = known_members(unit.session)
         if "parent" in mapping.keys:
             self._keep_unknown_groups({row.folded_name for row in known})
@@ -123,10 +107,17 @@ class Work:
         self._dues = dues(unit.session, source.table, mapping.keys, today)
         self._settled = self._settle_dues()
         for index, first in self._repeats.items():
-            complete(self._drafts[first], self._drafts[index])
-        self._changes = self._compare(unit)
-        written = [self._drafts[index].values for index in self._created]
-        self._categories = _new_categories(unit.session, written + [each.values for each in self._changes.values()])
+            with self._drafts[first].opened():
+                complete(self._drafts[first], self._drafts[index].whole())
+        self._changes: dict[int, Change] | Spool[Change] = Spool() if source.table.is_long else {}
+        self._changed: dict[int, dict[str, Any]] = {}  # the new values of the members that change, but for their bulk
+        for index, change in self._compare(unit):
+            if change.differences or change.warnings:
+                self._changes[index] = change
+            if change.differences:
+                self._changed[index] = {key: value for key, value in change.values.items() if key not in BULK}
+        self._written = [*(self._drafts[index].values for index in self._created), *self._changed.values()]
+        self._categories = _new_categories(unit.session, self._written)
         self.notes: tuple[str, ...] = ()
         self.payments = 0
 
@@ -142,13 +133,18 @@ class Work:
         doubts = self._matches.doubts
         return {mark_of(self._drafts[index]): party_id for index, party_id in self._members.items() if index in doubts}
 
-    def _read_extra(self, fields: Sequence[ExtraField]) -> None:
-        """Read what columns hold that are called like a field of the association's own as that field does."""
-        for draft in self._drafts:
-            if KEPT_AS_EXTRA in draft.values:
+    def _read(self, reader: LineReader, fields: Sequence[ExtraField]) -> Iterator[Draft]:
+        """The lines; columns that are called like a field of the association's own are read as that field does."""
+        titles = {fold(each.title) for each in fields} if KEPT_AS_EXTRA in self._mapping.keys else ()
+        is_own = cache(lambda title: fold(title) in titles)
+        aside: Spool[dict[str, Any]] | None = Spool() if self._source.table.is_long else None
+        for draft in reader.read(self._progress):
+            if titles and any(map(is_own, draft.values.get(KEPT_AS_EXTRA, ()))):
                 draft.values[KEPT_AS_EXTRA], told = typed_extra(draft.values[KEPT_AS_EXTRA], fields, self._today)
-                for warning in told:
-                    draft.tell(warning)
+                draft.warnings += tuple(told)
+            if aside is not None:
+                draft.set_aside(aside)
+            yield draft
 
     def _keep_unknown_groups(self, members: set[str]) -> None:
         """« Groupe : Bureau » names no member: it is kept as it is written."""
@@ -156,8 +152,8 @@ class Work:
         title = header_of("parent")
         for draft in self._drafts:
             if (name := draft.values.get("parent")) and bare(name) not in members:
-                del draft.values["parent"]
-                draft.values.setdefault(KEPT_AS_EXTRA, {})[title] = name
+                with draft.opened() as values:
+                    values.setdefault(KEPT_AS_EXTRA, {})[title] = values.pop("parent")
 
     def _merged(self, index: int, doubt: Doubt | None) -> int | None:
         """The member that a line changes: the one it is, or the one that the user said it is."""
@@ -220,30 +216,34 @@ class Work:
         if not self._mapping.records_dues:
             return {}
         for index, settled in found.items():
-            extra = self._drafts[index].values.get(KEPT_AS_EXTRA, {})
-            for at in settled.columns:
-                extra.pop(self._mapping.kept_title(table, at), None)
+            with self._drafts[index].opened() as values:
+                for at in settled.columns:
+                    values.get(KEPT_AS_EXTRA, {}).pop(self._mapping.kept_title(table, at), None)
             for warning in settled.warnings:
                 self._drafts[index].tell(warning)
         return found
 
-    def _compare(self, unit: ReadUnit) -> dict[int, Change]:
-        current: dict[int, Current] = current_members(unit.session, set(self._members.values()), self._today)
+    def _compare(self, unit: ReadUnit) -> Iterator[tuple[int, Change]]:
+        """What each line that is a member changes; few members are held at a time."""
         how: dict[str, Any] = {"with_roles": "contact.1.roles" in self._mapping.keys}
         how["hands"] = self._hands
         how["reaches_contacts"] = reaches_contacts(self._mapping.keys)
         otherwise = self._matches.doubts.keys() | self._matches.called_otherwise
-        changes = {}
-        for index, party_id in self._members.items():
-            draft = self._drafts[index]
-            # Of a line that is surely a member, « merge » says that what the list says anew is right.
-            is_right = index in self._matches.known and self._choices.get(draft.line) is Choice.MERGE
-            told = how | {"only_fills": self._only_fills and not is_right, "is_right": is_right}
-            changes[index] = compare(draft, current[party_id], self._today, keeps_name=index in otherwise, **told)
+        payments: dict[int, list[Difference]] = defaultdict(list)
         for index, settled in self._settled.items():
-            if change := changes.get(self._repeats.get(index, index)):
-                change.differences += settled.payments
-        return changes
+            payments[self._repeats.get(index, index)] += settled.payments
+        members = list(self._members.items())
+        for some in (dict(members[start : start + FEW]) for start in range(0, len(members), FEW)):
+            current = current_members(unit.session, set(some.values()), self._today)
+            for index, party_id in some.items():
+                draft = self._drafts[index].whole()
+                # Of a line that is surely a member, « merge » says that what the list says anew is right.
+                is_right = index in self._matches.known and self._choices.get(draft.line) is Choice.MERGE
+                told = how | {"only_fills": self._only_fills and not is_right, "is_right": is_right}
+                change = compare(draft, current[party_id], self._today, keeps_name=index in otherwise, **told)
+                change.differences += payments.get(index, ())
+                change.hands = {}
+                yield index, change
 
     def report(self, *, is_written: bool) -> ImportReport:
         """The lines with their status; what is not told in a line stands in the notes."""
@@ -259,7 +259,7 @@ class Work:
             notes.append(_("Columns not imported: {columns}.", columns=", ".join(titles)))
         return ImportReport(
             file_name=self._source.file_name,
-            lines=_Lines(self._line, len(self._drafts)),
+            lines=LazyLines(self._line, len(self._drafts)),
             columns=describe_mapping(self._source.table, self._mapping),
             notes=tuple(notes),
             question=self._dues.question() if self._dues and not (is_written and self._settled) else "",
@@ -267,7 +267,7 @@ class Work:
             is_written=is_written,
             counts=self._counts(),
             to_create=len(self._created),
-            to_change=sum(1 for change in self._changes.values() if change.differences),
+            to_change=len(self._changed),
         )
 
     def _new_ones(self) -> list[int]:
@@ -296,8 +296,7 @@ class Work:
             return LineStatus.DOUBTFUL
         if index not in self._matches.known and index not in self._matches.folded:
             return LineStatus.NEW
-        change = self._changes.get(index)
-        return LineStatus.CHANGED if change and change.differences else LineStatus.UNCHANGED
+        return LineStatus.CHANGED if index in self._changed else LineStatus.UNCHANGED
 
     def _line(self, index: int) -> ImportLine:
         draft = self._drafts[index]
@@ -311,7 +310,7 @@ class Work:
             status=self._status(index),
             reasons=draft.reasons if doubt is None else (doubt.reason,),
             warnings=draft.warnings + (tuple(change.warnings) if change else ()),
-            compare=(lambda: change.differences) if change else partial(self._of_new, index),
+            compare=partial(self._differences, index),
             twin=self._twin(draft, doubt.twin) if doubt else None,
             choice=Choice.MERGE if is_right else self._choice(index, doubt),
             done=draft.done,
@@ -324,24 +323,24 @@ class Work:
         row = self._twins.get(twin.party_id or 0)
         return twin if row is None else replace(twin, signs=tuple(signs_of(draft.values, row._asdict())))
 
-    def _of_new(self, index: int) -> Sequence[Difference]:
+    def _differences(self, index: int) -> Sequence[Difference]:
+        if index in self._members:
+            return self._changes[index].differences if index in self._changed else []
         lines = (index, *(at for at, first in self._repeats.items() if first == index))
         payments = [each for at in lines if at in self._settled for each in self._settled[at].payments]
-        return [*new_member(self._drafts[index], self._today), *payments]
+        return [*new_member(self._drafts[index].whole(), self._today), *payments]
 
     def write(self, unit: WriteUnit) -> None:
         """Write the new members, then the changes. Raises ``Cancelled``."""
         add_own_fields(unit, self._mapping.own.values())
         drafts = [self._drafts[index] for index in self._created]
-        created = [draft.values for draft in drafts]
-        changes = [change for change in self._changes.values() if change.differences]
-        groups = Groups.of(unit, [*created, *(change.values for change in changes)])
+        groups = Groups.of(unit, self._written)
         ids = create(unit, drafts, groups, self._today, self._progress)
-        for done, change in enumerate(changes):
-            self._progress.update(done, len(changes), _("Changing the members"))
-            apply(unit, change, groups, self._territory, self._today)
-        named = [(id_, values["parent"]) for id_, values in zip(ids, created, strict=True) if values.get("parent")]
-        named += [(each.current.party_id, each.values["parent"]) for each in changes if "parent" in each.values]
+        for done, index in enumerate(self._changed):
+            self._progress.update(done, len(self._changed), _("Changing the members"))
+            apply(unit, self._changes[index], groups, self._territory, self._today)
+        written = zip((*ids, *map(self._members.__getitem__, self._changed)), self._written, strict=True)
+        named = [(id_, values["parent"]) for id_, values in written if values.get("parent")]
         unknown = sorted(set(tie_to_groups(unit, named)))
         self.notes = tuple(_("No member is called “{name}”: the group is left empty.", name=name) for name in unknown)
         if self._settled:

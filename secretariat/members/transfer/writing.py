@@ -21,11 +21,11 @@ from secretariat.members.reads.own_fields import extra_fields
 from secretariat.members.records import Category, College, Contact, Membership, OwnField, Party
 from secretariat.members.rules import AddressKind
 from secretariat.members.rules.facts import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
-from secretariat.members.transfer.assembly import Draft
 from secretariat.members.transfer.differences import Change
+from secretariat.members.transfer.drafts import Draft
 from secretariat.store.units import WriteUnit
 
-_CHUNK = 5_000
+_CHUNK, _CHUNK_ASIDE = 5_000, 250
 _EDITED = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
 
 
@@ -76,10 +76,12 @@ def create(unit: WriteUnit, drafts: Sequence[Draft], groups: Groups, today: date
     """Insert the members of these lines; their ids in the same order. Raises ``Cancelled``."""
     ids: list[int] = []
     numbers = numbered(unit, [draft.values.get("number", "") for draft in drafts])
-    for start in range(0, len(drafts), _CHUNK):
+    chunk = _CHUNK_ASIDE if drafts and drafts[0].is_aside else _CHUNK
+    for start in range(0, len(drafts), chunk):
         progress.update(start, len(drafts), _("Writing the members"))
-        part = slice(start, start + _CHUNK)
-        ids += insert_lines(unit, _columns(drafts[part], groups) | {"number": numbers[part]}, today)
+        part = slice(start, start + chunk)
+        columns = _columns([each.whole() for each in drafts[part]], groups)
+        ids += insert_lines(unit, columns | {"number": numbers[part]}, today)
     progress.update(len(drafts), len(drafts), _("Writing the members"))
     return ids
 

@@ -1,0 +1,118 @@
+"""A line of a list on its way to a member."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from copy import copy
+from typing import Any
+
+from secretariat.base.errors import Refusal
+from secretariat.base.i18n import _
+from secretariat.base.spool import Spool
+from secretariat.base.text import bare_folded, fold
+from secretariat.members.rules import PartyKind
+from secretariat.members.rules.facts import PERSON_FACTS
+from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
+
+BULK = ("notes", KEPT_AS_EXTRA)
+"""The values that may be of any length, and by which nobody is recognised."""
+
+
+class Draft:
+    """One line on its way: ``values`` by field, what was kept aside, why it may be refused, and in a few words what was
+    ``done`` with a line that is nobody of its own."""
+
+    __slots__ = (
+        "_aside", "done", "folded_name", "has_left", "is_ordered", "kept", "kind", "line", "match_key", "may_be_member",
+        "name", "reasons", "values", "warnings",
+    )  # fmt: skip
+
+    def __init__(self, line: int, values: dict[str, Any]) -> None:
+        self.line = line
+        self.values = values
+        self._aside: Spool[dict[str, Any]] | None = None
+        self.kind = PartyKind.ORGANISATION
+        self.warnings: tuple[str, ...] = ()
+        self.reasons: tuple[str, ...] = ()
+        self.kept: tuple[str, ...] = ()
+        self.done = self.name = self.folded_name = self.match_key = ""
+        self.has_left = False
+        """Whether a past day of leaving, no word, makes the state: it serves new members only."""
+        self.may_be_member = False
+        """Whether a line that is refused would make a member if the user said so."""
+        self.is_ordered = False
+        """Whether the day of joining is that of an order: a renewal has one too."""
+
+    def warn(self, key: str, cell: str, refusal: Refusal) -> None:
+        """What a cell says cannot stand in its field: it goes to the notes, and the report tells it."""
+        field = BY_KEY[key].label
+        self.tell(_("{field}: {reason} Kept in the notes.", field=field, reason=str(refusal)))
+        self.keep(key, cell)
+
+    def tell(self, warning: str) -> None:
+        """Something to know of a line that is imported all the same."""
+        self.warnings += (warning,)
+
+    def keep(self, key: str, cell: str) -> None:
+        """Keep a cell in the notes, under the title of its field."""
+        note = _("{field}: {value}", field=BY_KEY[key].label, value=" ".join(cell.split()))
+        if note not in self.kept:
+            self.kept += (note,)
+
+    def refuse(self, reason: str) -> None:
+        self.reasons += (reason,)
+
+    def call(self, name: str) -> None:
+        """Give the member its name, and what it is recognised by."""
+        self.name, self.folded_name = name, fold(name)
+        self.match_key = bare_folded(self.folded_name)
+
+    def speak_of(self, above: Draft) -> None:
+        """Name another contact of the organisation of an earlier line, as lists do that write it once."""
+        self.reasons = ()
+        self.call(above.name)
+
+    def become_person(self) -> None:
+        """Make a member of the contact whom a line names without an organisation."""
+        contacts = self.values.pop("contacts", ())
+        if contacts:
+            told = {name: value for name in PERSON_FACTS if (value := getattr(contacts[0], name))}
+            self.values |= {"first_name": "", **told}
+            self.values.pop("name", None)
+            if contacts[0].function:
+                self.values.setdefault("extra", {})[BY_KEY["function"].label] = contacts[0].function
+            self.kind, self.reasons, self.may_be_member = PartyKind.PERSON, (), False
+            self.call(contacts[0].name)
+
+    def turn(self) -> None:
+        """Take the first name for the family's, as the record of this person has them."""
+        first, last = self.values["last_name"], self.values["first_name"]
+        self.values |= {"first_name": first, "last_name": last}
+        self.call(f"{first} {last}")
+
+    def set_aside(self, spool: Spool[dict[str, Any]]) -> None:
+        """Leave what is ``BULK`` on the disk: from then on only :meth:`whole` and :meth:`opened` have it."""
+        self._aside = spool
+        spool[self.line] = {key: self.values.pop(key) for key in BULK if key in self.values}
+
+    @property
+    def is_aside(self) -> bool:
+        return self._aside is not None
+
+    def whole(self) -> Draft:
+        """This line with all its values, to be looked at."""
+        if self._aside is None:
+            return self
+        made = copy(self)
+        made.values, made._aside = self.values | self._aside[self.line], None
+        return made
+
+    @contextmanager
+    def opened(self) -> Iterator[dict[str, Any]]:
+        """All the values of this line, to be changed."""
+        if self._aside is not None:
+            self.values |= self._aside[self.line]
+        yield self.values
+        if self._aside is not None:
+            self.set_aside(self._aside)
