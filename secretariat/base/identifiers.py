@@ -132,6 +132,11 @@ def _is_plain_iban(number: str) -> bool:
     return _PLAIN_IBAN.fullmatch(number) is not None and int(number[4:]) % 97 == 0 and "01" <= number[-2:] <= "97"
 
 
+def are_ibans(texts: Iterable[str]) -> bool:
+    """Whether :func:`check_iban` would leave each of these as it is; empty ones do not count."""
+    return all(map(_is_plain_iban, filter(None, texts)))
+
+
 def check_iban(text: str) -> str:
     """An IBAN without spaces, its national key checked too (PAY-1). Raises ``WrongIdentifier``."""
     if _is_plain_iban(number := text.replace(" ", "")):
@@ -203,6 +208,11 @@ def check_email(text: str) -> str:
     if at and len(address) <= 64 and _PLAIN_LOCAL_PART.fullmatch(local) and (known := _domain(domain)):
         return f"{local}@{known}"
     return checked_email(address)
+
+
+def are_emails(texts: Iterable[str]) -> bool:
+    """Whether :func:`check_email` would leave each of these as it is; empty ones do not count."""
+    return all(map(_PLAIN_EMAIL.fullmatch, filter(None, texts)))
 
 
 def can_be_written_to(address: str) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import Any
 
 # Letters that Unicode does not decompose, and signs that users type in several ways.
@@ -59,6 +59,12 @@ class _FoldingTable(dict[int, str]):
 _folding = _FoldingTable()
 
 
+@cache
+def _latin_folding() -> bytes:
+    """The same for the first 256 characters; one that does not fold into one of ASCII gives none of ASCII."""
+    return bytes(ord(each) if len(each := _folding[code]) == 1 and each.isascii() else 255 for code in range(256))
+
+
 def squeeze(text: str) -> str:
     """The text on one line, with single spaces and none at either end."""
     return " ".join(text.split())
@@ -82,7 +88,9 @@ def fold(text: str) -> str:
     """
     if text.isascii():
         return " ".join(text.lower().split())
-    return " ".join(text.translate(_folding).split())
+    latin = text.encode("latin-1", "ignore").translate(_latin_folding())  # several times faster
+    is_latin = len(latin) == len(text) and latin.isascii()
+    return " ".join((latin.decode() if is_latin else text.translate(_folding)).split())
 
 
 def bare(text: str) -> str:

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from bisect import bisect_right
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import partial
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any, overload
 
@@ -14,7 +13,7 @@ from secretariat.base.databases import pieces_of
 from secretariat.base.errors import Refusal
 from secretariat.base.progress import Progress
 from secretariat.base.spool import Spool
-from secretariat.interchange.shapes import Row, Table
+from secretariat.interchange.shapes import Row, Table, unpacked
 
 LONG = 30_000_000
 """Bytes: what is shorter is read in one piece."""
@@ -22,7 +21,6 @@ LONG = 30_000_000
 _PART = 4_000_000
 _BLOCK = 500  # rows
 _HELD = 3_000_000  # cells
-_row: Callable[[tuple[int, tuple[str, ...]]], Row] = partial(tuple.__new__, Row)
 
 
 class Shelf(Sequence[Row]):
@@ -74,7 +72,7 @@ def rows_of(blocks: Iterable[Iterable[Any]], *, shelf: Shelf | None = None) -> S
     """The rows that a process apart sends: on this shelf, or on one of their own as soon as they are very many."""
     held: list[Row] = []
     for block in blocks:
-        held += [_row((line, tuple(cells))) for line, cells in block]
+        held += unpacked(*block)
         if shelf is None and held and len(held) * len(held[0].cells) > _HELD:
             shelf = Shelf()
         if shelf is not None:

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
+from itertools import chain
 from typing import NamedTuple
 
 from secretariat.base.errors import Refusal
+
+_BETWEEN = "\x7f"  # hardly any list holds it
 
 
 class UnreadableFile(Refusal):
@@ -19,6 +22,20 @@ class Row(NamedTuple):
 
     line: int
     cells: tuple[str, ...]
+
+
+def packed(rows: Sequence[Row]) -> tuple[list[int], str | list[str]]:
+    """Rows of one width for another process: their lines, and all cells as one text unless one holds the separator."""
+    cells = [*chain.from_iterable(row.cells for row in rows)]
+    joined = _BETWEEN.join(cells)
+    return [row.line for row in rows], joined if joined.count(_BETWEEN) == len(cells) - 1 else cells
+
+
+def unpacked(lines: Sequence[int], cells: str | list[str]) -> Iterator[Row]:
+    """The rows that :func:`packed` sent."""
+    cells = cells.split(_BETWEEN) if isinstance(cells, str) else cells
+    rows = zip(*[iter(cells)] * (len(cells) // len(lines)), strict=True)
+    return map(partial(tuple.__new__, Row), zip(lines, rows, strict=False))
 
 
 @dataclass(frozen=True, kw_only=True)

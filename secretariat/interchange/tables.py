@@ -17,7 +17,7 @@ from secretariat.interchange.compound import is_sound
 from secretariat.interchange.delimited import cut_rows, read_delimited
 from secretariat.interchange.encodings import decode, mended
 from secretariat.interchange.layout import Layout, find_layout, folded_words
-from secretariat.interchange.shapes import Row, Table, UnreadableFile
+from secretariat.interchange.shapes import Row, Table, UnreadableFile, packed
 from secretariat.interchange.spreadsheetml import NAMESPACE, read_html_table, read_spreadsheetml
 from secretariat.interchange.statements.formats import format_of
 from secretariat.interchange.workbooks import damaged, locked, read_workbook, text_document, zip_format
@@ -134,6 +134,7 @@ def raw_rows(data: bytes, file_name: str) -> Callable[[], Iterable[Row]]:
 def parts(data: bytes, *, takes_cards: bool = False, **how: Any) -> Iterator[Any]:
     """Plain values of a list for :mod:`~.foreign`: what the file is, then its rows or its contact cards in blocks."""
     found: list[Any]
+    pack: Callable[[list[Any]], object] = list
     if takes_cards and _is_cards(data):
         from secretariat.interchange.vcards import read_vcards
 
@@ -142,9 +143,9 @@ def parts(data: bytes, *, takes_cards: bool = False, **how: Any) -> Iterator[Any
     else:
         table = read_table(data, **how)
         yield "table", asdict(replace(table, rows=()))
-        found = list(table.rows)
+        found, pack = list(table.rows), packed
     for start in range(0, len(found), _BLOCK):
-        yield found[start : start + _BLOCK]
+        yield pack(found[start : start + _BLOCK])
 
 
 def signature(headers: Sequence[str]) -> str:
@@ -184,7 +185,7 @@ def _too_large(file_name: str) -> UnreadableFile:
 
 def _refuse_other_files(data: bytes, file_name: str) -> None:
     name = file_name or "?"
-    if not data.strip(b"\0 \t\r\n"):
+    if not re.search(rb"[^\0 \t\r\n]", data):
         raise UnreadableFile(N_("“{file}” is empty: check that it is the right file."), file=name)
     if data.startswith(b"%PDF"):
         raise UnreadableFile(N_("“{file}” is a PDF: ask for the list as a spreadsheet (CSV, XLSX or ODS)."), file=name)

@@ -56,6 +56,11 @@ def test_the_short_way_for_plain_text_folds_like_the_long_one(text: str) -> None
     assert fold(text + " é") == fold(f"{text} e")
 
 
+@given(st.text(st.characters(max_codepoint=255)))
+def test_french_letters_fold_alike_beside_any_others(text: str) -> None:
+    assert fold(f"{text} œ") == fold(f"{fold(text)} oe")
+
+
 def test_words_leave_punctuation_out() -> None:
     assert words("L’Atelier (S.A.) n°3_bis") == ("l", "atelier", "s", "a", "n", "3", "bis")
     assert words(" — ") == ()

@@ -10,8 +10,11 @@ from secretariat.base.errors import Refusal
 from secretariat.base.geography import departement_name, departements
 from secretariat.base.i18n import N_
 from secretariat.base.identifiers import (
+    are_emails,
+    are_ibans,
     are_sirets,
     check_email,
+    check_iban,
     check_siret,
 )
 from secretariat.base.text import fold, squeeze
@@ -35,12 +38,12 @@ def read_column(cells: Sequence[str], read: Reader, memory: dict[str, Any] | Non
     if (are_kept := KEPT.get(read)) is not None and are_kept(cells):
         return list(cells)
     if memory is not None:
-        for cell in {cell for cell in cells if cell not in memory}:
+        for cell in set(cells).difference(memory):
             try:
                 memory[cell] = read(cell) if cell else None
             except Refusal:
                 odd.update(at for at, each in enumerate(cells) if each == cell)
-        return [memory.get(cell) for cell in cells]
+        return list(map(memory.get, cells))
     try:
         return [read(cell) if cell else None for cell in cells]
     except Refusal:
@@ -128,5 +131,5 @@ def cancelled(cell: str) -> str:
 
 # Whether a reader leaves all cells of a column as they are.
 KEPT: dict[Reader, Callable[[Sequence[str]], bool]] = {
-    squeeze: _are_texts, check_siret: are_sirets, number: _are_numbers
+    squeeze: _are_texts, check_siret: are_sirets, number: _are_numbers, email: are_emails, check_iban: are_ibans
 }  # fmt: skip

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import combinations
@@ -21,7 +20,7 @@ from secretariat.members.transfer.repeats import Doubt, Matches, find_repeats, i
 
 _NEIGHBOURS = 5
 _PUNCTUATION = {ord(sign): None for sign in "."} | {ord(sign): " " for sign in "'-,;:()/&\""}
-_FIGURES = re.compile(r"\D+")
+_NO_FIGURES = bytes(code for code in range(256) if code not in b"0123456789")
 _COMMON = 60  # members: a word that more of them bear tells nothing
 _SIMILAR_FROM = 88
 _SAME_PHONE_FROM = 70
@@ -109,16 +108,16 @@ def _find_similar(
 
     Neighbours in the order of the alphabet are compared, of either name order.
     """
-    blocks: dict[tuple[str, str], list[tuple[str, int]]] = defaultdict(list)
+    blocks: dict[tuple[str, bytes], list[tuple[str, int]]] = defaultdict(list)
     for index in open_:
         if index not in found.doubts:
             draft = drafts[index]
             name = draft.folded_name
             town = draft.values.get("postcode") or bare(draft.values.get("city", ""))
-            blocks[town, _FIGURES.sub("", name)].append((name, index))
+            blocks[town, _figures(name)].append((name, index))
     for place, row in enumerate(known):
         for town in {row.postcode, bare(row.city) or row.postcode}:  # many lists have no postcodes
-            if (key := (town, _FIGURES.sub("", row.folded_name))) in blocks:
+            if (key := (town, _figures(row.folded_name))) in blocks:
                 blocks[key].append((fold(row.name), -1 - place))
     several = [block for block in blocks.values() if len(block) > 1]
     progress.update(0, len(several), _("Looking for duplicates"))
@@ -135,6 +134,10 @@ def _find_similar(
                 score = ratio(name, other_name, score_cutoff=_SIMILAR_FROM)
                 if score or (name[:_BEGINNING] == other_name[:_BEGINNING] and is_shortened(name, other_name)):
                     _doubt(drafts, known, found, min(one, other), max(one, other), int(score) or _SIMILAR_FROM)
+
+
+def _figures(name: str) -> bytes:
+    return name.encode().translate(None, _NO_FIGURES)
 
 
 # The words of a name in the order of the alphabet, in their own order, and whose it is.
@@ -189,7 +192,7 @@ def _find_placeless(drafts: Sequence[Draft], known: Sequence[Known], found: Matc
         near = [each for some in bearers if len(some) <= _COMMON for each in some]
         for other, row in (each for each in near if each[1].id not in taken):
             is_short = row.kind is PartyKind.PERSON and _begins(name.split(), other.split())
-            is_like = _FIGURES.sub("", name) == _FIGURES.sub("", other) and fuzz.ratio(name, other) >= _SIMILAR_FROM
+            is_like = _figures(name) == _figures(other) and fuzz.ratio(name, other) >= _SIMILAR_FROM
             if is_short or is_like:
                 reason = _("The name resembles “{name}”.", name=row.name)
                 found.doubts[index] = Doubt(twin=member_twin(row, _SIMILAR_FROM), reason=reason)

@@ -119,14 +119,14 @@ class ImportLine:
 
     @property
     def changes(self) -> list[str]:
-        """The same in words, of a known member with the value before."""
+        """The same in words, of a known member with the value before; what replaces something comes first."""
         return [
             _(
                 "{field}: {value}",
                 field=each.label,
                 value=each.after if self.is_new else f"{each.before or '—'} → {each.after}",
             )
-            for each in self.differences
+            for each in sorted(self.differences, key=lambda each: not each.before)
         ]
 
     @property

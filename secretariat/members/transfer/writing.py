@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import chain
+from operator import itemgetter
 from typing import Any
 
 from secretariat.association.rules import Territory
@@ -92,7 +93,7 @@ def _columns(drafts: Sequence[Draft], groups: Groups) -> dict[str, list[Any]]:
     columns: dict[str, list[Any]] = {}
     for name in found & DEFAULTS.keys():
         try:
-            columns[name] = [values[name] for values in lines]
+            columns[name] = list(map(itemgetter(name), lines))
         except KeyError:
             columns[name] = [values.get(name, DEFAULTS[name]) for values in lines]
     columns["kind"] = [draft.kind for draft in drafts]
