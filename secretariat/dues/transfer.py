@@ -60,6 +60,8 @@ _DAYS = re.compile(
     re.IGNORECASE,
 )
 _YES_OR_NO = re.compile(r"\b(?:oui|o) ?/ ?(?:non|n)\b", re.IGNORECASE)
+_HOW = frozenset(("mode", "moyen", "par", "type"))
+_HOW_AND_WHEN = re.compile(r"(\D+?)\.?,? (?:le |du )?(\d\d?[/.]\d\d?(?:[/.]\d{2,4})?)")
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
 _ZEROS = re.compile(r"(?<=[.,]\d\d)0+$")  # « 30.00000000 », as databases write it
 
@@ -68,12 +70,14 @@ _ZEROS = re.compile(r"(?<=[.,]\d\d)0+$")  # « 30.00000000 », as databases writ
 class Said:
     """What a line says of the dues of a year: whether they were paid, and all of them when there is no ``amount``.
 
-    ``columns`` are those that say it; ``year`` is 0 when no dues were called then.
+    ``columns`` are those that say it; ``year`` is 0 when no dues were called then; ``unclear`` is a cell that was
+    not understood.
     """
 
     columns: tuple[int, ...]
     year: int
     is_paid: bool
+    unclear: str = ""
     amount: Decimal | None = None
     paid_on: date | None = None
     method: PaymentMethod = PaymentMethod.TRANSFER
@@ -130,8 +134,10 @@ class DuesColumns:
         """What one line says of each year."""
         for year, columns in self.groups.items():
             read = [(column, column.read(cells[column.at])) for column in columns if cells[column.at]]
+            unclear = [cells[column.at] for column, value in read if value is None and column.tells]
+            read = [(column, each) for column, value in read for each in (value if type(value) is tuple else (value,))]
             told = [(column, value) for column, value in read if value is not None and not column.is_left]
-            if not told:
+            if not told and not unclear:
                 continue
             values = [value for _column, value in told]
             proven = [value for column, value in told if column.is_proof]
@@ -144,11 +150,13 @@ class DuesColumns:
             left = [value for column, value in read if column.is_left and value not in (False, ZERO)]
             if left and not received:
                 amount = amount - left[0] if amount is not None and isinstance(left[0], Decimal) else ZERO
+            is_denied = any(value is False for value in values)
             named = next((value for value in values if type(value) is str), year)
             yield Said(
-                columns=tuple(column.at for column, _value in told),
+                columns=tuple(column.at for column, _value in told if not unclear),
+                unclear=unclear[0] if unclear else "",
                 year=self._year(str(named) or self._titled, days[0] if days else None),
-                is_paid=is_said and not any(value is False for value in values) and (amount is None or amount > 0),
+                is_paid=is_said and not is_denied and (amount is None or amount > 0),
                 amount=amount,
                 paid_on=days[0] if days else None,
                 method=next((value for value in values if isinstance(value, PaymentMethod)), PaymentMethod.TRANSFER),
@@ -198,23 +206,30 @@ class DuesColumns:
             is_part = read == self._paid and is_received and any(len(word) == 1 and word.isdecimal() for word in said)
             reader = self._paid_or_when if read == self._paid else read
             return _Column(at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part)
-        # Words that are not understood, where it is said how a payment stands, prove nothing.
-        return _Column(at=at, read=self._paid, is_proof=True) if is_received and words & {"etat", "statut"} else None
+        if not is_received or words & _HOW:
+            return None
+        # Where it is said how a payment stands, each cell decides, and words that are not understood prove nothing.
+        tells = any(self._paid_or_when(cell) for cell in cells)
+        return _Column(at=at, read=self._paid_or_when, is_proof=True, tells=tells)
 
-    def _paid_or_when(self, cell: str) -> Decimal | bool | date | None:
+    def _paid_or_when(self, cell: str) -> object:
+        """« oui », « 200 », « 12/02/2026 », « virement », or a method and its day for « chq 12/02 »."""
         found = self._paid(cell)
-        return self._day(cell) if found is None else found
+        if found is None and (both := _HOW_AND_WHEN.fullmatch(cell)) and (method := _method_of(both[1])):
+            day = self._day(both[2], is_whole=False)
+            return day and (method, day)
+        return self._day(cell) or _method_of(cell) if found is None else found
 
     def _left(self, cell: str) -> Decimal | bool:
         """What remains to be paid; true when something does and nobody knows how much."""
         found = self._paid(cell)
         return True if found is None else found
 
-    def _day(self, cell: str) -> date | None:
+    def _day(self, cell: str, *, is_whole: bool = True) -> date | None:
         """The day on which a payment came; « mars 2026 » is the first of March."""
         try:
             text = f"1 {cell}" if _MONTH.fullmatch(cell) else cell
-            day = parse_date(text, Tense.PAST, self._today, is_whole=True)
+            day = parse_date(text, Tense.PAST, self._today, is_whole=is_whole)
         except Refusal:
             return None
         return day if day > self._today.replace(year=self._today.year - 10, day=1) else None

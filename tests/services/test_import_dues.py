@@ -49,6 +49,10 @@ LISTS = {
     "an amount that is asked, and whether it came": (
         "Cotisation 2027;Payé", ["600;oui", "300;non", "1200;"], "600 0 0",
     ),
+    "remarks where it is said whether it came": (
+        "Cotisation 2027;Payé", ["600;chq 12/01", "300;relancé", "1200;50 € acompte"], "600 0 0",
+    ),
+    "remarks and a method": ("Cotisation 2027;Payé", ["600;chèque impayé", "300;virement", "1200;"], "0 300 0"),
     "words among amounts": ("Cotisation 2027", ["600", "payé", "12/01/2027"], "600 300 1200"),
     "instalments": ("Versement 1;Versement 2", ["200;400", "100;", ";"], "600 100 0"),
     "what is left to pay": ("Cotisation;Reste à payer", ["600;0", "300;300", "1200;200"], "600 0 1000"),
@@ -199,6 +203,13 @@ def test_a_payment_that_somebody_recorded_or_cancelled_by_hand_stays_as_it_is(
     report = imported(app, path)
     assert paid(app) == {"Atelier Brume": Decimal(600)}
     assert "annulé" in report.lines[2].summary
+
+
+def test_a_cheque_with_its_day_is_recorded_so_and_an_unclear_cell_is_told(app: Application, tmp_path: Path) -> None:
+    called(app)
+    report = imported(app, listed(tmp_path, "Cotisation 2027;Payé", "600;chq 12/01", "300;moitié", "1200;non"))
+    assert [(row.paid_on, row.method) for row in app.dues.payments()] == [(date(2027, 1, 12), PaymentMethod.CHEQUE)]
+    assert "moitié" in report.lines[1].warnings[0]
 
 
 def test_the_answer_is_remembered_for_the_next_list_of_the_same_columns(app: Application, tmp_path: Path) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -11,7 +12,7 @@ import xlsxwriter
 from secretariat.application import Application
 from secretariat.base.i18n import _
 from secretariat.directory.rules import STATUS_LABELS
-from secretariat.members.commands import EditMember
+from secretariat.members.commands import EditMember, SetHeadcount
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import PartyKind, State
 from secretariat.members.rules.refusals import AnotherList
@@ -74,6 +75,39 @@ def test_what_was_corrected_or_erased_by_hand_stays_and_the_member_is_still_know
         assert "doubtful" not in counts(office.take(PEOPLE, *lines))
         assert office.app.members.member(party_id) == before
     assert len(names(office.app)) == 2
+
+
+@pytest.mark.parametrize("counted", ["", "01/02/2024"])
+def test_a_headcount_that_was_corrected_stays(office: Office, counted: str) -> None:
+    office.take("Société;Ville;Effectif;Date de l’effectif", f"Alpha;Niort;41;{counted}")
+    today = office.app.store.clock.today("Europe/Paris")
+    office.app.members.set_headcount(SetHeadcount(party_id=office["Alpha"].id, count=45, counted_on=today))
+    report = office.take("Société;Ville;Effectif", "Alpha;Niort;41", "Beta;Pau;3")
+    assert (counts(report), report.warnings) == ({"unchanged": 1, "new": 1}, 1)
+
+
+def test_cells_that_say_two_things_give_each_its_place(office: Office) -> None:
+    office.take(
+        "Nom;Prénom;Adresse;E-mail;Entrée",
+        "Mme PETIT;Sophie;1 rue A 79000 Niort;a@example.org ou b@example.org;janv-15",
+        "FABRE (décédé);Luc;3 rue Haute 01100 Oyonnax / été : 8 quai Sud 83000 Toulon;;",
+    )  # fmt: skip
+    sophie, luc = office["Sophie PETIT"], office["Luc FABRE"]
+    assert (sophie.civility, sophie.email, "b@example.org" in sophie.notes) == ("Mme", "a@example.org", True)
+    assert date(2015, 1, 1) in [row.joined_on for row in office.app.directory.rows()]
+    assert (luc.street, luc.city, office.state("Luc FABRE")) == ("3 rue Haute", "Oyonnax", State.DECEASED)
+    assert "8 quai Sud 83000 Toulon" in luc.notes
+    office.take("Société;CP Ville;Effectif", "Léman;1204 Genève (Suisse);env. 15")
+    assert (office["Léman"].postcode, office["Léman"].city, office["Léman"].country) == ("1204", "Genève", "CH")
+    assert 15 in [row.headcount for row in office.app.directory.rows()]
+
+
+def test_people_with_a_number_among_firms_are_members_and_one_doubled_number_spoils_no_other(office: Office) -> None:
+    firms = (f"{number};Firme {letter};Vidal;Jean" for number, letter in zip("12355", "ABCDE", strict=True))
+    report = office.take("N°;Entreprise;Nom du responsable;Prénom du responsable", *firms, "8;;Aubert;Claire")
+    assert counts(report) == {"new": 6}
+    assert office["Claire Aubert"].kind is PartyKind.PERSON
+    assert sorted(row.number for row in office.app.directory.rows()) == ["1", "2", "3", "5", "8", "9"]
 
 
 def test_who_a_line_was_said_to_be_is_remembered(office: Office) -> None:
@@ -161,7 +195,7 @@ def test_who_moves_leaves_the_rest_of_the_old_address(office: Office) -> None:
 def test_titles_speak_of_the_lines_below_them_and_totals_of_nobody(office: Office) -> None:
     report = office.take(
         "N°;Nom;Prénom;Adresse;Ville;Don", "ADULTES;;;;;", "17;Garcia;Inès;7 rue Bara;Niort;30",
-        "12;Garcia;Hugo;idem;;30", ";Sous-total Niort;;;;60", "ANCIENS MEMBRES;;;;;", "31;Moreau;Denis;;Pau;",
+        "12;Garcia;Hugo;idem;;30", ";Sous-total Niort;;;;60", "ANCIENS MEMBRES (partis);;;;;", "31;Moreau;Denis;;Pau;",
         ";Total;3;;;", ";Reste à encaisser;;;;30",
     )  # fmt: skip
     assert names(office.app) == ["Hugo Garcia", "Inès Garcia", "Denis Moreau"]

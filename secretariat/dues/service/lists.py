@@ -154,7 +154,12 @@ class ListedDues:
         self, called: Sequence[Said], party_id: int, first: int, known: dict[tuple[int, int], Said]
     ) -> Settled:
         """``known`` is what earlier lines said, by the ``first`` line of their member and by year."""
-        payments, warnings = [], []
+        payments = []
+        warnings = [
+            _("“{text}” does not say that dues were paid: no payment is recorded.", text=each.unclear)
+            for each in called
+            if each.unclear and not each.is_paid
+        ]
         for told in (each for each in called if each.is_paid):
             earlier = known.get((first, told.year))
             said = known[first, told.year] = _together(earlier, told)

@@ -17,13 +17,15 @@ from secretariat.base.text import bare
 from secretariat.members.commands import NewAddress, NewContact
 from secretariat.members.rules import AddressKind, PartyKind, Role, State, said_of
 from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, telling
-from secretariat.members.rules.names import FullName, bears_name, is_addressed, is_of_firm, split_full_name
+from secretariat.members.rules.names import FullName, bears_name, is_addressed, is_civility, is_of_firm, split_full_name
 from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.fields import BY_KEY
 from secretariat.members.transfer.places import FRENCH, is_spelled, settle
+from secretariat.members.transfer.words import state_remarked
 
 _SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\W?\d\d){4}$)")
 _DIALLED = re.compile(r"\+?\d[\d\s./()-]{4,}\d")
+_REMARK = re.compile(r"(.+?) ?\((.+)\)")
 MOBILES = ("+336", "+337")
 _FRENCH_MOBILE = re.compile(r"0[67](?:\W?\d\d){4}$")
 WHOLE_NAMES = ("listed_name", "full_name")
@@ -90,7 +92,10 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
     if not shape.has_people and not shape.has_kind and "name" in values and not is_addressed(values["name"]):
         draft.name = values["name"]
     else:
+        remark = _family_names(draft)
         _who(draft, shape)
+        if remark and draft.kind is PartyKind.PERSON and (said := draft.come_in_as(state_remarked(remark))):
+            draft.tell(_("“{remark}”: a new member comes in as “{state}”.", remark=remark, state=said))
     if shape.has_country or not is_spelled(values.get("postcode", ""), territory):
         settle(draft, "", territory, splits=not shape.has_postcode)
     if city := values.get("city"):
@@ -143,6 +148,23 @@ def _identifiers(draft: Draft) -> None:
         if digits.strip("0"):
             values["siren"] = digits  # no field of a member: it only tells namesakes apart
         draft.keep("siren", siren)
+
+
+def _family_names(draft: Draft) -> str:
+    """« Mme PETIT », « FABRE (décédé) »: the civility goes to its field, and the remark, given back, to the notes."""
+    values, remark = draft.values, ""
+    for prefix in ("contact.1.", ""):
+        key = f"{prefix}last_name"
+        if (name := values.get(key)) and values.get(f"{prefix}first_name"):
+            if name[-1] == ")" and (found := _REMARK.fullmatch(name)):
+                draft.keep(key, name)
+                name, remark = found.groups()
+            first, _space, rest = name.partition(" ")
+            if rest and is_civility(first) and not is_civility(rest.split()[-2:][0]):  # not of a couple
+                name = rest
+                values.setdefault(f"{prefix}civility", first)
+            values[key] = name
+    return remark
 
 
 def _who(draft: Draft, shape: Shape) -> None:

@@ -117,12 +117,13 @@ def corrected(session: Session) -> Corrections:
     groups: dict[str, type[Category | College]] = {"category_id": Category, "college_id": College}
     entry, change = journal_entry.c, journal_change.c
     is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~entry.message_values.contains('"file"')
-    for kind, owner in ((Party, Party.id), (Membership, Membership.party_id)):
+    for kind, owner in ((Party, Party.id), (Membership, Membership.party_id), (Headcount, Headcount.party_id)):
+        done = ("update", "insert") if kind is Headcount else ("update",)  # a new day's count replaces the last one
         query = (
             select(owner, change.before, change.after)
             .join(journal_change, (change.table_name == kind.__tablename__) & (change.first_id == kind.id))
             .join(journal_entry, entry.id == change.entry_id)
-            .where(change.operation == "update", is_typed)
+            .where(change.operation.in_(done), is_typed)
             .order_by(entry.id)
         )
         for party_id, *images in session.execute(query).all():

@@ -12,6 +12,7 @@ from secretariat.base.geography import communes, is_among
 from secretariat.base.i18n import _
 from secretariat.base.text import bare, fold, group_key, is_same_name, words
 from secretariat.members.commands import NewContact
+from secretariat.members.records import Headcount
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import (
     ROLE_LABELS,
@@ -264,7 +265,12 @@ def _headcount(change: Change, values: dict[str, Any], today: date) -> None:
         return
     on = values.get("headcount_on")
     before = change.current.headcounts.get(on) if on else change.current.values.get("headcount")
-    if before != count:
+    hand = change.hand(change.current.party_id, Headcount.count.key)
+    if hand is not None:
+        counted = change.current.headcounts
+        older = [] if on else [counted[day] for day in sorted(counted)[:-1]]
+        hand = Hand(replaced, hand.typed) if (replaced := [*older, *hand.replaced]) else None
+    if before != count and not change.gives_way(hand, "headcount", BY_KEY["headcount"].label, before, count):
         change.put("headcount", before, count)
         change.values["headcount_on"] = on or today
 

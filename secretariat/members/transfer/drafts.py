@@ -11,7 +11,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.base.spool import Spool
 from secretariat.base.text import bare_folded, fold
-from secretariat.members.rules import PartyKind
+from secretariat.members.rules import STATE_LABELS, PartyKind, State, said_of
 from secretariat.members.rules.facts import PERSON_FACTS
 from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
 
@@ -84,6 +84,13 @@ class Draft:
                 self.values.setdefault("extra", {})[BY_KEY["function"].label] = contacts[0].function
             self.kind, self.reasons, self.may_be_member = PartyKind.PERSON, (), False
             self.call(contacts[0].name)
+
+    def come_in_as(self, state: State | None) -> str:
+        """Give a state that no column says, for a new member only; what it is called, empty when nothing changes."""
+        if state is None or "state" in self.values:
+            return ""
+        self.values["state"], self.has_left = said_of(self.kind, state), True
+        return _(STATE_LABELS[self.values["state"]])
 
     def turn(self) -> None:
         """Take the first name for the family's, as the record of this person has them."""

@@ -34,9 +34,9 @@ _NO_DATES = frozenset((
 ))  # fmt: skip
 _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
 _MONTH_FIRST = re.compile(r"(\d\d?)/(\d\d?)/(?=\d)", re.ASCII)
-_MONTH = re.compile(r"[^\W\d_]{3,}\.? (?:19|20)\d\d")
-_SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s/\s)\s*")
-_IDEM = ("idem", "Idem", "IDEM")
+_MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »
+_SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
+_IDEM = ("idem", "Idem", "IDEM", '"', "〃")
 
 
 class LineReader:
@@ -77,6 +77,9 @@ class LineReader:
             for draft, (line, cells) in zip(drafts, block, strict=True):
                 if not draft.name and line in self._members:
                     draft.become_person()
+                elif draft.may_be_member and _is_on_its_own(draft.values):
+                    draft.become_person()
+                    draft.tell(_("No organisation is named: this is somebody who is a member in person."))
                 place(draft, cells)
                 yield draft
 
@@ -214,10 +217,11 @@ class LineReader:
             return None
         if _YEAR.fullmatch(cell):
             return date(int(cell), *field.day)
-        if not _MONTH.fullmatch(cell):
+        if not (month := _MONTH.fullmatch(cell)):
             return None
+        year = int(month[2] or 0) or self._today.year - (self._today.year - int(month[3])) % 100
         try:
-            first = parse_date(f"1 {cell}", field.tense, self._today, is_whole=True)
+            first = parse_date(f"1 {month[1]} {year}", field.tense, self._today, is_whole=True)
         except WrongDate:
             return None
         return first if field.day == (1, 1) else add_months(first, 1) - timedelta(days=1)
@@ -242,6 +246,13 @@ class LineReader:
         if _YEAR.fullmatch(cell):
             raise WrongDate(N_("“{text}” is a year, not a date: type for example 05/11/2026."), text=cell)
         return parse_date(cell, tense, self._today, is_whole=True)
+
+
+def _is_on_its_own(values: dict[str, Any]) -> bool:
+    """Whether a line without an organisation gives somebody's two names, a number or a street, nothing of a firm."""
+    first, *others = values["contacts"]
+    is_named = bool(first.first_name and first.last_name) and not others
+    return is_named and bool(values.keys() & {"number", "street"}) and not values.keys() & {"siret", "headcount"}
 
 
 def _has_month_first(cells: Iterable[str]) -> bool:

@@ -334,7 +334,7 @@ def _beside(found: Sequence[Claim | None], at: int, what: str) -> int:
 
 def _are_numbers(values: Sequence[str]) -> bool:
     """Numbers of their own; those that only count the lines would number nobody once the list is sorted anew."""
-    if len(set(values)) < len(values) or not all(_NUMBER.fullmatch(value) for value in values):
+    if len(set(values)) * 5 < len(values) * 4 or not all(_NUMBER.fullmatch(value) for value in values):
         return False
     return [value.lstrip("0") for value in values] != [str(rank) for rank in range(1, len(values) + 1)]
 

@@ -15,6 +15,11 @@ from secretariat.members.transfer.words import country_of
 
 FRENCH = frozenset(("", "FR", "NC", "MC", "PF", "WF", "PM"))
 _POSTCODE_AND_CITY = re.compile(r"(\d{5})\s+(\D.*)")
+_ABROAD = re.compile(r"(?:[A-Z]{1,2}-)?(\d{4})\s+(\D.*)")
+_IN_COUNTRY = re.compile(r"(.+?)\s*[(,]\s*([^(),]+)\)?")
+_TWO_ADDRESSES = re.compile(
+    r"(.*?\b(\d{5}) (\D+?))(?: ?[/;|(] ?| ou | et | - |,? (?=\d))(.*\b\d{5}\b.*?)\)?", re.DOTALL
+)
 _WHOLE_ADDRESS = re.compile(r"(.*?)[,\s]+(\d{5})\b[,\s]*(\D*)", re.DOTALL)
 
 
@@ -24,8 +29,12 @@ def settle(draft: Draft, prefix: str, territory: Territory, *, splits: bool = Fa
     postcode = values.get(f"{prefix}postcode", "")
     city = values.get(f"{prefix}city", "")
     if not postcode and splits:
-        if city and (found := _POSTCODE_AND_CITY.fullmatch(city)):
+        _first_of_two(draft, prefix)
+        if city and (found := _POSTCODE_AND_CITY.fullmatch(city) or _ABROAD.fullmatch(city)):
             postcode, city = found[1], found[2]
+            if (named := _IN_COUNTRY.fullmatch(city)) and len(country := country_of(named[2])) == 2 < len(named[2]):
+                city = named[1]
+                values.setdefault(f"{prefix}country", country)
         elif (whole := _parted(values.get(f"{prefix}street", ""))) and (not city or fold(city) == fold(whole[2])):
             values[f"{prefix}street"], postcode, town = whole
             city = city or town
@@ -49,6 +58,16 @@ def settle(draft: Draft, prefix: str, territory: Territory, *, splits: bool = Fa
     if checked != postcode and len(checked) != len("".join(postcode.split())):
         draft.tell(_("Postcode {typed} was completed: {postcode}.", typed=postcode, postcode=checked))
     values[f"{prefix}postcode"] = checked
+
+
+def _first_of_two(draft: Draft, prefix: str) -> None:
+    """Of two whole addresses in a cell the first is the member's; the other is told, and kept in the notes."""
+    key = f"{prefix}street"
+    found = _TWO_ADDRESSES.fullmatch(draft.values.get(key, ""))
+    if found and is_among(found[3], communes(found[2])):
+        draft.values[key] = found[1]
+        draft.keep(key, found[4])
+        draft.tell(_("Two addresses: the second one is kept in the notes."))
 
 
 def _parted(address: str) -> tuple[str, str, str] | None:

@@ -8,13 +8,14 @@ from collections.abc import Container, Sequence
 from secretariat.base.i18n import _
 from secretariat.base.text import fold
 from secretariat.interchange.tables import Table
-from secretariat.members.rules import STATE_LABELS, PartyKind, State, said_of
+from secretariat.members.rules import PartyKind
 from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
 from secretariat.members.transfer.content import SAMPLE
 from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA, meaning
 from secretariat.members.transfer.headers import by_header, folded, vocabulary
 from secretariat.members.transfer.mapping import Mapping
+from secretariat.members.transfer.words import state_remarked
 
 # What lists count, and the words around it: a line of nothing else holds a sum. Other lines only part a list.
 _COUNTED = r"(?:adherente?s?|membres?|entreprises?|societes?|structures?|personnes?|lignes?|contacts?|cotisants?)"
@@ -24,14 +25,6 @@ _TOTAL = re.compile(
     r"[ :=.,'()-]*"
     r"|\(?suite\)?|(?:page|departement|section|secteur|annee|exercice|saison)s? [\d /-]*\d"
     r"|\d+ (?:tota(?:l|ux)|nombre|nbre|nb)\b.*|sous[ -]?tota(?:l|ux)\b.*|(?:reste|solde|montant) (?:a|du|total)\b.*"
-)
-_STATES = (
-    (re.compile(r"\bdecede"), State.DECEASED),
-    (re.compile(r"\bradie"), State.STRUCK_OFF),
-    (re.compile(r"\bexclu"), State.EXCLUDED),
-    (re.compile(r"demission|^ancien(?:ne)?s?(?: (?:membre|adherent)e?s?)?$|^(?:parti|sorti|inacti)"), State.RESIGNED),
-    (re.compile(r"^candidat"), State.CANDIDATE),
-    (re.compile(r"^prospect"), State.PROSPECT),
 )
 _OF_ITSELF = telling(REGISTER, PLACE)
 _TELLS_WHO = ("contacts", *telling(REGISTER, ANSWERS, PLACE))
@@ -107,10 +100,7 @@ class Sections:
 
     def _put_under_title(self, draft: Draft) -> None:
         draft.values.setdefault(KEPT_AS_EXTRA, {}).setdefault(_("Section"), self._title)
-        state = next((state for words, state in _STATES if words.search(fold(self._title))), None)
-        if state is not None and "state" not in draft.values:
-            state = draft.values["state"] = said_of(draft.kind, state)
-            draft.has_left, said = True, _(STATE_LABELS[state])
+        if said := draft.come_in_as(state_remarked(self._title)):
             draft.tell(_("Under “{title}”: a new member comes in as “{state}”.", title=self._title, state=said))
 
     def _is_of_headers(self, draft: Draft, cells: Sequence[str]) -> bool:

@@ -51,7 +51,7 @@ VAT = re.compile(r"[A-Z]{2} ?[\dA-Z]{2}[\d ]{6,12}")
 # What is understood of « Marc Petit <marc@petit.fr> », « 41 sal. », or of a SIRET that lost its first zeros.
 _PARTS = {
     EMAIL: re.compile(r"[^\s<>()\[\],;:]+@[^\s<>()\[\],;:]+"),
-    COUNT: re.compile(r"^\d[\d\s]*(?=\s*[a-zé]{3})", re.IGNORECASE),
+    COUNT: re.compile(r"^\d[\d\s]*(?=\s*[a-zé]{3})|(?:(?<=^env\. )|(?<=^environ )|(?<=^~))\d+$", re.IGNORECASE),
     SIRET: re.compile(r"^\d{12,13}$"),
     APE: re.compile(r"^\d\d\.?\d\d\s?[A-Z]\b", re.IGNORECASE),
 }

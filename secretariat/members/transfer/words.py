@@ -20,6 +20,15 @@ from secretariat.members.rules import (
     State,
 )
 
+_REMARKED = (
+    (re.compile(r"\bdecede"), State.DECEASED),
+    (re.compile(r"\bradie"), State.STRUCK_OFF),
+    (re.compile(r"\bexclu"), State.EXCLUDED),
+    (re.compile(r"demission|^ancien(?:ne)?s?(?: (?:membre|adherent)e?s?)?(?:$| ?\()"), State.RESIGNED),
+    (re.compile(r"^(?:(?:parti|sorti)e?s?\b|inacti)"), State.RESIGNED),
+    (re.compile(r"^candidat"), State.CANDIDATE),
+    (re.compile(r"^prospect"), State.PROSPECT),
+)
 W = TypeVar("W")
 _OF_MEMBER = re.compile(r"(?:membre|adh[ée]rente?)\s+", re.IGNORECASE)
 _COMPUTED = frozenset(("a regler", "en retard", "exempte", "non appele", "partiel"))
@@ -99,6 +108,11 @@ def roles_of(text: str) -> tuple[Role, ...] | None:
     found = [_told(each, ROLE_LABELS, _ROLES) for each in re.split(r"[,;/+]", text) if each.strip()]
     known = [role for role in found if role is not None]
     return tuple(known) if len(known) == len(found) else None
+
+
+def state_remarked(text: str) -> State | None:
+    """The state that a title or a remark speaks of: « ANCIENS MEMBRES », « décédé en mai »."""
+    return next((state for said, state in _REMARKED if said.search(fold(text))), None)
 
 
 def country_of(text: str) -> str:

@@ -305,7 +305,7 @@ class Work:
         is_right = index in self._matches.known and self._choices.get(draft.line) is Choice.MERGE
         return ImportLine(
             line=draft.line,
-            name=draft.name,
+            name=draft.name or next((each.name for each in draft.values.get("contacts", ())), ""),
             place=place_of(draft.values),
             status=self._status(index),
             reasons=draft.reasons if doubt is None else (doubt.reason,),

@@ -131,6 +131,7 @@ class ImportWizard(SheetDialog):
         self.columns_step.mapping_changed.connect(self._refresh)
         self.columns_step.reading_changed.connect(self._read_again)
         self.review_step.choices_changed.connect(self._keep_choices)
+        self.review_step.all_changed.connect(self._keep_choices)
         self.review_step.all_changed.connect(lambda: self.check(self.review_step.choices()))
         self.review_step.deciding.connect(self._read_decided)
         self.review_step.dues_answered.connect(self._record_dues)
