@@ -20,12 +20,13 @@ from secretariat.directory.rows import MemberRow
 from secretariat.interchange.spreadsheets import CELL_LIMIT
 from secretariat.interchange.vcards import Address, Reached, VCard, write_vcards
 from secretariat.interchange.writers import EXTENSIONS, UnknownExtension, Value, write_table
+from secretariat.members.reads.readers import readers
 from secretariat.members.rows import ContactRow
-from secretariat.members.rules import PartyKind
+from secretariat.members.rules import PartyKind, call_of
 from secretariat.members.rules.extra import extra_title, extra_value
 from secretariat.members.transfer.cards import EXTRA, cells_of
-from secretariat.members.transfer.current import Current, current_members, shown
-from secretariat.members.transfer.fields import CONTACTS, FIELDS, extra_header, header_of
+from secretariat.members.transfer.current import FEW, Current, current_members, shown
+from secretariat.members.transfer.fields import CONTACTS, FIELDS, extra_header, header_of, merge_headers
 
 R = TypeVar("R")
 
@@ -83,6 +84,8 @@ def export_members(
 ) -> Exported:
     """Write every field of the members found, under headers that our import knows; ``.vcf`` writes contact cards.
 
+    The last two columns are for a mail merge: how each is called, and the lines of the envelope.
+
     Raises ``UnknownExtension``, ``EnvironmentFault``, ``Cancelled``.
     """
     if target.suffix.lower() not in (*EXTENSIONS, CARDS):
@@ -101,6 +104,11 @@ def export_members(
         [*(_value(member, key) for key in keys), *(extra_value(member.values["extra"].get(name)) for name in extras)]
         for member in members
     ]
+    headers += merge_headers()
+    found = readers(session, on, party_ids=ids if len(ids) <= FEW else None)
+    for member, row in zip(members, cells, strict=True):
+        reader = found[member.party_id]
+        row += (call_of(reader.civility), "\n".join(reader.address_lines) or None)
     write_table(target, headers, cells, title=_("Members"), progress=progress)
     longest = CELL_LIMIT if target.suffix.lower() == ".xlsx" else None
     return Exported(count=len(members), notes=tuple(_cut(members, headers, cells, longest)))

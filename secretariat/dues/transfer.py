@@ -19,6 +19,7 @@ from secretariat.dues.rows import CampaignRow
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.interchange.layout import folded_words
 from secretariat.interchange.tables import Table
+from secretariat.members.transfer.cells import day_first, has_month_first
 from secretariat.members.transfer.content import SAMPLE
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA
 
@@ -54,6 +55,8 @@ _METHODS = {
     "virement bancaire": PaymentMethod.TRANSFER, "prelevement": PaymentMethod.DEBIT, "prlv": PaymentMethod.DEBIT,
 }  # fmt: skip
 _YEARS = re.compile(r"\b(20\d\d)(?:\s*[-/–]\s*(?:20)?(\d\d)\b)?")
+_SEASON = re.compile(r"\b([12]\d) ?[-/–] ?([12]\d)\b")
+_SHORT_YEAR = re.compile(r"(?<=[^\W\d]{3}[ .])([23]\d)$")
 _DAYS = re.compile(
     r"\d\d?[/.]\d\d?[/.]\d{2,4}|\d{4}-\d\d-\d\d"
     r"|(?:janv|f[ée]v|mars|avr|mai|juin|juil|ao[ûu]t|sept|oct|nov|d[ée]c)\S* \d{4}",
@@ -81,12 +84,8 @@ class Said:
     amount: Decimal | None = None
     paid_on: date | None = None
     method: PaymentMethod = PaymentMethod.TRANSFER
-    other_days: frozenset[date] = frozenset()
-
-    @property
-    def days(self) -> frozenset[date]:
-        """On which the money came, where several lines were added up."""
-        return self.other_days | ({self.paid_on} if self.paid_on else set())
+    parts: frozenset[tuple[date, Decimal]] = frozenset()
+    """When which part of the money came, where several lines were added up."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,15 +114,16 @@ class DuesColumns:
         self._is_of_orders = "ordered_on" in keys
         self.groups: dict[str, list[_Column]] = {}
         """By the year that is written, « 2026 » or « 2025-2026 », or an empty text."""
-        year = ""
-        for at, header in enumerate(table.headers):
-            column = self._column(at, header, keys[at], [row.cells[at] for row in table.rows[:SAMPLE] if row.cells[at]])
-            if column is not None:
-                year = found[0] if (found := _YEARS.search(header)) else year
-                self.groups.setdefault(year, []).append(column)
-        if "" in self.groups and len(self.groups) > 1:  # « Payé | Cotisation 2026 »
-            first = next(year for year in self.groups if year)
-            self.groups[first] += self.groups.pop("")
+        lines = [row.cells for row in table.rows[:SAMPLE]]
+        kept = (cells[at] for cells in lines for at, key in enumerate(keys) if key in (KEPT_AS_EXTRA, "ordered_on"))
+        self._has_month_first = has_month_first(kept)
+        columns = [
+            (header, column)
+            for at, header in enumerate(map(_with_years, table.headers))
+            if (column := self._column(at, header, keys[at], [cells[at] for cells in lines if cells[at]]))
+        ]
+        for year, (_header, column) in zip(_years_of([header for header, _column in columns]), columns, strict=True):
+            self.groups.setdefault(year, []).append(column)
         self.groups = {year: found for year, found in self.groups.items() if any(each.tells for each in found)}
         self.titles = [table.headers[each.at] for found in self.groups.values() for each in found if each.tells]
         """The headers of those that say that something was paid."""
@@ -150,7 +150,9 @@ class DuesColumns:
             left = [value for column, value in read if column.is_left and value not in (False, ZERO)]
             if left and not received:
                 amount = amount - left[0] if amount is not None and isinstance(left[0], Decimal) else ZERO
-            is_denied = any(value is False for value in values)
+            # « exonéré » or « 15 (étudiant) » beside « oui »: something was paid, nobody knows how much.
+            is_open = amount is None and any(value is None and not column.is_proof for column, value in read)
+            is_denied = (is_open and bool(unclear)) or any(value is False for value in values)
             named = next((value for value in values if type(value) is str), year)
             yield Said(
                 columns=tuple(column.at for column, _value in told if not unclear),
@@ -206,6 +208,8 @@ class DuesColumns:
             is_part = read == self._paid and is_received and any(len(word) == 1 and word.isdecimal() for word in said)
             reader = self._paid_or_when if read == self._paid else read
             return _Column(at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part)
+        if is_of_dues and not is_received and any(isinstance(self._paid(cell), Decimal) for cell in cells):
+            return _Column(at=at, read=self._paid, tells=True)  # a few amounts among remarks
         if not is_received or words & _HOW:
             return None
         # Where it is said how a payment stands, each cell decides, and words that are not understood prove nothing.
@@ -228,7 +232,7 @@ class DuesColumns:
     def _day(self, cell: str, *, is_whole: bool = True) -> date | None:
         """The day on which a payment came; « mars 2026 » is the first of March."""
         try:
-            text = f"1 {cell}" if _MONTH.fullmatch(cell) else cell
+            text = f"1 {cell}" if _MONTH.fullmatch(cell) else day_first(cell) if self._has_month_first else cell
             day = parse_date(text, Tense.PAST, self._today, is_whole=is_whole)
         except Refusal:
             return None
@@ -251,7 +255,37 @@ def _span(campaign: CampaignRow) -> tuple[int, int]:
 
 
 def _year_of(cell: str) -> str | None:
-    return cell if _YEARS.fullmatch(cell) else None
+    whole = _with_years(cell) if _SEASON.fullmatch(cell) else cell
+    return whole if _YEARS.fullmatch(whole) else None
+
+
+def _with_years(text: str) -> str:
+    """« Cotis 2025 » for « Cotis 25 », « 2025/26 » for « 25/26 »."""
+    if _YEARS.search(text) or _DAYS.search(text):
+        return text
+    season = _SEASON.search(text)
+    if season and int(season[2]) == int(season[1]) + 1:
+        return f"{text[: season.start()]}20{text[season.start() :]}"
+    return _SHORT_YEAR.sub(r"20\1", text)
+
+
+def _years_of(headers: Sequence[str]) -> list[str]:
+    """The year that each column of dues speaks of: its own, else that of the one before it.
+
+    In « Payé | Cotisation 2025 | Payé | Cotisation 2026 » it is the one behind; « Cotisation » behind
+    « Cotisation 2025 » is of another year.
+    """
+    named = [found[0] if (found := _YEARS.search(header)) else "" for header in headers]
+    plain = [folded_words(_YEARS.sub("", header)) for header in headers]
+    is_behind = bool(named) and not named[0] and bool(named[-1])
+    years, year, titled = [], "" if is_behind else next(filter(None, named), ""), None
+    for at in reversed(range(len(named))) if is_behind else range(len(named)):
+        if named[at]:
+            year, titled = named[at], plain[at]
+        elif plain[at] == titled:
+            year = ""
+        years.append(year)
+    return years[::-1] if is_behind else years
 
 
 def _method_of(cell: str) -> PaymentMethod | None:

@@ -101,7 +101,7 @@ def long_table(source: Path, progress: Progress | None, **how: Any) -> tuple[str
                 about = about or told
                 about["warnings"] = list(dict.fromkeys((*about["warnings"], *told["warnings"])))
                 how |= {name: about[name] for name in ("encoding", "delimiter", "headers")}
-                how["above"] = how.get("above", 0) + part.count(b"\n")
+                how["above"] = how.get("above", 0) + part.count(b"\n") + part.count(b"\r") - part.count(b"\r\n")
         except (Refusal, Perished):
             return None
     lists = {name: tuple(value) for name, value in about.items() if isinstance(value, list)}

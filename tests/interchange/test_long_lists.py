@@ -23,6 +23,7 @@ QUOTED = [f'{rank};"Société ""{rank}""\nà l’étage; au fond";Niort;\n' for 
         ("".join(["Liste au 1er mai\n", "\n", "Numéro;Nom;Ville;\n", *LINES]).replace("\n", "\r\n"), "cp1252", True),
         ("".join(["Numéro;Nom;Ville;\n", *LINES, "400;Longue;Niort;;de trop\n"]), "utf-8", False),
         ("".join(["Numéro;Nom;Ville;\n", *LINES, "400;Cou"]), "utf-8", True),
+        ("".join(["Numéro;Nom;Ville;\n", *LINES]).replace("\n", "\r\r\n"), "utf-8", True),
         ("".join(["Numéro;Nom;Ville;\n", *LINES, "Numéro;Nom;Ville;\n", *LINES]), "utf-8", True),
         ("".join(["Numéro;Nom;Ville;\n", *LINES, '400;"Ouverte;Niort\n401;Suite;\n']), "utf-8", None),
     ],

@@ -19,7 +19,7 @@ from secretariat.members.commands import AddMember, NewAddress, NewContact, Save
 from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, State
 from secretariat.store.store import Store
 from tests.helpers.tables import tables_of
-from tests.services.import_files import counts, found
+from tests.services.import_files import counts, csv_file, found
 
 
 @pytest.fixture
@@ -143,6 +143,22 @@ def test_french_excel_opens_the_csv_as_it_is(app: Application, tmp_path: Path) -
     first, *_lines = data.decode("utf-8-sig").split("\r\n")
     assert first.startswith("Numéro d’adhérent;Organisme ou personne;Nom de l’organisme;")
     assert "'=Formule & Cie" in data.decode("utf-8-sig")
+
+
+def test_an_export_is_ready_for_a_mail_merge_of_firms_and_people_alike(app: Application, tmp_path: Path) -> None:
+    rows = [
+        ("Société", "Civilité", "Prénom", "Nom", "Adresse", "CP", "Ville"),
+        ("Alpha", "Mme", "Claire", "Aubert", "1 rue Haute", "79000", "Niort"),
+        ("", "M.", "Luc", "Roux", "2 rue Basse", "64000", "Pau"),
+    ]
+    found(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    app.directory.export_members(tmp_path / "un.xlsx")
+    table = read_table(tmp_path / "un.xlsx")
+    assert table.headers[-2:] == ("Publipostage appel", "Publipostage adresse")
+    assert [(row.cells[-2], row.cells[-1].splitlines()) for row in table.rows] == [
+        ("Madame", ["Alpha", "Mme Claire AUBERT", "1 RUE HAUTE", "79000 NIORT"]),
+        ("Monsieur", ["M. Luc ROUX", "2 RUE BASSE", "64000 PAU"]),
+    ]
 
 
 def test_an_export_keeps_what_was_searched(app: Application, tmp_path: Path) -> None:

@@ -53,6 +53,12 @@ LISTS = {
         "Cotisation 2027;Payé", ["600;chq 12/01", "300;relancé", "1200;50 € acompte"], "600 0 0",
     ),
     "remarks and a method": ("Cotisation 2027;Payé", ["600;chèque impayé", "300;virement", "1200;"], "0 300 0"),
+    "whether it came, before each year": (
+        "Payé;Cotisation 2026;Payé;Cotisation 2027", ["oui;600;non;600", "non;300;oui;300", ";;;"], "0 300 0",
+    ),
+    "years of two figures": ("Cotis 26;Cotis 27", ["600;", ";300", "1200;"], "0 300 0"),
+    "the running year behind an earlier one": ("Cotisation 2026;Cotisation", ["600;", ";300", "1200;"], "0 300 0"),
+    "amounts in words": ("Cotisation 2027;Payé", ["600;oui", "exonéré;oui", "15 (étudiant);oui"], "600 0 0"),
     "words among amounts": ("Cotisation 2027", ["600", "payé", "12/01/2027"], "600 300 1200"),
     "instalments": ("Versement 1;Versement 2", ["200;400", "100;", ";"], "600 100 0"),
     "what is left to pay": ("Cotisation;Reste à payer", ["600;0", "300;300", "1200;200"], "600 0 1000"),
@@ -210,6 +216,28 @@ def test_a_cheque_with_its_day_is_recorded_so_and_an_unclear_cell_is_told(app: A
     report = imported(app, listed(tmp_path, "Cotisation 2027;Payé", "600;chq 12/01", "300;moitié", "1200;non"))
     assert [(row.paid_on, row.method) for row in app.dues.payments()] == [(date(2027, 1, 12), PaymentMethod.CHEQUE)]
     assert "moitié" in report.lines[1].warnings[0]
+
+
+def test_two_parts_of_one_day_add_up_and_days_are_read_as_their_list_writes_them(
+    app: Application, tmp_path: Path
+) -> None:
+    called(app)
+    lines = ("100;01/13/2027", "200;01/13/2027", "200;01/13/2027", "300;01/02/2027")
+    imported(app, listed(tmp_path, "Montant payé;Payé le", *lines, names=(*[NAMES[0]] * 3, NAMES[1])))
+    assert sorted((row.paid_on.day, row.amount) for row in app.dues.payments()) == [(2, 300), (13, 300)]
+
+
+def test_amounts_below_a_title_of_debts_are_not_paid(app: Application, tmp_path: Path) -> None:
+    called(app)
+    names = (*NAMES[:2], "IMPAYÉS", NAMES[2])
+    imported(app, listed(tmp_path, "Cotisation 2027", "600", "300", "", "1200", names=names))
+    assert sorted(paid(app)) == list(NAMES[:2])
+
+
+def test_who_cannot_be_called_and_stands_twice_is_told_once(app: Application, tmp_path: Path) -> None:
+    called(app)
+    report = imported(app, listed(tmp_path, "Payé", "oui", "", names=("Une nouvelle",) * 2))
+    assert "".join(report.notes).count("Une nouvelle") == 1
 
 
 def test_the_answer_is_remembered_for_the_next_list_of_the_same_columns(app: Application, tmp_path: Path) -> None:

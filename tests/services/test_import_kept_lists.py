@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -12,9 +13,9 @@ import xlsxwriter
 from secretariat.application import Application
 from secretariat.base.i18n import _
 from secretariat.directory.rules import STATUS_LABELS
-from secretariat.members.commands import EditMember, SetHeadcount
+from secretariat.members.commands import ChangeState, EditContact, EditMember, NewAddress, SetHeadcount
 from secretariat.members.rows import MemberDetail
-from secretariat.members.rules import PartyKind, State
+from secretariat.members.rules import AddressKind, PartyKind, State
 from secretariat.members.rules.refusals import AnotherList
 from secretariat.members.transfer.rows import Choice, ImportMembers, ImportReport
 from secretariat.members.transfer.words import are_computed, state_of
@@ -84,6 +85,59 @@ def test_a_headcount_that_was_corrected_stays(office: Office, counted: str) -> N
     office.app.members.set_headcount(SetHeadcount(party_id=office["Alpha"].id, count=45, counted_on=today))
     report = office.take("Société;Ville;Effectif", "Alpha;Niort;41", "Beta;Pau;3")
     assert (counts(report), report.warnings) == ({"unchanged": 1, "new": 1}, 1)
+
+
+FIRM = "Société;Contact;Fonction;E-mail du contact;Ville;Domaines;Statut;Adresse de facturation"
+ALPHA = "Alpha;Jean Dupond;Gérant;j@example.org;Niort;Bois;Actif;1 rue A"
+BY_HAND: dict[str, Callable[[Any, MemberDetail], object]] = {
+    "a contact renamed": lambda members, firm: members.edit_contact(
+        EditContact(contact_id=firm.contacts[0].id, last_name="Dupont")
+    ),
+    "a contact changed": lambda members, firm: members.edit_contact(
+        EditContact(contact_id=firm.contacts[0].id, function="Président", email="jd@example.org")
+    ),
+    "a contact removed": lambda members, firm: members.remove_contact(firm.contacts[0].id),
+    "a domain erased": lambda members, firm: members.edit_member(
+        EditMember(party_id=firm.id, version=None, domains=())
+    ),
+    "another address": lambda members, firm: members.edit_member(
+        EditMember(party_id=firm.id, version=None, addresses=(NewAddress(kind=AddressKind.BILLING, street="9 rue B"),))
+    ),
+    "a suspension": lambda members, firm: members.change_state(
+        ChangeState(party_id=firm.id, state=State.SUSPENDED, since=firm.membership.state_since, decided_by="CA")
+    ),
+}
+
+
+@pytest.mark.parametrize("name", BY_HAND)
+def test_a_list_that_says_the_same_again_undoes_nothing_around_a_record(office: Office, name: str) -> None:
+    office.take(FIRM, ALPHA)
+    BY_HAND[name](office.app.members, office["Alpha"])
+    before = office["Alpha"]
+    for more in ((), ("Zêta;;;;Pau;;;",)):
+        assert "changed" not in counts(office.take(FIRM, ALPHA, *more))
+        assert office["Alpha"] == before
+
+
+def test_a_renamed_contact_gets_what_a_list_says_anew(office: Office) -> None:
+    office.take(FIRM, ALPHA)
+    BY_HAND["a contact renamed"](office.app.members, office["Alpha"])
+    office.take(FIRM, ALPHA.replace("Gérant", "Directeur"))
+    assert [(each.name, each.function) for each in office["Alpha"].contacts] == [("Jean Dupont", "Directeur")]
+
+
+def test_an_address_is_held_or_moved_whole(office: Office) -> None:
+    headers = "Société;E-mail;Adresse;CP;Ville"
+    office.take(headers, "Alpha;a@example.org;1 rue A;79000;Niort")
+    office.correct("Alpha", street="9 rue B")
+    for choices, street, city in (({}, "9 rue B", "Niort"), ({2: Choice.MERGE}, "5 rue C", "Brest")):
+        office.take(headers, "Alpha;a@example.org;5 rue C;29200;Brest", choices=choices)
+        assert (office["Alpha"].street, office["Alpha"].city) == (street, city)
+
+
+def test_a_line_that_fits_two_namesakes_is_asked_about(office: Office) -> None:
+    office.take("Nom;Prénom;CP;Né le", "Martin;Jean;79000;01/01/1950", "Martin;Jean;79000;01/01/1990")
+    assert counts(office.take("Nom;Prénom;CP;E-mail", "Martin;Jean;79000;j@example.org")) == {"doubtful": 1}
 
 
 def test_cells_that_say_two_things_give_each_its_place(office: Office) -> None:

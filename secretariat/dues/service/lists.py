@@ -47,7 +47,7 @@ class ListedDues:
         self._dues = called_dues(session, self._campaigns) if self._columns.groups else {}
         self._to_call: dict[int, frozenset[int]] = {}
         self._said: dict[int, list[Said]] = {}
-        self._payers, self._years = set[int](), set[int]()
+        self._payers, self._years, self._exceeded = set[int](), set[int](), set[int]()
         self._total: Decimal | None = ZERO  # nothing once a new member paid « all », which is not called yet
         self.notes: set[str] = set()
         """What there is to know of the whole list."""
@@ -109,8 +109,17 @@ class ListedDues:
         ]
         if commands:
             self.recorded = len(insert_payments(unit, commands, self._today))
+        self._exceeded = {
+            key[0]
+            for key, said in wanted.items()
+            if key in dues and key not in self._dues and (said.amount or ZERO) > dues[key].amount
+        }
         uncalled = {party_id for party_id, _year in wanted.keys() - dues.keys()}
         return {index: reasons.get(party_id, "") for index, party_id in parties.items() if party_id in uncalled}
+
+    def paid_more(self, parties: Mapping[int, int]) -> list[int]:
+        """The lines that say more than :meth:`record` then called; of dues called before, the lines tell it."""
+        return [index for index, party_id in parties.items() if party_id in self._exceeded]
 
     def _call(self, unit: WriteUnit, wanted: Iterable[tuple[int, int]]) -> dict[int, str]:
         """Call a year from those who paid it and were not called yet; why that is not possible, by party."""
@@ -192,13 +201,15 @@ class ListedDues:
 
 
 def _together(earlier: Said | None, said: Said) -> Said:
-    """What two lines say of one member is said once, unless they give amounts of two days."""
+    """What two lines say of one member is said once, unless they give two amounts with their days."""
     if earlier is None:
         return said
-    if earlier.amount and said.amount and earlier.paid_on and said.paid_on and said.paid_on not in earlier.days:
-        days = earlier.days | {said.paid_on}
-        return replace(said, amount=earlier.amount + said.amount, paid_on=max(days), other_days=days)
-    return earlier
+    if not (earlier.amount and said.amount and earlier.paid_on and said.paid_on):
+        return earlier
+    parts = earlier.parts or frozenset([(earlier.paid_on, earlier.amount)])
+    if (part := (said.paid_on, said.amount)) in parts:
+        return earlier
+    return replace(said, amount=earlier.amount + said.amount, paid_on=max(part, *parts)[0], parts=parts | {part})
 
 
 def _part(said: Said, due: Any) -> Decimal:

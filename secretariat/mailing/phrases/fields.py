@@ -13,7 +13,7 @@ from secretariat.base.addresses import PostalAddress
 from secretariat.base.formats import date_text, phone
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.mailing.phrases.wordings import MergeField, Origin
-from secretariat.members.rules import Gender, gender_of
+from secretariat.members.rules import Gender, call_of, gender_of
 from secretariat.members.rules.facts import SAID_FACTS
 from secretariat.members.transfer.current import shown
 from secretariat.members.transfer.fields import BY_KEY
@@ -97,11 +97,8 @@ class Named(Protocol):
 
 def reader_values(reader: Named, facts: Collection[str] = FACTS, *, is_member: bool = True) -> dict[str, Any]:
     """What is said of a reader; of what is known of him those ``facts`` that are asked for."""
-    call, ending = {
-        Gender.WOMAN: (_("Madam"), "e"),
-        Gender.MAN: (_("Sir"), ""),
-        Gender.NONE: (_("Madam, Sir"), "(e)"),
-    }[gender_of(reader.civility)]
+    call = call_of(reader.civility)
+    ending = {Gender.WOMAN: "e", Gender.MAN: "", Gender.NONE: "(e)"}[gender_of(reader.civility)]
     # An organisation is « cher adhérent » whoever opens its letters.
     is_woman = ending == "e" and not reader.is_organisation
     salutation = _("{civility}, dear member,", civility=call)

@@ -9,7 +9,7 @@ from functools import lru_cache
 
 from secretariat.base.errors import Refusal
 from secretariat.base.geography import departement, province
-from secretariat.base.i18n import N_, Labelled, labels
+from secretariat.base.i18n import N_, Labelled, _, labels
 from secretariat.base.text import fold, sort_name
 
 
@@ -104,6 +104,11 @@ class Gender(enum.Enum):
 
 _WOMEN = frozenset({"madame", "mme", "mme.", "mademoiselle", "mlle", "mrs", "ms"})
 _MEN = frozenset({"monsieur", "m", "m.", "mr"})
+
+
+def call_of(civility: str) -> str:
+    """How a letter calls somebody: « Madame », « Monsieur », or both."""
+    return {Gender.WOMAN: _("Madam"), Gender.MAN: _("Sir"), Gender.NONE: _("Madam, Sir")}[gender_of(civility)]
 
 
 def gender_of(civility: str) -> Gender:

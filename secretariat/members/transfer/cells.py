@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from secretariat.base.errors import Refusal
@@ -21,6 +21,7 @@ from secretariat.base.text import fold, squeeze
 from secretariat.members.transfer.words import CANCELLED
 
 _LARGEST_HEADCOUNT = 10_000_000
+_MONTH_FIRST = re.compile(r"(\d\d?)/(\d\d?)/(?=\d)", re.ASCII)
 _SIRET_LENGTH = 14
 _COUNT = re.compile(r"([\d\s.]+?)(?:,0+)?", re.ASCII)
 # Two spaces, or anything else that parts words.
@@ -107,6 +108,18 @@ def number(cell: str) -> str:
 
 def _are_numbers(cells: Sequence[str]) -> bool:
     return max(map(len, cells), default=0) < _SIRET_LENGTH and _are_texts(cells)
+
+
+def has_month_first(cells: Iterable[str]) -> bool:
+    """Whether a column writes 12/31/2026: the first date that tells decides, unless the others show it was a slip."""
+    tells = (int(found[2]) > 12 for cell in cells if (found := _MONTH_FIRST.match(cell))
+             and (int(found[1]) > 12) != (int(found[2]) > 12))  # fmt: skip
+    return next(tells, False) and sum(1 if each else -1 for each in tells) >= 0
+
+
+def day_first(cell: str) -> str:
+    """31/12/2026 for 12/31/2026."""
+    return _MONTH_FIRST.sub(r"\2/\1/", cell)
 
 
 def website(cell: str) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 from copy import copy
+from operator import getitem
 from typing import Any
 
 from secretariat.base.errors import Refusal
@@ -25,18 +26,18 @@ class Draft:
 
     __slots__ = (
         "_aside", "done", "folded_name", "has_left", "is_ordered", "kept", "kind", "line", "match_key", "may_be_member",
-        "name", "reasons", "values", "warnings",
+        "name", "reasons", "section", "values", "warnings",
     )  # fmt: skip
 
     def __init__(self, line: int, values: dict[str, Any]) -> None:
         self.line = line
         self.values = values
-        self._aside: Spool[dict[str, Any]] | None = None
+        self._aside: tuple[Spool[dict[str, Any]], int] | None = None
         self.kind = PartyKind.ORGANISATION
         self.warnings: tuple[str, ...] = ()
         self.reasons: tuple[str, ...] = ()
         self.kept: tuple[str, ...] = ()
-        self.done = self.name = self.folded_name = self.match_key = ""
+        self.done = self.section = self.name = self.folded_name = self.match_key = ""
         self.has_left = False
         """Whether a past day of leaving, no word, makes the state: it serves new members only."""
         self.may_be_member = False
@@ -89,8 +90,9 @@ class Draft:
         """Give a state that no column says, for a new member only; what it is called, empty when nothing changes."""
         if state is None or "state" in self.values:
             return ""
-        self.values["state"], self.has_left = said_of(self.kind, state), True
-        return _(STATE_LABELS[self.values["state"]])
+        state = self.values["state"] = said_of(self.kind, state)
+        self.has_left = True
+        return _(STATE_LABELS[state])
 
     def turn(self) -> None:
         """Take the first name for the family's, as the record of this person has them."""
@@ -100,8 +102,8 @@ class Draft:
 
     def set_aside(self, spool: Spool[dict[str, Any]]) -> None:
         """Leave what is ``BULK`` on the disk: from then on only :meth:`whole` and :meth:`opened` have it."""
-        self._aside = spool
-        spool[self.line] = {key: self.values.pop(key) for key in BULK if key in self.values}
+        self._aside = self._aside or (spool, len(spool))
+        spool[self._aside[1]] = {key: self.values.pop(key) for key in BULK if key in self.values}
 
     @property
     def is_aside(self) -> bool:
@@ -112,14 +114,14 @@ class Draft:
         if self._aside is None:
             return self
         made = copy(self)
-        made.values, made._aside = self.values | self._aside[self.line], None
+        made.values, made._aside = self.values | getitem(*self._aside), None
         return made
 
     @contextmanager
     def opened(self) -> Iterator[dict[str, Any]]:
         """All the values of this line, to be changed."""
         if self._aside is not None:
-            self.values |= self._aside[self.line]
+            self.values |= getitem(*self._aside)
         yield self.values
         if self._aside is not None:
-            self.set_aside(self._aside)
+            self.set_aside(self._aside[0])

@@ -352,6 +352,11 @@ def header_of(key: str) -> str:
     return BY_KEY[key].label
 
 
+def merge_headers() -> tuple[str, str]:
+    """The columns that our exports add for a mail merge: they follow from the others, and are never read back."""
+    return _("Mail merge salutation"), _("Mail merge address")
+
+
 def extra_header(title: str) -> str:
     """The header under which our exports write what a record keeps beside its columns."""
     return _("Field: {title}", title=title)

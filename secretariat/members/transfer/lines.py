@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Container, Iterable, Iterator, Sequence
+from collections.abc import Collection, Container, Iterator, Sequence
 from datetime import date, timedelta
 from itertools import chain
 from typing import Any, Literal
@@ -20,7 +20,7 @@ from secretariat.members.rules import State
 from secretariat.members.rules.names import lists_family_first
 from secretariat.members.transfer import shapes
 from secretariat.members.transfer.assembly import WHOLE_NAMES, Shape, assemble
-from secretariat.members.transfer.cells import KEPT, Reader, email, read_column
+from secretariat.members.transfer.cells import KEPT, Reader, day_first, email, has_month_first, read_column
 from secretariat.members.transfer.content import SAMPLE
 from secretariat.members.transfer.drafts import BULK, Draft
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA, Field, Several, meaning
@@ -33,7 +33,6 @@ _NO_DATES = frozenset((
     "0001-01-01", "0000-00-00", "00/00/0000", "01/01/0001", "-", "--", "/", "?", "??", "n/a", "na", "nc", "n.c.",
 ))  # fmt: skip
 _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
-_MONTH_FIRST = re.compile(r"(\d\d?)/(\d\d?)/(?=\d)", re.ASCII)
 _MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »
 _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
 _IDEM = ("idem", "Idem", "IDEM", '"', "〃")
@@ -233,10 +232,10 @@ class LineReader:
 
     def _reader(self, field: Field, at: int) -> Reader:
         if (tense := field.tense) is not None:
-            if at in self._table.first_filled and _has_month_first(row.cells[at] for row in self._table.rows):
+            if at in self._table.first_filled and has_month_first(row.cells[at] for row in self._table.rows):
                 title = column_title(self._table, at)
                 self.told.append(_("“{column}”: the month stands before the day.", column=title))
-                return lambda cell: self._date(_MONTH_FIRST.sub(r"\2/\1/", cell), tense)
+                return lambda cell: self._date(day_first(cell), tense)
             return lambda cell: self._date(cell, tense)
         return squeeze if field.key == "departement" and self._is_caledonian else field.read
 
@@ -253,13 +252,6 @@ def _is_on_its_own(values: dict[str, Any]) -> bool:
     first, *others = values["contacts"]
     is_named = bool(first.first_name and first.last_name) and not others
     return is_named and bool(values.keys() & {"number", "street"}) and not values.keys() & {"siret", "headcount"}
-
-
-def _has_month_first(cells: Iterable[str]) -> bool:
-    """Whether a column writes 12/31/2026: the first date that tells decides, unless the others show it was a slip."""
-    tells = (int(found[2]) > 12 for cell in cells if (found := _MONTH_FIRST.match(cell))
-             and (int(found[1]) > 12) != (int(found[2]) > 12))  # fmt: skip
-    return next(tells, False) and sum(1 if each else -1 for each in tells) >= 0
 
 
 def _ending(table: Table, mapping: Mapping) -> State:

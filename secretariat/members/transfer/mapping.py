@@ -24,7 +24,7 @@ from secretariat.members.transfer.content import (
     holds,
     proves,
 )
-from secretariat.members.transfer.fields import ADDRESS, BY_KEY, FIELDS, KEPT_AS_EXTRA, Several
+from secretariat.members.transfer.fields import ADDRESS, BY_KEY, FIELDS, KEPT_AS_EXTRA, Several, merge_headers
 from secretariat.members.transfer.headers import by_header, folded, header_words, without_prefix
 from secretariat.members.transfer.judging import (
     BY_CELLS,
@@ -97,6 +97,7 @@ def automatic(table: Table, own: Collection[str] = ()) -> Mapping:
         None if name in own_names else claimed(header, values)
         for name, header, values in zip(names, headers, columns, strict=True)
     ]
+    found = [Claim("", 0) if header in merge_headers() else each for header, each in zip(headers, found, strict=True)]
     Owners(found, columns).settle()
     _tell_context(headers, found, columns)
     keys = _shared_out(found, table)
@@ -244,7 +245,7 @@ def left_out(table: Table, mapping: Mapping) -> list[str]:
     found = [
         title if table.headers.count(title) < 2 else _("{header} (column {number})", header=title, number=at + 1)
         for at, key in enumerate(mapping.keys)
-        if not key and at in table.first_filled
+        if not key and at in table.first_filled and table.headers[at] not in merge_headers()
         for title in [column_title(table, at)]
     ]
     return found if len(found) <= _SHOWN else [*found[:_SHOWN], "…"]

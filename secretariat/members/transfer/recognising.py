@@ -143,7 +143,7 @@ def _signs(name: str, values: Mapping[str, Any]) -> tuple[tuple[Any, ...] | None
 
 
 def _only(rows: Sequence[Known], key: tuple[Any, ...], values: Mapping[str, Any]) -> Known | None:
-    """The member that a sign points to, unless something else on the line tells a namesake."""
+    """The member that a sign points to, unless something on the line tells a namesake, or it fits two who differ."""
     sign, is_alone = key[0], len(key) == 2
     is_own = sign in ("email", "born_on") or (sign == "phone" and key[1].startswith(MOBILES))
 
@@ -154,7 +154,10 @@ def _only(rows: Sequence[Known], key: tuple[Any, ...], values: Mapping[str, Any]
 
     if sign not in ("number", "register"):
         rows = [row for row in rows if not conflict(values, row._asdict(), telling(row), by_register=not is_own)]
-    return rows[0] if rows and (not is_alone or len({row.id for row in rows}) == 1) else None
+    rows = [row for row in rows if row.siret and row.siret[:9] == values.get("siren")] or rows
+    others = [row for row in rows if row.id != rows[0].id]
+    is_open = any(is_alone or conflict(rows[0]._asdict(), row._asdict(), TELLING_ANYWHERE) for row in others)
+    return rows[0] if rows and not is_open else None
 
 
 def _doubt(draft: Draft, numbers: Mapping[str, Known], lookup: Mapping[tuple[Any, ...], list[Known]]) -> Doubt | None:

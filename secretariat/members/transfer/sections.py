@@ -99,6 +99,7 @@ class Sections:
             self._title = words.rstrip(" :")
 
     def _put_under_title(self, draft: Draft) -> None:
+        draft.section = self._title
         draft.values.setdefault(KEPT_AS_EXTRA, {}).setdefault(_("Section"), self._title)
         if said := draft.come_in_as(state_remarked(self._title)):
             draft.tell(_("Under “{title}”: a new member comes in as “{state}”.", title=self._title, state=said))

@@ -27,6 +27,7 @@ from secretariat.members.transfer.rows import (
     ImportReport,
     Source,
 )
+from secretariat.members.transfer.said import SAID
 from secretariat.members.transfer.work import DuesReader, Work
 from secretariat.store.store import Store
 from secretariat.store.units import ReadUnit, WriteUnit
@@ -104,7 +105,7 @@ class ImportsService:
             report = work.report(is_written=True)
             if report.to_create or report.to_change or work.merged:
                 work.write(unit)
-                _remember(unit, command, work.merged)
+                _remember(unit, command, work)
                 _label(unit, report, work.payments)
             progress.update(1, 1)
         return replace(report, notes=(*report.notes, *work.notes))
@@ -159,8 +160,8 @@ def _label(unit: WriteUnit, report: ImportReport, payments: int) -> None:
         unit.label(N_("{count} members changed from “{file}”"), count=changed, file=file)
 
 
-def _remember(unit: WriteUnit, command: ImportMembers, merged: dict[str, int]) -> None:
-    """Keep how the columns were told, for the next file of the same layout, which file it was, and who was merged."""
+def _remember(unit: WriteUnit, command: ImportMembers, work: Work) -> None:
+    """Keep how the columns were told, for the next file of the same layout, which file it was, what it said."""
     source = command.source
     told = mappings.automatic(source.table, source.own_fields)
     name = signature_of(source.table, told)
@@ -168,7 +169,8 @@ def _remember(unit: WriteUnit, command: ImportMembers, merged: dict[str, int]) -
     fields: dict[str, Any] = {"keys": list(command.mapping.keys), "told": list(told.keys)}
     fields["records_dues"] = command.mapping.records_dues
     fields["own"] = {str(at): name for at, name in command.mapping.own.items()}
-    fields[MERGED] = (row.fields.get(MERGED, {}) if row else {}) | merged
+    fields[MERGED] = (row.fields.get(MERGED, {}) if row else {}) | work.merged
+    fields[SAID] = (row.fields.get(SAID, {}) if row else {}) | work.said
     fields["digests"] = [row.source_digest, *row.fields.get("digests", ())][:_FILES] if row else []
     if row is None:
         unit.add(ImportMapping(signature=name, fields=fields, source_digest=source.digest))

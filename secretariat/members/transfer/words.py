@@ -20,6 +20,7 @@ from secretariat.members.rules import (
     State,
 )
 
+_OWING = re.compile(r"impaye|\b(?:non|pas) (?:paye|regle|a jour)|relanc|retard|\ba (?:payer|regler)")
 _REMARKED = (
     (re.compile(r"\bdecede"), State.DECEASED),
     (re.compile(r"\bradie"), State.STRUCK_OFF),
@@ -108,6 +109,11 @@ def roles_of(text: str) -> tuple[Role, ...] | None:
     found = [_told(each, ROLE_LABELS, _ROLES) for each in re.split(r"[,;/+]", text) if each.strip()]
     known = [role for role in found if role is not None]
     return tuple(known) if len(known) == len(found) else None
+
+
+def is_of_debtors(title: str) -> bool:
+    """Whether the amounts below a title are owed, not paid: « Impayés », « À relancer »."""
+    return bool(_OWING.search(fold(title)))
 
 
 def state_remarked(text: str) -> State | None:

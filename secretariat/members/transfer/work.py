@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date
@@ -19,15 +19,16 @@ from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
 from secretariat.base.spool import Spool
-from secretariat.base.text import bare, fold, group_key
+from secretariat.base.text import bare, fold
 from secretariat.interchange.tables import Table
 from secretariat.members.reads.own_fields import extra_fields
-from secretariat.members.records import Category, Party
+from secretariat.members.records import Party
 from secretariat.members.rules.extra import ExtraField, typed_extra
 from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
 from secretariat.members.transfer.assembly import reaches_contacts
+from secretariat.members.transfer.change import Change
 from secretariat.members.transfer.current import FEW, corrected, current_members
-from secretariat.members.transfer.differences import Change, compare, new_member, signs_of
+from secretariat.members.transfer.differences import compare, new_member, signs_of
 from secretariat.members.transfer.drafts import BULK, Draft
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA, header_of
 from secretariat.members.transfer.lines import LineReader
@@ -45,8 +46,10 @@ from secretariat.members.transfer.rows import (
     Source,
     Twin,
 )
+from secretariat.members.transfer.said import marks_of, said_before
 from secretariat.members.transfer.strangers import doubt_numbers, nameless, refuse_other_lists
-from secretariat.members.transfer.writing import Groups, add_own_fields, apply, create, tie_to_groups
+from secretariat.members.transfer.words import is_of_debtors
+from secretariat.members.transfer.writing import Groups, add_own_fields, apply, create, new_categories, tie_to_groups
 from secretariat.store.units import ReadUnit, WriteUnit
 
 DuesReader = Callable[[Session, Table, Sequence[str], date], Any]
@@ -117,9 +120,10 @@ class Work:
             if change.differences:
                 self._changed[index] = {key: value for key, value in change.values.items() if key not in BULK}
         self._written = [*(self._drafts[index].values for index in self._created), *self._changed.values()]
-        self._categories = _new_categories(unit.session, self._written)
+        self._categories = new_categories(unit.session, self._written)
         self.notes: tuple[str, ...] = ()
         self.payments = 0
+        self.said: dict[str, str] = {}
 
     def _doubt_missing(self) -> None:
         """Who stood in this very file and is no member was deleted since, or left out on purpose."""
@@ -211,7 +215,8 @@ class Work:
             return {}
         firsts = {at: at for at in (*self._members, *self._created)}
         firsts |= {at: first for at, first in self._repeats.items() if first in firsts}
-        lines = ((at, table.rows[at].cells, self._members.get(first, 0), first) for at, first in firsts.items())
+        lines = ((at, table.rows[at].cells, self._members.get(first, 0), first) for at, first in firsts.items()
+                 if not is_of_debtors(self._drafts[at].section))  # fmt: skip
         found = dict(self._dues.compare(lines))
         if not self._mapping.records_dues:
             return {}
@@ -233,6 +238,7 @@ class Work:
         for index, settled in self._settled.items():
             payments[self._repeats.get(index, index)] += settled.payments
         members = list(self._members.items())
+        said = said_before(unit.session) if members else {}
         for some in (dict(members[start : start + FEW]) for start in range(0, len(members), FEW)):
             current = current_members(unit.session, set(some.values()), self._today)
             for index, party_id in some.items():
@@ -240,6 +246,7 @@ class Work:
                 # Of a line that is surely a member, « merge » says that what the list says anew is right.
                 is_right = index in self._matches.known and self._choices.get(draft.line) is Choice.MERGE
                 told = how | {"only_fills": self._only_fills and not is_right, "is_right": is_right}
+                told["said"] = said.get(party_id, "")
                 change = compare(draft, current[party_id], self._today, keeps_name=index in otherwise, **told)
                 change.differences += payments.get(index, ())
                 change.hands = {}
@@ -343,8 +350,9 @@ class Work:
         named = [(id_, values["parent"]) for id_, values in written if values.get("parent")]
         unknown = sorted(set(tie_to_groups(unit, named)))
         self.notes = tuple(_("No member is called “{name}”: the group is left empty.", name=name) for name in unknown)
+        parties = self._members | dict(zip(self._created, ids, strict=True))
+        self.said = {str(id_): marks for at, id_ in parties.items() if (marks := marks_of(self._drafts[at].values))}
         if self._settled:
-            parties = self._members | dict(zip(self._created, ids, strict=True))
             self._record_dues(unit, parties | {at: parties[one] for at, one in self._repeats.items() if one in parties})
 
     def _record_dues(self, unit: WriteUnit, parties: dict[int, int]) -> None:
@@ -352,28 +360,26 @@ class Work:
         left = self._dues.record(unit, parties, self._source.file_name)
         self.payments = self._dues.recorded
         table = self._source.table
-        for index in left:
+        more = self._dues.paid_more(parties)
+        for index in self._settled.keys() & {*left, *more}:
             party, cells = unit.get(Party, parties[index]), table.rows[index].cells
             said = {self._mapping.kept_title(table, at): cells[at] for at in self._settled[index].columns}
             party.extra = party.extra | said
+        if more:
+            told = _("{names}: the list says more than was called. Only that is recorded.", names=self._named(more))
+            self.notes += (told,)
         if left:
-            names = [self._drafts[index].name for index in left]
-            shown = enumeration(names if len(names) <= _NAMED else [*names[:_NAMED], "…"])
             self.notes += (
                 _(
                     "No dues can be called from {names}: what they paid stays written on their records. {reason}",
-                    names=shown,
+                    names=self._named(left),
                     reason=next(filter(None, left.values()), ""),
                 ).strip(),
             )
 
-
-def _new_categories(session: Session, created: Sequence[Dictionary[str, Any]]) -> list[str]:
-    """The categories that the members of a list bring along, beside those that the association has."""
-    names = dict.fromkeys(values["category"] for values in created if values.get("category"))
-    known = set(map(group_key, session.scalars(select(Category.name)))) if names else ()
-    wanted = {group_key(name): name for name in reversed(names)} if known else {}
-    return sorted(name for key, name in wanted.items() if key not in known)
+    def _named(self, lines: Iterable[int]) -> str:
+        names = list(dict.fromkeys(self._drafts[index].name for index in lines))
+        return enumeration(names if len(names) <= _NAMED else [*names[:_NAMED], "…"])
 
 
 def _territory(session: Session) -> Territory:

@@ -9,6 +9,9 @@ from itertools import chain
 from operator import itemgetter
 from typing import Any
 
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
 from secretariat.association.rules import Territory
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
@@ -22,7 +25,7 @@ from secretariat.members.reads.own_fields import extra_fields
 from secretariat.members.records import Category, College, Contact, Membership, OwnField, Party
 from secretariat.members.rules import AddressKind
 from secretariat.members.rules.facts import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
-from secretariat.members.transfer.differences import Change
+from secretariat.members.transfer.change import Change
 from secretariat.members.transfer.drafts import Draft
 from secretariat.store.units import WriteUnit
 
@@ -62,6 +65,14 @@ class Groups:
         if default is None:
             default = unit.add(Category(name=_("Member"), position=0)).id
         return cls(ids, colleges, {}, default)
+
+
+def new_categories(session: Session, created: Sequence[Mapping[str, Any]]) -> list[str]:
+    """The categories that the members of a list bring along, beside those that the association has."""
+    names = dict.fromkeys(values["category"] for values in created if values.get("category"))
+    known = set(map(group_key, session.scalars(select(Category.name)))) if names else ()
+    wanted = {group_key(name): name for name in reversed(names)} if known else {}
+    return sorted(name for key, name in wanted.items() if key not in known)
 
 
 def add_own_fields(unit: WriteUnit, names: Iterable[str]) -> None:
