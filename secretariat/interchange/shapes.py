@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from secretariat.base.errors import Refusal
 
-_BETWEEN = "\x7f"  # hardly any list holds it
+_BETWEEN = "`"  # JSON writes it as it is, and hardly any list holds it
 
 
 class UnreadableFile(Refusal):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
-from functools import partial
+from functools import lru_cache, partial
 from itertools import chain
 from typing import Any
 
@@ -17,9 +17,7 @@ from secretariat.store.journal import plain
 from secretariat.store.types import is_one_line
 
 _PLAIN = frozenset((str, int, bool, type(None)))
-# SQLite takes narrow rows faster many at a time, wide ones one by one.
-_NARROW = 8
-_TOGETHER = 150
+_TOGETHER = 150  # rows in one statement: SQLite takes them a third faster than one by one
 
 Columns = list[list[Any]]
 
@@ -85,7 +83,7 @@ def insert_columns(session: Session, table: Table, columns: Columns) -> None:
     head = f"INSERT INTO {quote(table.name)} ({', '.join(map(quote, names))}) VALUES "
     row = f"({', '.join(places)})"
     rows = list(zip(*bound, strict=True))
-    together = len(rows) // _TOGETHER * _TOGETHER if len(bound) <= _NARROW else 0
+    together = len(rows) // _TOGETHER * _TOGETHER
     if together:
         batches = [
             tuple(chain.from_iterable(rows[start : start + _TOGETHER])) for start in range(0, together, _TOGETHER)
@@ -107,7 +105,7 @@ def runs(ids: Sequence[int], longest: int) -> Iterable[tuple[int, int]]:
 
 
 def _has_breaks(values: list[Any]) -> bool:
-    return "\n" in "".join(filter(None, values))
+    return any(values) and "\n" in "".join(filter(None, values))
 
 
 def _processor(column: Column[Any], dialect: Dialect) -> Callable[[list[Any]], list[Any]] | None:
@@ -118,16 +116,14 @@ def _processor(column: Column[Any], dialect: Dialect) -> Callable[[list[Any]], l
     return None if process is None else partial(_each, process)
 
 
-class _Spelled(dict[date | None, str | None]):
-    """Day → how it is written; lists of members hold the same ones many times."""
-
-    def __missing__(self, day: date | None) -> str | None:
-        spelled = self[day] = day.isoformat() if day else None
-        return spelled
+@lru_cache(maxsize=16_384)
+def _spelled(day: date | None) -> str | None:
+    """How a day is written; lists of members hold the same ones many times."""
+    return day.isoformat() if day else None
 
 
 def _days(values: list[date | None]) -> list[str | None]:
-    return list(map(_Spelled().__getitem__, values))
+    return list(map(_spelled, values))
 
 
 def _literal(value: Any) -> str | None:

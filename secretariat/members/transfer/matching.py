@@ -58,9 +58,12 @@ def _find_shared(drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[
     ):
         theirs = {getattr(row, key): row for row in known if getattr(row, key)}
         values = [line.get(key) for line in lines]
+        distinct = set(filter(None, values))
+        if len(distinct) == len(values) - values.count(None) and distinct.isdisjoint(theirs):
+            continue
         shared = {value for value, times in Counter(values).items() if value and (times > 1 or value in theirs)}
         ours: dict[Any, int] = {}
-        for index, value in zip(open_, values, strict=True) if shared else ():
+        for index, value in zip(open_, values, strict=True):
             if value not in shared or index in found.doubts:
                 continue
             draft = drafts[index]

@@ -89,9 +89,9 @@ def _names(drafts: Sequence[Draft]) -> list[str]:
     names = [draft.match_key for draft in drafts]
     there = set(names)
     for index, draft in enumerate(drafts):
-        words = draft.folded_name.split(" ")
-        if words[0] in LEGAL_FORMS or words[-1] in LEGAL_FORMS:
-            short = bare_folded("".join(word for word in words if word not in LEGAL_FORMS))
+        name = draft.folded_name
+        if name.partition(" ")[0] in LEGAL_FORMS or name.rpartition(" ")[2] in LEGAL_FORMS:
+            short = bare_folded("".join(word for word in name.split(" ") if word not in LEGAL_FORMS))
             names[index] = short if short in there else names[index]
     return names
 

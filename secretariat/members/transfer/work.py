@@ -285,7 +285,7 @@ class Work:
             for index, draft in enumerate(self._drafts)
             if not draft.reasons
             and index not in known
-            and self._choice(index, doubts.get(index)) is Choice.CREATE
+            and (not (self._choices or index in doubts) or self._choice(index, doubts.get(index)) is Choice.CREATE)
         ]
 
     def _counts(self) -> Counter[LineStatus]:
