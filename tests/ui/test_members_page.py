@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import csv
 from collections import Counter
 from dataclasses import replace
 from datetime import time
@@ -300,8 +301,9 @@ def test_whole_records_leave_for_a_mail_merge(page: MembersPage, tmp_path: Path,
     page.context.ask_save = lambda *_args, **_kwargs: target
     page.export_records()
     settle(page, qtbot)
-    headers, *lines = target.read_text("utf-8-sig").splitlines()
-    assert {"Voie", "Code postal"} <= set(headers.split(";"))
+    with target.open(encoding="utf-8-sig", newline="") as file:
+        headers, *lines = csv.reader(file, delimiter=";")
+    assert {"Voie", "Code postal", "Publipostage adresse"} <= set(headers)
     assert len(lines) == len(shown(page))
 
 

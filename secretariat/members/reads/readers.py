@@ -10,7 +10,7 @@ from operator import attrgetter
 from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
-from secretariat.association.reads import association_sheet
+from secretariat.association.reads import NoAssociation, association_sheet
 from secretariat.base.addresses import PostalAddress, address_lines, country_of, is_usable
 from secretariat.base.fields import made_from
 from secretariat.members.reads import present_memberships
@@ -53,7 +53,10 @@ def readers(
         for kind in kinds
         for address in session.scalars(select(PartyAddress).where(PartyAddress.kind == kind))
     }
-    home = country_of(association_sheet(session).address)
+    try:
+        home = country_of(association_sheet(session).address)
+    except NoAssociation:  # members can be imported, and exported, before it is named
+        home = "FR"
     query = present_memberships(Party, Membership.number).join(Party, Party.id == Membership.party_id)
     if party_ids is not None:
         query = query.where(Party.id.in_(party_ids))

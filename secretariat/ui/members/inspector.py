@@ -102,6 +102,10 @@ class MemberInspector(Inspector):
         self._contacts: tuple[ContactRow, ...] = ()
         self._attended: tuple[AttendedRow, ...] = ()
         self._build_identity()
+        self._build_facts()
+        self._build_people()
+        self._build_past()
+        self.panel.body.add(None)
 
     # Building
 
@@ -176,11 +180,6 @@ class MemberInspector(Inspector):
 
     def set_sheet(self, sheet: MemberSheet, setting: Setting) -> None:
         """Show a member; the place of the scroll stays."""
-        if self.sheet is None:  # the list is shown first
-            self._build_facts()
-            self._build_people()
-            self._build_past()
-            self.panel.body.add(None)
         self.sheet, self.setting = sheet, setting
         detail = sheet.detail
         self._show_identity(sheet)
