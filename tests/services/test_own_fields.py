@@ -66,6 +66,11 @@ def test_what_is_exported_comes_back_as_it_was(
     assert held(app, members["Caillou"]) == given
     app.redo()
     app.imports.import_file(file)
+    assert held(app, members["Caillou"]) == {}, "what was erased by hand is not put back"
+    for _edit in range(2):
+        app.undo()
+    assert held(app, members["Caillou"]) == {}
+    app.imports.import_file(file)
     assert held(app, members["Caillou"]) == given
     assert held(app, members["Abeille & Fils"]) == {}
     assert app.imports.import_file(file, dry_run=True).to_change == 0

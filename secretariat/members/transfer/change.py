@@ -60,7 +60,8 @@ class Change:
         wins, and it is told."""
         if hand is None:
             return False
-        is_older = any(old == plain(after) or says_same(key, old, after) for old in hand.replaced if old)
+        olds = (old for old in hand.replaced if old not in (None, ""))
+        is_older = any(old == plain(after) or says_same(key, old, after) for old in olds)
         if not is_older and (self.is_right or not before or plain(before) != hand.typed[-1]):
             return False
         told = {"field": label, "before": shown(key, before), "after": shown(key, after)}
