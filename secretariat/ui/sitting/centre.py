@@ -21,63 +21,31 @@ from secretariat.ui.sitting.vote import VoteView
 from secretariat.ui.widgets.basics import add_page
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
 
-Part = OpeningCard | VoteView | ElectionView | TalkCard | ClosedCard
-
 
 class Centre(QStackedWidget):
-    """One part at a time; above the vote, what is asked about it for a moment. ``written`` gives a new resolution.
+    """One part at a time; above the vote, what is asked about it for a moment. ``written`` gives a new resolution."""
 
-    What the opening does not need is built when it is first asked for, and told by ``built``.
-    """
-
-    built = Signal(object)
     written = Signal(object)
     writing_left = Signal()
 
     def __init__(self, drafts: Drafts, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.opening, self.closed, self.talk = OpeningCard(), ClosedCard(), TalkCard()
-        self.recusal, self.secrecy = RecusalPanel(), SecrecyPanel()
-        self.asides: list[RecusalPanel | ResultFilePanel | SecrecyPanel] = [self.recusal, self.secrecy]
-        self._columns: dict[Part, ScrollColumn] = {}
-        self._holders: dict[Part, Panel] = {}
-        for aside in self.asides:
-            aside.setParent(self)
-        for part in (self.opening, self.talk, self.closed):
-            self._add(part)
+        self.vote, self.election = VoteView(), ElectionView()
+        self.recusal, self.result_file, self.secrecy = RecusalPanel(), ResultFilePanel(), SecrecyPanel()
+        self.asides = (self.recusal, self.result_file, self.secrecy)
+        self._columns: dict[QWidget, ScrollColumn] = {}
+        self._holders: dict[QWidget, Panel] = {}
+        for part in (self.opening, self.vote, self.election, self.talk, self.closed):
+            holder = Panel("window", margins=(24, 16, 24, 12), spacing=12)
+            if part is self.vote:
+                holder.add(*self.asides)
+            holder.add(part, None)
+            self._holders[part] = holder
+            self._columns[part] = ScrollColumn(holder)
+            add_page(self, self._columns[part])
         self._drafts = drafts
         self._resolution_id = 0
-
-    def _add(self, part: Part, *above: QWidget) -> None:
-        holder = self._holders[part] = Panel("window", margins=(24, 16, 24, 12), spacing=12)
-        holder.add(*above, part, None)
-        self._columns[part] = ScrollColumn(holder)
-        add_page(self, self._columns[part])
-
-    @cached_property
-    def vote(self) -> VoteView:
-        """A resolution and its counts."""
-        made = VoteView()
-        self._add(made, self.recusal, self.secrecy)
-        self.built.emit(made)
-        return made
-
-    @cached_property
-    def election(self) -> ElectionView:
-        """The rounds of an election."""
-        made = ElectionView()
-        self._add(made)
-        self.built.emit(made)
-        return made
-
-    @cached_property
-    def result_file(self) -> ResultFilePanel:
-        """What a file of votes would bring."""
-        made = ResultFilePanel()
-        self.asides.insert(1, made)
-        self._holders[self.vote if self.is_on(self.vote) else self.opening].content.insertWidget(0, made)
-        self.built.emit(made)
-        return made
 
     @cached_property
     def adding(self) -> AddingEditor:
@@ -94,14 +62,14 @@ class Centre(QStackedWidget):
         """Whether a resolution is being written."""
         return isinstance(self.currentWidget(), AddingEditor)
 
-    def bring(self, part: Part) -> None:
+    def bring(self, part: QWidget) -> None:
         """Show a part; votes cast in advance are taken in before the opening and beside a vote."""
-        if part in (self.opening, self.vote) and "result_file" in vars(self):
+        if part in (self.opening, self.vote):
             self._holders[part].content.insertWidget(0, self.result_file)
         if self.currentWidget() is not self._columns[part]:
             self.setCurrentWidget(self._columns[part])
 
-    def is_on(self, part: Part) -> bool:
+    def is_on(self, part: QWidget) -> bool:
         """Whether a part is the one shown."""
         return self.currentWidget() is self._columns[part]
 
@@ -109,11 +77,11 @@ class Centre(QStackedWidget):
         """Entrée: what the part shown does; false when it does nothing."""
         if self.is_adding:
             return True
-        for aside in self.asides if self.is_on(self.vote) or self.is_on(self.opening) else ():
-            if not isinstance(aside, RecusalPanel) and not aside.isHidden():
+        for aside in (self.result_file, self.secrecy):
+            if (self.is_on(self.vote) or self.is_on(self.opening)) and not aside.isHidden():
                 aside.act()
                 return True
-        for part in self._columns:
+        for part in (self.opening, self.vote, self.election, self.talk, self.closed):
             if self.is_on(part):
                 part.act()
                 return True
@@ -132,7 +100,8 @@ class Centre(QStackedWidget):
 
     def show_read(self, read: Read, live: LiveSitting, point: Point | None, following: str) -> None:
         """Show what was read; ``following`` names the next point to be dealt with."""
-        self.vote.voters.codes = live.sheet.codes
+        for part in (self.vote, self.election):
+            part.voters.codes = live.sheet.codes
         if read.vote is not None:
             is_done = read.vote.resolution.closed_at is not None
             moment = live.sheet.moment(read.vote.at) if is_done else live.moment
@@ -142,7 +111,6 @@ class Centre(QStackedWidget):
             )  # fmt: skip
             self._show_asides(read.vote.resolution)
         if point is not None and point.election is not None:
-            self.election.voters.codes = live.sheet.codes
             self.election.show_election(
                 point.election, live, is_paused=live.is_paused, following=following, preview=read.preview,
                 voters=read.round_voters,
@@ -150,17 +118,6 @@ class Centre(QStackedWidget):
         elif point is not None and point.resolution is None:
             self.talk.show_point(point, following=following)
         self.choose(live, point)
-
-    @property
-    def is_electing(self) -> bool:
-        """Whether an election is shown."""
-        return "election" in vars(self) and self.is_on(self.election)
-
-    def follow(self, live: LiveSitting) -> None:
-        """Somebody came or left."""
-        self.vote.follow(live.moment, is_paused=live.is_paused)
-        if "election" in vars(self):
-            self.election.follow(live)
 
     def choose(self, live: LiveSitting, point: Point | None, *, ends_writing: bool = False) -> None:
         """Show the part that fits a point, before, during and after the sitting; what is being written stays."""

@@ -20,7 +20,6 @@ from secretariat.ui.scans import TakesScans
 from secretariat.ui.sitting.actions import SittingActions
 from secretariat.ui.sitting.agenda import AgendaColumn, Point, points_of
 from secretariat.ui.sitting.centre import Centre
-from secretariat.ui.sitting.election import ElectionView
 from secretariat.ui.sitting.finder import Finder
 from secretariat.ui.sitting.frame import KeysStrip, SittingHeader
 from secretariat.ui.sitting.keys import OWN_KEYS, answer_key, strip_keys
@@ -28,7 +27,6 @@ from secretariat.ui.sitting.presence import DoorPanel, PresenceColumn
 from secretariat.ui.sitting.reading import Read, read_sitting
 from secretariat.ui.sitting.room_screen import RoomScreen
 from secretariat.ui.sitting.state import LiveSitting
-from secretariat.ui.sitting.vote import VoteView
 from secretariat.ui.sitting.wiring import connect
 from secretariat.ui.spelling import Spelling
 from secretariat.ui.widgets.basics import boxed, column, line, row
@@ -64,7 +62,7 @@ class SittingPage(Page, TakesScans):
         self.presence = PresenceColumn()
         self.centre = Centre(self.context.drafts)
         self.opening, self.closed, self.talk = self.centre.opening, self.centre.closed, self.centre.talk
-        self.recusal = self.centre.recusal
+        self.vote, self.election, self.recusal = self.centre.vote, self.centre.election, self.centre.recusal
         self.agenda = AgendaColumn()
         self.keys = KeysStrip()
         self.spelling = Spelling(lambda text: self.finder.begins_name(text), self)
@@ -74,14 +72,6 @@ class SittingPage(Page, TakesScans):
         self.reading.is_known = self._is_arrival
         self._again = pause(self, 0, self.load)
         connect(self)
-
-    @property
-    def vote(self) -> VoteView:
-        return self.centre.vote
-
-    @property
-    def election(self) -> ElectionView:
-        return self.centre.election
 
     def _lay_out(self) -> None:
         foot = Panel("window", margins=(24, 4, 24, 8), spacing=0)
@@ -181,8 +171,6 @@ class SittingPage(Page, TakesScans):
             self.finder = Finder(read.sheet.electors)
         self.finder.codes = read.sheet.codes
         self.live = LiveSitting(read.sheet)
-        if is_new:
-            self.vote.set_compact(self.is_compact)
         self.header.set_association(read.association)
         self.points = points_of(read.sheet.meeting.agenda, read.resolutions, read.elections)
         self.current = read.current
@@ -229,7 +217,8 @@ class SittingPage(Page, TakesScans):
             return
         self.presence.show_live(live)
         self.opening.show_live(live, self.finder)
-        self.centre.follow(live)
+        self.vote.follow(live.moment, is_paused=live.is_paused)
+        self.election.follow(live)
         self._show_room()
         point = self.point()
         has_list = self.vote.voters.isVisible() or (point is not None and point.election is not None)
@@ -342,7 +331,7 @@ class SittingPage(Page, TakesScans):
             return
         if self.centre.is_on(self.closed):
             self.closed.take_focus()
-        elif live.sheet.closed_at is not None and self.centre.is_electing:
+        elif live.sheet.closed_at is not None and self.centre.is_on(self.election):
             self.election.take_focus()
         elif not live.is_open:
             self.presence.door.arrival.field.setFocus()
@@ -379,10 +368,4 @@ class SittingPage(Page, TakesScans):
         self.presence.setVisible(True)
         self.presence.set_low(is_low)
         self.presence.setFixedWidth(NARROW_LEFT if is_narrow else LEFT)
-        if self.live is not None:
-            self.vote.set_compact(self.is_compact)
-
-    @property
-    def is_compact(self) -> bool:
-        """Whether the vote has little room."""
-        return self.width() < NARROW or self.height() < LOW
+        self.vote.set_compact(is_narrow or is_low)

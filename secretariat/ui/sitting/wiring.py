@@ -4,10 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from secretariat.ui.sitting.election import ElectionView
-from secretariat.ui.sitting.result_file import ResultFilePanel
-from secretariat.ui.sitting.vote import VoteView
-
 if TYPE_CHECKING:
     from secretariat.ui.sitting.page import SittingPage
 
@@ -45,14 +41,15 @@ def connect(page: SittingPage) -> None:
     page.recusal.given.connect(actions.recuse)
     page.recusal.taken_back.connect(actions.unrecuse)
     page.recusal.left.connect(page.take_focus)
-    page.centre.built.connect(lambda part: _connect_built(page, part))
+    results = page.centre.result_file
+    results.given.connect(actions.take_result)
+    results.checked_again.connect(actions.check_result)
+    results.other_asked.connect(lambda: page.vote.ask_file())
+    results.left.connect(page.take_focus)
     page.centre.secrecy.given.connect(actions.ask_secret)
     page.centre.secrecy.left.connect(page.take_focus)
+    vote = page.vote
     page.spelling.spelled.connect(page.presence.door.begin_with)
-
-
-def _connect_vote(page: SittingPage, vote: VoteView) -> None:
-    actions = page.actions_of
     vote.proclaim_asked.connect(page.spelling.end)
     for counted in (vote.table.changed, *(box.typed for box in vote.boxes.values())):
         counted.connect(page.spelling.count)
@@ -67,17 +64,5 @@ def _connect_vote(page: SittingPage, vote: VoteView) -> None:
     vote.import_asked.connect(actions.import_votes)
     vote.named.connect(actions.name_vote)
     vote.marked.connect(actions.mark_vote)
-
-
-def _connect_built(page: SittingPage, part: VoteView | ElectionView | ResultFilePanel) -> None:
-    actions = page.actions_of
-    if isinstance(part, VoteView):
-        _connect_vote(page, part)
-    elif isinstance(part, ElectionView):
-        actions.connect_election(part)
-        part.next_asked.connect(page.go_next)
-    else:
-        part.given.connect(actions.take_result)
-        part.checked_again.connect(actions.check_result)
-        part.other_asked.connect(lambda: page.vote.ask_file())
-        part.left.connect(page.take_focus)
+    actions.connect_election(page.election)
+    page.election.next_asked.connect(page.go_next)
