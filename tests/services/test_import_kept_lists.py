@@ -45,7 +45,18 @@ class Office:
         return next(row.state for row in self.app.directory.rows() if row.name == name)
 
 
-@pytest.fixture(params=["in memory", "on the disk"])
+# Where the lines wait has nothing to do with the database.
+pytestmark = pytest.mark.parametrize(
+    ("target", "office"),
+    [
+        ("sqlite", "in memory"), ("sqlite", "on the disk"),
+        pytest.param("postgresql", "in memory", marks=pytest.mark.postgresql),
+    ],
+    indirect=True,
+)  # fmt: skip
+
+
+@pytest.fixture
 def office(app: Application, tmp_path: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Office:
     """Each rule holds too for lists so long that their lines wait on the disk."""
     if request.param == "on the disk":
