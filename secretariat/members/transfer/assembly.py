@@ -25,7 +25,7 @@ from secretariat.members.transfer.words import state_remarked
 
 _SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\W?\d\d){4}$)")
 _DIALLED = re.compile(r"\+?\d[\d\s./()-]{4,}\d")
-_REMARK = re.compile(r"(.+?) ?\((.+)\)")
+_REMARK = re.compile(r"(.{1,80}?) ?\((.+)\)")
 MOBILES = ("+336", "+337")
 _FRENCH_MOBILE = re.compile(r"0[67](?:\W?\d\d){4}$")
 WHOLE_NAMES = ("listed_name", "full_name")

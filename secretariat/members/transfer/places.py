@@ -16,9 +16,9 @@ from secretariat.members.transfer.words import country_of
 FRENCH = frozenset(("", "FR", "NC", "MC", "PF", "WF", "PM"))
 _POSTCODE_AND_CITY = re.compile(r"(\d{5})\s+(\D.*)")
 _ABROAD = re.compile(r"(?:[A-Z]{1,2}-)?(\d{4})\s+(\D.*)")
-_IN_COUNTRY = re.compile(r"(.+?)\s*[(,]\s*([^(),]+)\)?")
+_IN_COUNTRY = re.compile(r"(.{1,60}?) ?[(,]\s*([^(),]+)\)?")
 _TWO_ADDRESSES = re.compile(
-    r"(.*?\b(\d{5}) (\D+?))(?: ?[/;|(] ?| ou | et | - |,? (?=\d))(.*\b\d{5}\b.*?)\)?", re.DOTALL
+    r"(.{0,200}?\b(\d{5}) (\D{1,60}?))(?: ?[/;|(] ?| ou | et | - |,? (?=\d))(.*\b\d{5}\b.*?)\)?", re.DOTALL
 )
 _WHOLE_ADDRESS = re.compile(r"(.*?)[,\s]+(\d{5})\b[,\s]*(\D*)", re.DOTALL)
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
+from itertools import starmap
 from typing import Any
 from zlib import crc32
 
@@ -36,8 +37,7 @@ def mark(*fact: object) -> str:
 
 def marks_of(values: Mapping[str, Any]) -> str:
     """The marks of all that a line says; empty for most plain lists."""
-    is_plain = "contacts" not in values and "state" not in values and "domains" not in values
-    return "" if is_plain and "addresses" not in values else " ".join(mark(*fact) for fact in _facts(values))
+    return " ".join(starmap(mark, _facts(values)))
 
 
 def _facts(values: Mapping[str, Any]) -> Iterator[tuple[object, ...]]:
