@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from functools import lru_cache, partial
-from itertools import chain
 from typing import Any
 
 from sqlalchemy import Date, Dialect, Table, insert
@@ -82,15 +81,14 @@ def insert_columns(session: Session, table: Table, columns: Columns) -> None:
         places.append("?")
     head = f"INSERT INTO {quote(table.name)} ({', '.join(map(quote, names))}) VALUES "
     row = f"({', '.join(places)})"
-    rows = list(zip(*bound, strict=True))
-    together = len(rows) // _TOGETHER * _TOGETHER
-    if together:
-        batches = [
-            tuple(chain.from_iterable(rows[start : start + _TOGETHER])) for start in range(0, together, _TOGETHER)
-        ]
-        connection.exec_driver_sql(head + ", ".join([row] * _TOGETHER), batches)
-    if together < len(rows):
-        connection.exec_driver_sql(head + row, rows[together:])
+    width = len(bound)
+    flat: list[Any] = [None] * (len(bound[0]) * width)
+    for at, values in enumerate(bound):
+        flat[at::width] = values
+    together = len(flat) - len(flat) % (_TOGETHER * width)
+    for rows, first, end in ((_TOGETHER, 0, together), (1, together, len(flat))):
+        if batches := [tuple(flat[start : start + rows * width]) for start in range(first, end, rows * width)]:
+            connection.exec_driver_sql(head + ", ".join([row] * rows), batches)
 
 
 def runs(ids: Sequence[int], longest: int) -> Iterable[tuple[int, int]]:

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import MISSING, fields
 from datetime import date
+from itertools import compress
 from typing import Any
 
 from secretariat.base.i18n import N_
@@ -187,14 +188,11 @@ def _insert_parts(unit: WriteUnit, kind: type[Any], ours: Sequence[int], parts: 
 
 
 def _insert_headcounts(unit: WriteUnit, ours: Sequence[int], columns: Columns, today: date) -> None:
-    counted = [
-        (id_, count, on or today)
-        for id_, count, on in zip(ours, columns["headcount"], columns["headcount_on"], strict=True)
-        if count is not None
-    ]
-    if counted:
-        party_ids, counts, days = map(list, zip(*counted, strict=True))
-        ids = unit.allot_ids(Headcount, len(counted))
+    counted = [count is not None for count in columns["headcount"]]
+    if party_ids := list(compress(ours, counted)):
+        counts = list(compress(columns["headcount"], counted))
+        days = [on or today for on in compress(columns["headcount_on"], counted)]
+        ids = unit.allot_ids(Headcount, len(party_ids))
         unit.insert_by_column(Headcount, {"id": ids, "party_id": party_ids, "counted_on": days, "count": counts})
 
 

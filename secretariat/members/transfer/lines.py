@@ -104,7 +104,7 @@ class LineReader:
         if not keys:
             yield from (self._line(line, cells) for line, cells in rows)
             return
-        is_full = all("" not in values and None not in values for values in columns)
+        is_full = all(all(values) or ("" not in values and None not in values) for values in columns)
         territory, today, shape = self._territory, self._today, self._shape
         for at, ((line, cells), values) in enumerate(zip(rows, zip(*columns, strict=True), strict=True)):
             if at in odd:

@@ -29,6 +29,8 @@ OF_CONTACT = tuple(
 )
 """What a list may say of a contact, beside the name."""
 
+_MARKED = frozenset(("state", "domains", "addresses", "contacts"))
+
 
 def mark(*fact: object) -> str:
     """What finds the same words in a later list."""
@@ -37,7 +39,7 @@ def mark(*fact: object) -> str:
 
 def marks_of(values: Mapping[str, Any]) -> str:
     """The marks of all that a line says; empty for most plain lists."""
-    return " ".join(starmap(mark, _facts(values)))
+    return "" if _MARKED.isdisjoint(values) else " ".join(starmap(mark, _facts(values)))
 
 
 def _facts(values: Mapping[str, Any]) -> Iterator[tuple[object, ...]]:

@@ -53,11 +53,11 @@ class Sections:
 
     def place(self, draft: Draft, cells: Sequence[str]) -> None:
         """Tell what the next line is, by what stands above it."""
-        is_total = bool(_TOTAL.fullmatch(draft.folded_name))
-        is_usual = not (is_total or self._title or self._other_list or self._is_below or draft.reasons)
+        is_usual = not (self._title or self._other_list or self._is_below or draft.reasons)
         if is_usual and draft.values.get("postcode") and draft.folded_name.partition(" ")[0] not in self._words:
             self._above = draft if draft.kind is PartyKind.ORGANISATION else None
             return
+        is_total = bool(_TOTAL.fullmatch(draft.folded_name))
         if self._is_of_headers(draft, cells):
             self._begin_list(draft, cells)
         elif self._other_list:
