@@ -13,6 +13,7 @@ from decimal import Decimal
 
 from secretariat.base.dates import Tense, parse_date
 from secretariat.base.errors import Refusal
+from secretariat.base.i18n import _
 from secretariat.base.money import Currency, parse_amount
 from secretariat.base.text import fold
 from secretariat.dues.rows import CampaignRow
@@ -65,6 +66,9 @@ _DAYS = re.compile(
 _YES_OR_NO = re.compile(r"\b(?:oui|o) ?/ ?(?:non|n)\b", re.IGNORECASE)
 _HOW = frozenset(("mode", "moyen", "par", "type"))
 _HOW_AND_WHEN = re.compile(r"(\D+?)\.?,? (?:le |du )?(\d\d?[/.]\d\d?(?:[/.]\d{2,4})?)")
+_CHEQUE = re.compile(r"(?:ch[eè]que|chq|ch)\.? ?(?:n ?[°o] ?)?(\d{5,8})", re.IGNORECASE)
+_DAY_AND_MONTH = re.compile(r"\d\d?/\d\d")
+_LESS = frozenset(("promo", "reduction", "remise"))
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
 _ZEROS = re.compile(r"(?<=[.,]\d\d)0+$")  # « 30.00000000 », as databases write it
 
@@ -74,7 +78,7 @@ class Said:
     """What a line says of the dues of a year: whether they were paid, and all of them when there is no ``amount``.
 
     ``columns`` are those that say it; ``year`` is 0 when no dues were called then; ``unclear`` is a cell that was
-    not understood.
+    not understood: nothing is paid then, unless it only stands for the day.
     """
 
     columns: tuple[int, ...]
@@ -83,7 +87,8 @@ class Said:
     unclear: str = ""
     amount: Decimal | None = None
     paid_on: date | None = None
-    method: PaymentMethod = PaymentMethod.TRANSFER
+    method: PaymentMethod = PaymentMethod.UNKNOWN
+    cheque_number: str = ""
     parts: frozenset[tuple[date, Decimal]] = frozenset()
     """When which part of the money came, where several lines were added up."""
 
@@ -93,7 +98,7 @@ class _Column:
     """``read`` gives a day, a method, a year, an amount or yes and no; ``is_proof``: what is empty was not paid.
 
     A column ``tells`` when it says by itself that something was paid; how, or what a thing costs, does not. ``is_left``
-    is what remains to be paid, ``is_part`` one of several instalments.
+    is what remains to be paid, ``is_part`` one of several instalments, ``is_less`` a reduction.
     """
 
     at: int
@@ -102,6 +107,13 @@ class _Column:
     tells: bool = False
     is_left: bool = False
     is_part: bool = False
+    is_less: bool = False
+
+
+class _Cheque(str):
+    """The number of a cheque."""
+
+    __slots__ = ()
 
 
 class DuesColumns:
@@ -117,11 +129,13 @@ class DuesColumns:
         lines = [row.cells for row in table.rows[:SAMPLE]]
         kept = (cells[at] for cells in lines for at, key in enumerate(keys) if key in (KEPT_AS_EXTRA, "ordered_on"))
         self._has_month_first = has_month_first(kept)
-        columns = [
-            (header, column)
-            for at, header in enumerate(map(_with_years, table.headers))
-            if (column := self._column(at, header, keys[at], [cells[at] for cells in lines if cells[at]]))
-        ]
+        columns: list[tuple[str, _Column]] = []
+        for at, header in enumerate(map(_with_years, table.headers)):
+            cells = [each[at] for each in lines if each[at]]
+            column = self._column(at, header, keys[at], cells)
+            if column is None and cells and columns and keys[at] == KEPT_AS_EXTRA:
+                column = self._beside(at, header, cells, is_next=columns[-1][1].at == at - 1)
+            columns += [(header, column)] if column else []
         for year, (_header, column) in zip(_years_of([header for header, _column in columns]), columns, strict=True):
             self.groups.setdefault(year, []).append(column)
         self.groups = {year: found for year, found in self.groups.items() if any(each.tells for each in found)}
@@ -134,7 +148,11 @@ class DuesColumns:
         """What one line says of each year."""
         for year, columns in self.groups.items():
             read = [(column, column.read(cells[column.at])) for column in columns if cells[column.at]]
-            unclear = [cells[column.at] for column, value in read if value is None and column.tells]
+            # Nobody knows whether an amount is the one before a reduction or after it.
+            less = [_("reduction: {amount}", amount=cells[each.at]) for each, value in read if each.is_less and value]
+            read = [(column, value) for column, value in read if not column.is_less]
+            unread = [column for column, value in read if value is None and (column.tells or column.read == self._when)]
+            unclear = less + [cells[column.at] for column in unread]
             read = [(column, each) for column, value in read for each in (value if type(value) is tuple else (value,))]
             told = [(column, value) for column, value in read if value is not None and not column.is_left]
             if not told and not unclear:
@@ -151,8 +169,10 @@ class DuesColumns:
             if left and not received:
                 amount = amount - left[0] if amount is not None and isinstance(left[0], Decimal) else ZERO
             # « exonéré » or « 15 (étudiant) » beside « oui »: something was paid, nobody knows how much.
-            is_open = amount is None and any(value is None and not column.is_proof for column, value in read)
-            is_denied = (is_open and bool(unclear)) or any(value is False for value in values)
+            prices = (value for column, value in read if not column.is_proof and column.read == self._paid_or_when)
+            is_open = amount is None and None in prices
+            is_doubted = bool(less) or any(column.is_proof and column.read != self._when for column in unread)
+            is_denied = (is_open and bool(unclear)) or is_doubted or any(value is False for value in values)
             named = next((value for value in values if type(value) is str), year)
             yield Said(
                 columns=tuple(column.at for column, _value in told if not unclear),
@@ -161,7 +181,8 @@ class DuesColumns:
                 is_paid=is_said and not is_denied and (amount is None or amount > 0),
                 amount=amount,
                 paid_on=days[0] if days else None,
-                method=next((value for value in values if isinstance(value, PaymentMethod)), PaymentMethod.TRANSFER),
+                method=next((value for value in values if isinstance(value, PaymentMethod)), PaymentMethod.UNKNOWN),
+                cheque_number=next((str(value) for value in values if isinstance(value, _Cheque)), ""),
             )
 
     def _year(self, written: str, paid_on: date | None) -> int:
@@ -194,13 +215,13 @@ class DuesColumns:
         is_of_dues = bool(words & _ASKED - _PRICES or _YEARS.fullmatch(header.strip()))
         if not (is_received or is_of_dues or words & (_PRICES | _PERIOD)):
             return None
-        for read in (_year_of, _method_of, self._day, self._paid):
+        for read in (_year_of, _method_of, self._when, self._paid):
             read_ones = [value for cell in cells if (value := read(cell)) is not None]
             if len(read_ones) * 2 <= len(cells):
                 continue
             if read is _year_of:
                 return _Column(at=at, read=read, is_proof=is_received or is_of_dues, tells=is_received or is_of_dues)
-            if read == self._day and not (is_received or is_of_dues):
+            if read == self._when and not (is_received or is_of_dues):
                 return None
             is_flag = sum(isinstance(value, bool) for value in read_ones) * 2 > len(read_ones)
             is_proof = is_received or is_flag or read != self._paid
@@ -208,20 +229,34 @@ class DuesColumns:
             is_part = read == self._paid and is_received and any(len(word) == 1 and word.isdecimal() for word in said)
             reader = self._paid_or_when if read == self._paid else read
             return _Column(at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part)
-        if is_of_dues and not is_received and any(isinstance(self._paid(cell), Decimal) for cell in cells):
-            return _Column(at=at, read=self._paid, tells=True)  # a few amounts among remarks
+        if is_of_dues and not is_received and any(type(self._paid_or_when(cell)) in (Decimal, tuple) for cell in cells):
+            return _Column(at=at, read=self._paid_or_when, tells=True)  # a few amounts among remarks
         if not is_received or words & _HOW:
             return None
         # Where it is said how a payment stands, each cell decides, and words that are not understood prove nothing.
         tells = any(self._paid_or_when(cell) for cell in cells)
         return _Column(at=at, read=self._paid_or_when, is_proof=True, tells=tells)
 
+    def _beside(self, at: int, header: str, cells: Sequence[str], *, is_next: bool) -> _Column | None:
+        """« Mode », « Date » or « Remise » behind a column of dues: they say more of a payment, and prove none."""
+        words = set(folded_words(header))
+        if words & _LESS and words <= _LESS | _PRICES | _PLAIN | {"code"}:
+            return _Column(at=at, read=self._paid, is_less=True) if any(map(self._paid, cells)) else None
+        if words & _HOW and words <= _PLAIN | _RECEIVED and any(map(_method_of, cells)):
+            return _Column(at=at, read=_method_of)
+        return _Column(at=at, read=self._when) if is_next and words in ({"date"}, {"le"}) else None
+
+    def _when(self, cell: str) -> date | None:
+        """In a column of days, « 12/09 » is the last one."""
+        return self._day(cell, is_whole=not _DAY_AND_MONTH.fullmatch(cell))
+
     def _paid_or_when(self, cell: str) -> object:
-        """« oui », « 200 », « 12/02/2026 », « virement », or a method and its day for « chq 12/02 »."""
+        """« oui », « 200 », « 12/02/2026 », « virement », or two of them for « chq 12/02 » and « payé le 12/02 »."""
         found = self._paid(cell)
-        if found is None and (both := _HOW_AND_WHEN.fullmatch(cell)) and (method := _method_of(both[1])):
+        both = _HOW_AND_WHEN.fullmatch(cell) if found is None else None
+        if both and (how := _method_of(both[1]) or self._paid(both[1]) is True):
             day = self._day(both[2], is_whole=False)
-            return day and (method, day)
+            return day and (how, day)
         return self._day(cell) or _method_of(cell) if found is None else found
 
     def _left(self, cell: str) -> Decimal | bool:
@@ -288,5 +323,7 @@ def _years_of(headers: Sequence[str]) -> list[str]:
     return years[::-1] if is_behind else years
 
 
-def _method_of(cell: str) -> PaymentMethod | None:
-    return _METHODS.get(fold(cell))
+def _method_of(cell: str) -> PaymentMethod | tuple[PaymentMethod, _Cheque] | None:
+    if numbered := _CHEQUE.fullmatch(cell):
+        return PaymentMethod.CHEQUE, _Cheque(numbered[1])
+    return _METHODS.get(fold(cell)) or _METHODS.get(fold(cell).removesuffix("s"))

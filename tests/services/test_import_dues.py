@@ -52,6 +52,14 @@ LISTS = {
     "remarks where it is said whether it came": (
         "Cotisation 2027;Payé", ["600;chq 12/01", "300;relancé", "1200;50 € acompte"], "600 0 0",
     ),
+    "remarks beside a day": (
+        "Cotisation 2027;Payé;Date paiement",
+        ["600;oui;12/01/2027", "300;oui (chèque rejeté);12/01/2027", "1200;acompte;12/01/2027"], "600 0 0",
+    ),
+    "remarks alone": ("Cotisation 2027", ["payé le 12/01", "doit 300", "chq 4587123"], "600 0 1200"),
+    "a reduction that may be taken off or not": (
+        "Cotisation 2027;Code promo;Montant code promo", ["600;;", "300;AMI;20,00", "1200;;0"], "600 0 1200",
+    ),
     "remarks and a method": ("Cotisation 2027;Payé", ["600;chèque impayé", "300;virement", "1200;"], "0 300 0"),
     "whether it came, before each year": (
         "Payé;Cotisation 2026;Payé;Cotisation 2027", ["oui;600;non;600", "non;300;oui;300", ";;;"], "0 300 0",
@@ -225,6 +233,21 @@ def test_two_parts_of_one_day_add_up_and_days_are_read_as_their_list_writes_them
     lines = ("100;01/13/2027", "200;01/13/2027", "200;01/13/2027", "300;01/02/2027")
     imported(app, listed(tmp_path, "Montant payé;Payé le", *lines, names=(*[NAMES[0]] * 3, NAMES[1])))
     assert sorted((row.paid_on.day, row.amount) for row in app.dues.payments()) == [(2, 300), (13, 300)]
+
+
+@pytest.mark.parametrize("headers", ["Payé;Mode;Date paiement", "Payé;Mode de règlement;Date"])
+def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_path: Path, headers: str) -> None:
+    called(app)
+    path = listed(tmp_path, headers, "oui;chèque n°1234567;12/01", "oui;espèces;13/01/2027", "oui;Pass’Sport;bientôt")
+    assert "datés d’aujourd’hui" in asked(app, path)
+    report = imported(app, path)
+    rows = sorted(app.dues.payments(), key=lambda row: row.name)
+    assert [(row.method, row.cheque_number) for row in rows] == [
+        (PaymentMethod.CHEQUE, "1234567"), (PaymentMethod.CASH, ""), (PaymentMethod.UNKNOWN, ""),
+    ]  # fmt: skip
+    assert [row.paid_on for row in rows[:2]] == [date(2027, 1, 12), date(2027, 1, 13)]
+    assert "12/01/2027 par chèque" in report.lines[0].differences[-1].after
+    assert "bientôt" in report.lines[2].warnings[0]
 
 
 def test_amounts_below_a_title_of_debts_are_not_paid(app: Application, tmp_path: Path) -> None:

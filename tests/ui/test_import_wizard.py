@@ -517,7 +517,9 @@ def test_nothing_is_imported_while_the_question_about_payments_waits(
     rows = (("Société", "Ville", "Payé"), ("Les Roseaux", "Niort", "oui"))
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     question = wizard.review_step.question
-    assert question.source.text() == "30,00\u00a0€ en tout, lus dans «\u00a0Payé\u00a0»."
+    assert question.source.text() == (
+        "30,00\u00a0€ en tout, lus dans «\u00a0Payé\u00a0». Les paiements sans date sont datés d’aujourd’hui."
+    )
     wizard.review_step.view.setFocus()
     wizard.write()
     context.runner.wait_idle()

@@ -62,17 +62,16 @@ def reminders_named(days: Sequence[date]) -> str:
     return ngettext("our reminder {days}", "our reminders {days}", len(days), days=said) if days else ""
 
 
-def means_text(payment: PaymentRow) -> str:
-    """« par chèque n° 0042 »."""
-    how = _(_BY[payment.method])
-    return _("{how} no. {number}", how=how, number=payment.cheque_number) if payment.cheque_number else how
+def means_text(method: PaymentMethod, cheque_number: str) -> str:
+    """« par chèque n° 0042 »; nothing where nobody knows how it was paid."""
+    how = _(_BY[method]) if method in _BY else ""
+    return _("{how} no. {number}", how=how, number=cheque_number) if cheque_number else how
 
 
 def paid_text(payments: Sequence[PaymentRow]) -> str:
     """« le 3 mars 2027 par chèque n° 0042 et le 4 avril 2027 par virement »."""
-    return enumeration(
-        [_("on {date} {how}", date=date_text(each.paid_on), how=means_text(each)) for each in payments]
-    )
+    told = ((date_text(each.paid_on), means_text(each.method, each.cheque_number)) for each in payments)
+    return enumeration([_("on {date} {how}", date=day, how=how).strip() for day, how in told])
 
 
 def payments_named(payments: Sequence[PaymentRow], currency: str) -> str:

@@ -66,7 +66,7 @@ def payments_table(payments: Sequence[PaymentRow], currency: str) -> Table:
             (
                 payment.number,
                 short_date(payment.paid_on),
-                means_text(payment),
+                means_text(payment.method, payment.cheque_number),
                 payment.allocated_to or NOTHING,
                 money(payment.amount, currency),
             )

@@ -31,6 +31,8 @@ class PaymentMethod(enum.StrEnum):
     CARD = "card"
     DEBIT = "debit"
     CASH = "cash"
+    UNKNOWN = "unknown"
+    """Of what a list says was paid without saying how; no form offers it."""
 
 
 class LineKind(enum.StrEnum):

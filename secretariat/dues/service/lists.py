@@ -10,10 +10,11 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
-from secretariat.base.formats import enumeration, money
+from secretariat.base.formats import enumeration, money, short_date
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.dues import reads
 from secretariat.dues.commands import CallMissing, RecordPayment
+from secretariat.dues.phrases import means_text
 from secretariat.dues.reads.calls import Plan
 from secretariat.dues.reads.payments import called_dues
 from secretariat.dues.reads.scales import currency_of
@@ -49,6 +50,7 @@ class ListedDues:
         self._said: dict[int, list[Said]] = {}
         self._payers, self._years, self._exceeded = set[int](), set[int](), set[int]()
         self._total: Decimal | None = ZERO  # nothing once a new member paid « all », which is not called yet
+        self._has_uncalled = self._has_undated = False
         self.notes: set[str] = set()
         """What there is to know of the whole list."""
         self.recorded = 0
@@ -78,10 +80,15 @@ class ListedDues:
             years=enumeration([str(year) for year in sorted(self._years)]),
         )
         columns = enumeration([f"«\u00a0{title}\u00a0»" for title in self._columns.titles])
-        if self._total is None:
-            return "\n".join((asked, _("Read in {columns}.", columns=columns)))
-        total = money(self._total, self._currency)
-        return "\n".join((asked, _("{amount} in all, read in {columns}.", amount=total, columns=columns)))
+        told = [_("Read in {columns}.", columns=columns)]
+        if self._total is not None:
+            total = money(self._total, self._currency)
+            told = [_("{amount} in all, read in {columns}.", amount=total, columns=columns)]
+            if self._has_uncalled:
+                told.append(_("Of a new member, no more is recorded than the scale calls."))
+        if self._has_undated:
+            told.append(_("What has no day is dated today."))
+        return f"{asked}\n{' '.join(told)}"
 
     def record(self, unit: WriteUnit, parties: Mapping[int, int], file_name: str) -> dict[int, str]:
         """Record what the lines say, by the party that each of them became.
@@ -101,6 +108,7 @@ class ListedDues:
                 paid_on=said.paid_on or self._today,
                 amount=part,
                 method=said.method,
+                cheque_number=said.cheque_number,
                 note=_("From the list “{file}”", file=file_name),
                 allocation={due.id: part},
             )
@@ -169,6 +177,11 @@ class ListedDues:
             for each in called
             if each.unclear and not each.is_paid
         ]
+        warnings += [
+            _("“{text}” is not a past day: the payment is dated today.", text=each.unclear)
+            for each in called
+            if each.unclear and each.is_paid and not each.paid_on
+        ]
         for told in (each for each in called if each.is_paid):
             earlier = known.get((first, told.year))
             said = known[first, told.year] = _together(earlier, told)
@@ -181,10 +194,15 @@ class ListedDues:
                 part -= (earlier.amount or ZERO) if due is None else max(_part(earlier, due), ZERO)
             if part is None or part > 0:
                 self._years.add(said.year)
+                self._has_uncalled |= due is None
+                self._has_undated |= said.paid_on is None
                 self._total = None if part is None or self._total is None else self._total + part
                 amount = _("paid") if part is None else _("{amount} paid", amount=money(part, self._currency))
                 before = _("{amount} due", amount=money(due.amount - due.received, self._currency)) if due else ""
-                payments.append(Difference(label=label, before=before, after=amount))
+                how = means_text(told.method, told.cheque_number)
+                how = _("on {date} {how}", date=short_date(told.paid_on), how=how) if told.paid_on else how
+                after = f"{amount} {how}".strip()
+                payments.append(Difference(label=label, before=before, after=after))
             elif due.received < min(due.amount, said.amount or due.amount):
                 warnings.append(_("{label}: the payment was cancelled here, it is not recorded again.", label=label))
             if due is not None and said.amount and said.amount > due.amount:

@@ -19,6 +19,7 @@ METHODS: Mapping[PaymentMethod, str] = {
     PaymentMethod.CARD: N_("Card payment"),
     PaymentMethod.DEBIT: N_("Direct debit"),
     PaymentMethod.CASH: N_("Cash"),
+    PaymentMethod.UNKNOWN: N_("Means not known"),
 }
 PRORATAS: Mapping[Prorata, str] = {
     Prorata.NONE: N_("The whole year, whatever the day of joining"),
