@@ -272,6 +272,57 @@ def test_titles_speak_of_the_lines_below_them_and_totals_of_nobody(office: Offic
     assert (office.state("Hugo Garcia"), office.state("Denis Moreau")) == (State.ACTIVE, State.RESIGNED)
 
 
+def test_what_stands_for_nothing_or_for_a_sum_names_nobody(office: Office) -> None:
+    report = office.take(
+        "N°;Entreprise;Nom;Prénom;Adresse;CP;Ville;Mail", "1;Alpha SAS;M. Roux;;-;CH-1003;Lausanne;a@example.org",
+        ";Sous-total;8;;;;;", "2;-;Benali;Karim;;42000;Firminy;", "3;Particulier;Leroy;Anne;;;;",
+        "4;Alpha;;;;;;b@example.org",
+    )  # fmt: skip
+    assert [bool(line.done) for line in report.lines] == [False, True, False, False, False]
+    assert {office[name].kind for name in ("Karim Benali", "Anne Leroy")} == {PartyKind.PERSON}
+    alpha = office["Alpha SAS"]
+    assert (alpha.contacts[0].last_name, alpha.street, alpha.postcode, alpha.country) == ("Roux", "", "1003", "CH")
+    assert report.lines[-1].is_asked
+
+
+def test_an_order_that_dates_a_member_of_old_is_told(office: Office) -> None:
+    office.take("Nom;Prénom;Ville", "Moreau;Denis;Pau")
+    report = office.take("Date de la commande;Nom;Prénom", "03/09/2026;Moreau;Denis", "03/09/2026;Adam;Lucie")
+    assert [len(line.warnings) for line in report.lines] == [1, 0]
+
+
+FIRMS = ("Alpha", "Brume", "Cèdre", "Dune", "Écume")
+
+
+def test_numbers_that_only_count_the_lines_move_nobody(office: Office) -> None:
+    for firms in (FIRMS, ("Abeille", *FIRMS)):
+        report = office.take("N°;Société;Ville", *(f"{at};{name};Pau" for at, name in enumerate(firms, start=1)))
+    assert (report.new, report.unchanged, len(report.notes)) == (1, 5, 1)
+
+
+def test_of_a_line_under_anothers_number_its_namesake_is_offered(office: Office) -> None:
+    office.take("N°;Société;Ville", "1;Alpha;Pau", "2;Brume;Pau", "3;Dune;Pau")
+    report = office.take("N°;Société;Ville", "1;Brume;Pau", "3;Dune;Pau", choices={2: Choice.SKIP})
+    assert getattr(report.lines[0].twin, "name", "") == "Brume"
+
+
+def test_who_was_deleted_is_asked_about_and_who_is_left_out_is_named(office: Office) -> None:
+    office.take("Société;Ville", *(f"{name};Pau" for name in (*FIRMS, "Zut")))
+    office.app.members.delete_members([office["Zut"].id])
+    report = office.take("Société;Ville", *(f"{name};Pau" for name in (*FIRMS[1:], "Zut")))
+    assert (report.to_create, report.lines[-1].is_asked) == (0, True)
+    assert "Alpha" in report.notes[0]
+
+
+def test_what_was_remarked_last_month_is_not_remarked_again(office: Office) -> None:
+    headers = "Société;Contact;Effectif;Adhérent depuis;Remarque"
+    assert office.take(headers, "Alpha;Anne Roy;41;2009;au CA").warnings == 1
+    (line,) = office.take(headers, "Alpha;Anne Roy;45;2009;à rappeler").lines
+    assert (line.warnings, sorted(each.after for each in line.differences)) == ((), ["45", "à rappeler"])
+    (line,) = office.take(headers, "Alpha;Max Moulin;45;2009;").lines
+    assert "Anne Roy reste titulaire" in line.warnings[0]
+
+
 def test_a_title_changes_the_state_of_nobody_who_is_a_member(office: Office) -> None:
     office.take("Nom;Prénom;Ville", "Moreau;Denis;Pau")
     office.take("Nom;Prénom;Ville", "Adam;Lucie;Pau", "Cler;Tom;Pau", "Ont démissionné;;", "Moreau;Denis;Pau")

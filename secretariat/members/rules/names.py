@@ -8,7 +8,9 @@ from typing import NamedTuple
 
 from secretariat.base.text import fold, words
 
-_CIVILITIES = frozenset(("m", "mr", "mme", "mlle", "monsieur", "madame", "dr", "docteur", "me", "maitre", "mrs", "ms"))
+_CIVILITIES = frozenset((
+    "m", "mr", "mme", "mlle", "monsieur", "madame", "dr", "docteur", "me", "maitre", "mrs", "ms", "pr", "professeur",
+))  # fmt: skip
 _PARTICLES = frozenset(("de", "du", "des", "d", "la", "le", "les", "van", "von", "der", "den", "el", "al", "ben", "di"))
 _INITIALS = re.compile(r"(?:\w{1,2}\.-?)+")
 # Of two names, the one that people are seldom called by is the family's.

@@ -13,7 +13,7 @@ from secretariat.base.formats import siret as siret_text
 from secretariat.base.geography import Territory, town_name
 from secretariat.base.i18n import _
 from secretariat.base.identifiers import check_phone, check_siret, plain_phone
-from secretariat.base.text import bare
+from secretariat.base.text import bare, fold
 from secretariat.members.commands import NewAddress, NewContact
 from secretariat.members.rules import AddressKind, PartyKind, Role, State, said_of
 from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, telling
@@ -30,6 +30,10 @@ MOBILES = ("+336", "+337")
 _FRENCH_MOBILE = re.compile(r"0[67](?:\W?\d\d){4}$")
 WHOLE_NAMES = ("listed_name", "full_name")
 REACHED = telling(ANSWERS)
+_IN_PERSON = frozenset((
+    "a titre individuel", "a titre personnel", "independant", "independante", "individuel", "individuelle",
+    "particulier", "personne physique", "retraite", "retraitee",
+))  # fmt: skip
 _OF_A_PERSON = ("born_on", "nationality")
 _OF_PERSON = frozenset((*FullName._fields, *_OF_A_PERSON, "profession", *WHOLE_NAMES))
 
@@ -155,7 +159,7 @@ def _family_names(draft: Draft) -> str:
     values, remark = draft.values, ""
     for prefix in ("contact.1.", ""):
         key = f"{prefix}last_name"
-        if (name := values.get(key)) and values.get(f"{prefix}first_name"):
+        if (name := values.get(key)) and (values.get(f"{prefix}first_name") or values.get("name")):
             if name[-1] == ")" and (found := _REMARK.fullmatch(name)):
                 draft.keep(key, name)
                 name, remark = found.groups()
@@ -184,6 +188,8 @@ def _who(draft: Draft, shape: Shape) -> None:
         if both in (bare(first + last), bare(last + first)):
             kind = PartyKind.PERSON if first else PartyKind.ORGANISATION
             last = last if first else values.pop("last_name") and ""
+    if kind is None and last and fold(name) in _IN_PERSON:
+        kind = PartyKind.PERSON
     if kind is None and not (first or last or "siret" in values) and is_addressed(name):
         kind = PartyKind.ORGANISATION if any(key.startswith("contact.") for key in values) else PartyKind.PERSON
     if kind is None:
@@ -298,7 +304,7 @@ def _contacts(draft: Draft, territory: Territory, shape: Shape) -> None:
         for key in ("phone", "mobile"):
             if given.get(key):
                 _phone(draft, given, key, territory, prefix)
-        if not given["last_name"]:
+        if not any(map(str.isalpha, given["last_name"])):
             for key, value in given.items():
                 if value and key in REACHED and not values.get(key):
                     values[key] = value

@@ -41,12 +41,14 @@ class Change:
     differences: list[Difference] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
 
-    def put(self, key: str, before: Any, after: Any) -> None:
+    def put(self, key: str, before: Any, after: Any, *, added: str = "") -> None:
+        """Give a field a new value, unless it gives way; of one that only grows, what is ``added`` is shown."""
         hand = None if key in ADDED else self.hand(self.current.party_id, key)
         if (self.only_fills and before) or self.gives_way(hand, key, BY_KEY[key].label, before, after):
             return
         self.values[key] = after
-        self.differences.append(Difference(label=BY_KEY[key].label, before=shown(key, before), after=shown(key, after)))
+        old, new = ("", added) if added else (shown(key, before), shown(key, after))
+        self.differences.append(Difference(label=BY_KEY[key].label, before=old, after=new))
 
     def was_said(self, *fact: object) -> bool:
         """Whether a list only repeats itself: where the record differs by now, somebody knew better."""

@@ -109,8 +109,8 @@ def _speaker(people: Sequence[ContactRow]) -> ContactRow | None:
     return next((row for row in people if Role.REPRESENTATIVE in row.roles), None)
 
 
-def tell_representative(change: Change) -> None:
-    """Say who ceases to be the representative because the line names another one."""
+def tell_representative(change: Change, contacts: Sequence[NewContact]) -> None:
+    """Say who ceases to be the representative because the line names another one, or stays it though left out."""
     before = _speaker(change.current.contacts)
     edited = {row.id: (row.name, edits["roles"]) for row, edits in change.contacts if "roles" in edits}
     named = [*edited.values(), *((contact.name, contact.roles) for contact in change.new_contacts)]
@@ -118,3 +118,6 @@ def tell_representative(change: Change) -> None:
     if before and after and before.id not in edited:
         label = _(ROLE_LABELS[Role.REPRESENTATIVE])
         change.differences.append(Difference(label=label, before=before.name, after=after))
+    elif before and change.new_contacts and not any(_contact_row(contact, (before,)) for contact in contacts):
+        told = _("{name} stays the representative, though the list names somebody else.", name=before.name)
+        change.warnings.append(told)

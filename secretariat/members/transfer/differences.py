@@ -83,6 +83,8 @@ def compare(
         before = known.get(key)
         if after == before or says_same(key, before, after) or (is_old_name and key.endswith("name")):
             continue
+        if key == "joined_on" and draft.is_ordered and not before:
+            change.warnings.append(_("The day of the order stands for the day of joining, which was not known."))
         if not (before and key in _HAPPENED):
             change.put(key, before, after)
         elif not draft.is_ordered or after < before:
@@ -115,7 +117,7 @@ def compare(
         )
     for contact in contacts:
         compare_contact(change, contact, with_roles)
-    tell_representative(change)
+    tell_representative(change, contacts)
     return change
 
 
@@ -190,7 +192,7 @@ def _notes(change: Change, values: dict[str, Any]) -> None:
     there = {fold(line) for text in ever for line in text.splitlines()}
     more = [line for line in values.get("notes", "").splitlines() if fold(line) and fold(line) not in there]
     if more:
-        change.put("notes", before, "\n".join([before, *more]) if before else "\n".join(more))
+        change.put("notes", before, "\n".join([before, *more]) if before else "\n".join(more), added=" · ".join(more))
     _extra(change, values.get("extra", {}))
     tags = tuple(known.get("domains", ()))
     folded = {fold(tag) for tag in tags}

@@ -36,6 +36,8 @@ _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
 _MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »
 _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
 _IDEM = ("idem", "Idem", "IDEM", '"', "〃")
+_NOTHING = ("-", "--", "---", "–", "—", "/", ".", "?", "??", "???", "n/a", "néant", "aucun", "aucune", "sans objet")
+_NOT_MEANT = frozenset((*_IDEM, *(write(word) for word in _NOTHING for write in (str, str.upper, str.capitalize))))
 
 
 class LineReader:
@@ -68,7 +70,7 @@ class LineReader:
             if progress is not None:
                 progress.update(start, len(rows), _("Reading the lines"))
             block = list(rows[start : start + REPORT_EVERY])
-            if not set(_IDEM).isdisjoint(chain.from_iterable(row.cells for row in block)):
+            if not _NOT_MEANT.isdisjoint(chain.from_iterable(row.cells for row in block)):
                 for at, row in enumerate(block):
                     block[at] = Row(row.line, self._as_above(row.cells, block[at - 1].cells if at else above))
             above = block[-1].cells
@@ -83,12 +85,16 @@ class LineReader:
                 yield draft
 
     def _as_above(self, cells: tuple[str, ...], above: tuple[str, ...]) -> tuple[str, ...]:
-        """« idem » is what stands above; said of a street, of the rest of the address too."""
+        """« idem » is what stands above; said of a street, of the rest of the address too. « - » is nothing."""
         same = {at for at, cell in enumerate(cells) if cell in _IDEM} if above else set()
         if any(self._mapping.keys[at] == "street" for at in same):
             same |= {at for at, key in enumerate(self._mapping.keys) if key and BY_KEY[key].group is ADDRESS
                      and not cells[at]}  # fmt: skip
-        return tuple(above[at] if at in same else cell for at, cell in enumerate(cells))
+        told = (key in BY_KEY and key not in BULK for key in self._mapping.keys)
+        return tuple(
+            above[at] if at in same else "" if is_told and cell in _NOT_MEANT and cell not in _IDEM else cell
+            for at, (cell, is_told) in enumerate(zip(cells, told, strict=True))
+        )
 
     def _block(self, rows: Sequence[Row]) -> Iterator[Draft]:
         """Lines in which each column fills a field of its own: read column by column, the readable ones at once."""

@@ -16,6 +16,8 @@ from secretariat.members.transfer.words import country_of
 FRENCH = frozenset(("", "FR", "NC", "MC", "PF", "WF", "PM"))
 _POSTCODE_AND_CITY = re.compile(r"(\d{5})\s+(\D.*)")
 _ABROAD = re.compile(r"(?:[A-Z]{1,2}-)?(\d{4})\s+(\D.*)")
+_MARKED = re.compile(r"([A-Z]{1,2}) ?- ?(\d{4,5})")  # « CH-1003 »
+_MARKS = {"B": "BE", "BE": "BE", "CH": "CH", "D": "DE", "DE": "DE", "E": "ES", "I": "IT", "L": "LU", "LU": "LU"}
 _IN_COUNTRY = re.compile(r"(.{1,60}?) ?[(,]\s*([^(),]+)\)?")
 _TWO_ADDRESSES = re.compile(
     r"(.{0,200}?\b(\d{5}) (\D{1,60}?))(?: ?[/;|(] ?| ou | et | - |,? (?=\d))(.*\b\d{5}\b.*?)\)?", re.DOTALL
@@ -39,6 +41,9 @@ def settle(draft: Draft, prefix: str, territory: Territory, *, splits: bool = Fa
             values[f"{prefix}street"], postcode, town = whole
             city = city or town
         values[f"{prefix}postcode"], values[f"{prefix}city"] = postcode, city
+    if (marked := _MARKED.fullmatch(postcode)) and marked[1] in _MARKS:
+        postcode = values[f"{prefix}postcode"] = marked[2]
+        values.setdefault(f"{prefix}country", _MARKS[marked[1]])
     country = values.get(f"{prefix}country", "")
     if len(postcode) == 4 and not country and not is_among(city, communes(f"0{postcode}")):
         country = _reached_in(values)

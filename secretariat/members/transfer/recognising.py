@@ -161,13 +161,15 @@ def _only(rows: Sequence[Known], key: tuple[Any, ...], values: Mapping[str, Any]
 
 
 def _doubt(draft: Draft, numbers: Mapping[str, Known], lookup: Mapping[tuple[Any, ...], list[Known]]) -> Doubt | None:
-    """Of a line that is nobody's for sure: who has its number, or its name."""
+    """Of a line that is nobody's for sure: who has its name, or its number."""
     values = draft.values
     is_registered = ("register", values.get("siret")) in lookup
-    if (number := values.get("number")) and (row := numbers.get(plain_number(number))):
+    namesakes = lookup.get(("name", draft.match_key))
+    row = numbers.get(plain_number(number)) if (number := values.get("number")) else None
+    if row is not None and (not namesakes or row in namesakes):
         reason = _("The number {number} belongs to “{name}”.", number=number, name=row.name)
         return Doubt(twin=member_twin(row, 90), reason=reason, is_repeat=is_registered)
-    if namesakes := lookup.get(("name", draft.match_key)):
+    if namesakes:
         row = next((row for row in namesakes if row.postcode == values.get("postcode", "")), namesakes[0])
         reason = _("Same name as “{name}”, but not the same particulars.", name=row.name)
         return Doubt(twin=member_twin(row, 95), reason=reason, is_repeat=is_registered)

@@ -14,7 +14,7 @@ from secretariat.base.i18n import _
 from secretariat.base.text import bare_folded, fold, is_same_name
 from secretariat.members.commands import NewContact
 from secretariat.members.rules import PartyKind, Role
-from secretariat.members.rules.facts import OWN, REGISTER, telling
+from secretariat.members.rules.facts import OWN, PLACE, REGISTER, telling
 from secretariat.members.rules.names import LEGAL_FORMS, FullName
 from secretariat.members.transfer.assembly import REACHED
 from secretariat.members.transfer.drafts import BULK, Draft
@@ -81,7 +81,16 @@ def find_repeats(drafts: Sequence[Draft], found: Matches) -> None:
                 _join_earliest(first, draft)
                 break
         else:
+            if same and draft.kind is PartyKind.ORGANISATION and not _is_placed(draft):
+                first = drafts[same[0]]
+                reason = _("Same name as “{name}”, but not the same particulars.", name=first.name)
+                found.doubts[index] = Doubt(twin=line_twin(first, 95), reason=reason)
             same.append(index)
+
+
+def _is_placed(draft: Draft) -> bool:
+    """Whether a line says where somebody is, or which entry of a register: namesakes are told apart by that."""
+    return any(map(draft.values.get, telling(REGISTER, PLACE)))
 
 
 def _names(drafts: Sequence[Draft]) -> list[str]:

@@ -19,6 +19,7 @@ from secretariat.base.text import fold
 from secretariat.members.records import ImportMapping
 from secretariat.members.rules.facts import ADDRESS_FACTS
 from secretariat.members.transfer.assembly import REACHED
+from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.fields import BY_KEY
 
 SAID = "said"
@@ -37,9 +38,11 @@ def mark(*fact: object) -> str:
     return f"{crc32(fold(' '.join(map(str, fact))).encode()):08x}"
 
 
-def marks_of(values: Mapping[str, Any]) -> str:
-    """The marks of all that a line says; empty for most plain lists."""
-    return "" if _MARKED.isdisjoint(values) else " ".join(starmap(mark, _facts(values)))
+def marks_of(draft: Draft) -> str:
+    """The marks of all that a line says, and of what was remarked on it; empty for most plain lists."""
+    if not draft.warnings and _MARKED.isdisjoint(draft.values):
+        return ""
+    return " ".join((*starmap(mark, _facts(draft.values)), *map(mark, draft.warnings)))
 
 
 def _facts(values: Mapping[str, Any]) -> Iterator[tuple[object, ...]]:

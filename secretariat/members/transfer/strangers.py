@@ -10,8 +10,10 @@ from secretariat.interchange.statements.words import are_of_statement
 from secretariat.interchange.tables import IS_STATEMENT, Table
 from secretariat.members.rules.refusals import AnotherList, NothingToRead
 from secretariat.members.transfer.drafts import Draft
+from secretariat.members.transfer.recognising import Known
 from secretariat.members.transfer.repeats import Matches, plain_number
 
+_SHIFTED = 3  # two may have exchanged their numbers
 _TICKETS = frozenset(("attendee", "billet", "billets", "ticket", "tickets"))
 _OF_TICKETS = _TICKETS | {
     "code", "de", "du", "id", "n", "no", "nom", "number", "numero", "status", "statut", "type"
@@ -43,6 +45,21 @@ def nameless(table: Table) -> NothingToRead:
     return NothingToRead(
         N_("No column of this file tells the members’ names. Say which one does (columns: {columns})."), columns=titles
     )
+
+
+def drop_ranks(drafts: Sequence[Draft], known: Sequence[Known]) -> str:
+    """Take its numbers from a list that only counts its lines, and has members under those of others; what is said."""
+    lines = [draft for draft in drafts if draft.values.get("number") and not draft.reasons] if known else []
+    numbers = [plain_number(draft.values["number"]) for draft in lines]
+    if numbers != [str(rank) for rank in range(1, len(lines) + 1)]:
+        return ""
+    holders, names = {plain_number(row.number): row.folded_name for row in known}, {row.folded_name for row in known}
+    named = ((number, draft.match_key) for number, draft in zip(numbers, lines, strict=True))
+    if sum(name in names and holders.get(number, name) != name for number, name in named) < _SHIFTED:
+        return ""
+    for draft in lines:
+        del draft.values["number"]
+    return _("The numbers of this list count its lines: members keep those that they have here.")
 
 
 def doubt_numbers(drafts: Sequence[Draft], found: Matches, numbers: Mapping[int, str]) -> str:

@@ -34,8 +34,9 @@ from secretariat.members.transfer.fields import KEPT_AS_EXTRA, header_of
 from secretariat.members.transfer.lines import LineReader
 from secretariat.members.transfer.mapping import Mapping, describe_mapping, left_out
 from secretariat.members.transfer.matching import match
+from secretariat.members.transfer.missing import absent_members, doubt_deleted, some_names
 from secretariat.members.transfer.recognising import known_members, mark_of, merged_before
-from secretariat.members.transfer.repeats import Doubt, complete, line_twin, place_of, plain_number
+from secretariat.members.transfer.repeats import Doubt, complete, place_of, plain_number
 from secretariat.members.transfer.rows import (
     Choice,
     Difference,
@@ -47,7 +48,7 @@ from secretariat.members.transfer.rows import (
     Twin,
 )
 from secretariat.members.transfer.said import marks_of, said_before
-from secretariat.members.transfer.strangers import doubt_numbers, nameless, refuse_other_lists
+from secretariat.members.transfer.strangers import doubt_numbers, drop_ranks, nameless, refuse_other_lists
 from secretariat.members.transfer.words import is_of_debtors
 from secretariat.members.transfer.writing import Groups, add_own_fields, apply, create, new_categories, tie_to_groups
 from secretariat.store.units import ReadUnit, WriteUnit
@@ -55,7 +56,6 @@ from secretariat.store.units import ReadUnit, WriteUnit
 DuesReader = Callable[[Session, Table, Sequence[str], date], Any]
 """What compares the columns that speak of dues with those called here, if any: ``dues.service.lists.ListedDues``."""
 
-_NAMED = 5
 _FOUND = telling(REGISTER, ANSWERS, PLACE)
 
 
@@ -86,14 +86,14 @@ class Work:
         known = known_members(unit.session)
         if "parent" in mapping.keys:
             self._keep_unknown_groups({row.folded_name for row in known})
+        ranks = drop_ranks(self._drafts, known)
         self._hands = corrected(unit.session)
         self._matches = match(self._drafts, known, self._hands, merged_before(unit.session), self._progress)
         twins = {doubt.twin.party_id for doubt in self._matches.doubts.values()}
         self._twins = {row.id: row for row in known if row.id in twins}
-        if source.was_imported:
-            self._doubt_missing()
+        doubt_deleted(unit.session, self._drafts, self._matches, was_imported=source.was_imported)
         foreign = doubt_numbers(self._drafts, self._matches, {row.id: row.number for row in known})
-        self._told += filter(None, [foreign])
+        self._told += filter(None, [ranks, foreign, absent_members(unit.session, known, self._matches)])
         self._only_fills = source.was_imported or bool(foreign)
         self._give_numbers_up({plain_number(row.number): row.id for row in known if row.number})
         self._members = {
@@ -124,12 +124,6 @@ class Work:
         self.notes: tuple[str, ...] = ()
         self.payments = 0
         self.said: dict[str, str] = {}
-
-    def _doubt_missing(self) -> None:
-        """Who stood in this very file and is no member was deleted since, or left out on purpose."""
-        reason = _("This line was in the file when it was imported before: it was left out then, or deleted since.")
-        for index in self._matches.open(self._drafts):
-            self._matches.doubts[index] = Doubt(twin=line_twin(self._drafts[index], 100), reason=reason, is_repeat=True)
 
     @property
     def merged(self) -> dict[str, int]:
@@ -250,6 +244,7 @@ class Work:
                 change = compare(draft, current[party_id], self._today, keeps_name=index in otherwise, **told)
                 change.differences += payments.get(index, ())
                 change.hands = {}
+                change.warnings[:0] = [told for told in draft.warnings if not change.was_said(told)]
                 yield index, change
 
     def report(self, *, is_written: bool) -> ImportReport:
@@ -316,7 +311,7 @@ class Work:
             place=place_of(draft.values),
             status=self._status(index),
             reasons=draft.reasons if doubt is None else (doubt.reason,),
-            warnings=draft.warnings + (tuple(change.warnings) if change else ()),
+            warnings=tuple(change.warnings if change else ()) if index in self._members else draft.warnings,
             compare=partial(self._differences, index),
             twin=self._twin(draft, doubt.twin) if doubt else None,
             choice=Choice.MERGE if is_right else self._choice(index, doubt),
@@ -351,7 +346,7 @@ class Work:
         unknown = sorted(set(tie_to_groups(unit, named)))
         self.notes = tuple(_("No member is called “{name}”: the group is left empty.", name=name) for name in unknown)
         parties = self._members | dict(zip(self._created, ids, strict=True))
-        self.said = {str(id_): marks for at, id_ in parties.items() if (marks := marks_of(self._drafts[at].values))}
+        self.said = {str(id_): marks for at, id_ in parties.items() if (marks := marks_of(self._drafts[at]))}
         if self._settled:
             self._record_dues(unit, parties | {at: parties[one] for at, one in self._repeats.items() if one in parties})
 
@@ -378,8 +373,7 @@ class Work:
             )
 
     def _named(self, lines: Iterable[int]) -> str:
-        names = list(dict.fromkeys(self._drafts[index].name for index in lines))
-        return enumeration(names if len(names) <= _NAMED else [*names[:_NAMED], "…"])
+        return some_names(list(dict.fromkeys(self._drafts[index].name for index in lines)))
 
 
 def _territory(session: Session) -> Territory:
