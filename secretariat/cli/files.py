@@ -168,12 +168,13 @@ def restore_copy(_context: CommandContext, arguments: Any) -> None:
 
 def repair_damaged(_context: CommandContext, arguments: Any) -> None:
     """``secretariat repair``."""
+    from secretariat.application.losses import losses_text
     from secretariat.store.repair import repair_file
 
     repaired = repair_file(Path(arguments.file).absolute(), now=datetime.now())
     say(_("Lines read: {count}", count=number(repaired.read)))
     say(_("Lines taken from the last backup: {count}", count=number(repaired.copied)))
-    say(_("Lines lost, at most: {count}", count=number(repaired.missing)))
+    say(losses_text(repaired.lost) or _("No line was lost."))
     unsure = number(repaired.unsure)
     say(_("Lines read that no backup confirms (a letter or a figure may have changed): {count}", count=unsure))
     if repaired.kept is not None:
@@ -194,18 +195,11 @@ def show_history(context: CommandContext, arguments: Any) -> None:
                 row.id,
                 f"{short_date(row.at.astimezone(zone).date())} {time_text(row.at.astimezone(zone).time())}",
                 row.actor,
-                _told(row.kind, row.label) + (" (" + _("undone") + ")" if row.is_undone else ""),
+                row.sentence + (" (" + _("undone") + ")" if row.is_undone else ""),
             )
             for row in rows
         ],
     )
-
-
-def _told(kind: str, label: str) -> str:
-    """An action by its name; its undoing and redoing say that they are."""
-    if kind == "undo":
-        return _("Undone: {label}", label=label)
-    return _("Done again: {label}", label=label) if kind == "redo" else label
 
 
 def undo_last(context: CommandContext, arguments: Any) -> None:

@@ -92,6 +92,13 @@ class HistoryRow:
     def label(self) -> str:
         return _(self.message, **self.values)
 
+    @property
+    def sentence(self) -> str:
+        """The label of an action; its undoing and redoing say that they are."""
+        if self.kind == "undo":
+            return _("Undone: {label}", label=self.label)
+        return _("Done again: {label}", label=self.label) if self.kind == "redo" else self.label
+
 
 def plain(value: Any) -> Any:
     """A column's value as JSON keeps it."""

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import contextlib
 import sqlite3
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
 
@@ -42,10 +43,16 @@ class Repaired:
 
     read: int
     copied: int
-    missing: int
     unsure: int
     copied_at: datetime | None
     kept: Path | None
+    lost: Mapping[str, int] = field(default_factory=dict)
+    """How many rows each table may lack; 0 for one that lacks some, and nobody can tell how many."""
+
+    @property
+    def missing(self) -> int:
+        """How many rows may be missing, as far as they can be counted."""
+        return sum(self.lost.values())
 
 
 def can_be_repaired(file: Path) -> bool:
@@ -82,7 +89,7 @@ def repair_file(file: Path, *, now: datetime) -> Repaired:
     return Repaired(
         read=saving.read,
         copied=saving.copied,
-        missing=saving.missing,
+        lost=dict(saving.lost),
         unsure=saving.unsure,
         copied_at=copy.made_at if copy is not None and saving.copied else None,
         kept=kept,
@@ -118,7 +125,8 @@ class _Saving:
     def __init__(self, copy: Path | None) -> None:
         self._copy = copy
         self._ends: dict[str, int] = {}
-        self.read = self.copied = self.missing = self.unsure = 0
+        self.read = self.copied = self.unsure = 0
+        self.lost: Counter[str] = Counter()
         self._confirmed = 0  # rows that are the same in the copy
         self._in_the_way: list[tuple[str, list[str], Row]] = []  # of a row that was altered to say the same
 
@@ -139,7 +147,7 @@ class _Saving:
         """Nothing was left: all comes from the copy."""
         with raw_connection(ready) as whole:
             counts = (whole.execute(f'SELECT count(*) FROM "{name}"').fetchone()[0] for name in _tables(whole))
-            self.read, self.copied, self.missing, self.unsure = 0, sum(counts), 0, 0
+            self.read, self.copied, self.lost, self.unsure = 0, sum(counts), Counter(), 0
 
     def _take_all(self, old: sqlite3.Connection) -> None:
         with contextlib.suppress(sqlite3.DatabaseError):
@@ -157,7 +165,8 @@ class _Saving:
                     self._compare(copy, name, may_correct=is_earlier and name not in _CHANGING)
             for name, columns, row in self._in_the_way:
                 is_put = self._put(name, columns, row)
-                self.read, self.missing = self.read + is_put, self.missing + 1 - is_put
+                self.read += is_put
+                self._lose(name, 1 - is_put)
             self._mend_references(copy)
         for _kind, _name, sql in (each for each in made if each[0] != "table"):
             self._new.execute(sql)
@@ -177,7 +186,13 @@ class _Saving:
             taken = sum(self._put(table, columns, row) for row in found)
             self.copied += taken
             end = min(last, self._ends.get(table, first - 1))  # the last id that was ever given
-            self.missing += max(end - first + 1 - taken, 0)
+            self._lose(table, end - first + 1 - taken)
+            if not self._ends and copy is None:
+                self.lost[table] += 0
+
+    def _lose(self, table: str, count: int) -> None:
+        if count > 0:
+            self.lost[table] += count
 
     def _compare(self, copy: sqlite3.Connection, table: str, *, may_correct: bool) -> None:
         """Take from the copy the rows that are no longer what they were there, though nobody recorded a change."""
@@ -191,7 +206,8 @@ class _Saving:
             elif may_correct and found is not None and (version is None or found[version] == row[version]):
                 self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', row[:1])
                 is_put = self._put(table, columns, row)
-                self.read, self.copied, self.missing = self.read - 1, self.copied + is_put, self.missing + 1 - is_put
+                self.read, self.copied = self.read - 1, self.copied + is_put
+                self._lose(table, 1 - is_put)
                 self._confirmed += is_put
 
     def _put(self, table: str, columns: list[str], row: Row) -> int:
@@ -217,7 +233,7 @@ class _Saving:
                 if back and self._put(parent, columns, back[0]):
                     self.copied, self._confirmed = self.copied + 1, self._confirmed + 1
                 else:
-                    self.missing += self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', (row_id,)).rowcount
+                    self._lose(table, self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', (row_id,)).rowcount)
 
 
 def _is_earlier(copy: sqlite3.Connection, new: sqlite3.Connection) -> bool:

@@ -68,9 +68,12 @@ def test_a_file_with_one_changed_letter_says_so_and_is_repaired_from_its_strip(
 
 
 def test_what_nobody_can_vouch_for_is_said_after_a_repair() -> None:
-    repaired = Repaired(read=3_004, copied=0, missing=0, unsure=3_004, copied_at=None, kept=None)
+    repaired = Repaired(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None)
     assert "Aucune sauvegarde n’en confirme 3 004" in repaired_text(repaired).replace("\u202f", " ")
     assert "Aucune" not in repaired_text(replace(repaired, unsure=0))
+    assert "Paiements (55)" in repaired_text(replace(repaired, lost={"payment": 55, "allocation": 55}))
+    uncounted = repaired_text(replace(repaired, lost={"payment": 55, "meeting": 0}))
+    assert ("au plus" in uncounted, "Réunions" in uncounted) == (False, True)
 
 
 def test_a_backup_takes_the_place_of_an_altered_file(

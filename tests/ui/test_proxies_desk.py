@@ -166,6 +166,17 @@ def test_a_pouvoir_that_does_not_count_is_refused_with_its_reason_and_kept_on_de
     assert_no_cut_text(desk, allow_elided=True)
 
 
+def test_the_form_after_a_refused_one_does_not_take_its_holder(
+    desk: ProxiesView, settle: Settle, app: Application, sample: Sample
+) -> None:
+    type_proxy(desk, settle, "bru", "abe")
+    desk.giver.field.selectAll()
+    type_proxy(desk, settle, "per", "")
+    assert [row.holder for row in app.proxies.desk(sample.meeting_id).rows] == [""]
+    type_proxy(desk, settle, "abe", "tra")
+    assert "Tramontane" in desk.said.text.text()
+
+
 def test_one_over_the_limit_is_given_to_another_and_withdrawn(
     desk: ProxiesView, settle: Settle, app: Application, sample: Sample
 ) -> None:

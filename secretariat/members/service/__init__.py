@@ -93,10 +93,12 @@ class MembersService(ContactActions, GroupActions, OwnFieldActions):
         with self._store.write(N_("{count} members added"), count=len(members)) as unit:
             return insert_members(unit, members, self._today(unit))
 
-    def edit_member(self, command: EditMember) -> None:
-        """Change the given fields. Raises ``StaleRecord``, ``NumberTaken``."""
+    def edit_member(self, command: EditMember, headcount: SetHeadcount | None = None) -> None:
+        """Change the given fields, and the headcount in the same act. Raises ``StaleRecord``, ``NumberTaken``."""
         with self._store.write(N_("Member {name} changed"), name="") as unit:
             party = edit_party(unit, command)
+            if headcount is not None:
+                set_headcount(unit, party.id, headcount.count, headcount.counted_on)
             unit.label(N_("Member {name} changed"), name=party.name)
 
     def turn_member(self, party_id: int, version: int | None = None) -> None:

@@ -264,7 +264,7 @@ class ChangesCard(Panel):
             undo.setAccessibleName(_("Undo: {label}", label=each.label))
             undo.clicked.connect(lambda _checked=False, entry=each.id: self.undo_asked.emit(entry))
             set_shown(undo, each.is_undoable and not each.is_undone and each.kind == "do")
-            words = ElidedLabel(_sentence(each.kind, each.label))
+            words = ElidedLabel(each.sentence)
             inner = row(Picture("undo" if each.kind != "do" or each.is_undone else "edit", "text2", 16), (words, 1),
                         label(when, "small"), undo, spacing=8)
             holder = boxed(inner)
@@ -273,13 +273,6 @@ class ChangesCard(Panel):
         if not changes:
             self._rows.addWidget(label(_("Nothing has been changed yet."), "small"))
         show_added(self._rows)
-
-
-def _sentence(kind: str, label_text: str) -> str:
-    """What was done, undone or done again."""
-    if kind == "undo":
-        return _("Undone: {label}", label=label_text)
-    return _("Done again: {label}", label=label_text) if kind == "redo" else label_text
 
 
 def _stacked(bar: StackBar, legend: Legend) -> QWidget:

@@ -48,7 +48,7 @@ def offer_repair(window: Any, file: Path) -> None:
         if isinstance(repaired, SecretariatError):
             said, is_certain = str(repaired), False
         else:
-            said, is_certain = repaired_text(repaired), not (repaired.missing or repaired.unsure)
+            said, is_certain = repaired_text(repaired), not (repaired.lost or repaired.unsure)
 
         def say() -> None:
             window.context.notify(said, kind="done" if is_certain else "warning")
@@ -63,6 +63,8 @@ def offer_repair(window: Any, file: Path) -> None:
 
 def repaired_text(repaired: Repaired) -> str:
     """How much was saved, where the rest comes from, what may be missing, and what nobody can vouch for."""
+    from secretariat.application.losses import losses_text
+
     said = [
         ngettext(
             "Repaired: {count} line read",
@@ -74,16 +76,14 @@ def repaired_text(repaired: Repaired) -> str:
     if repaired.copied_at is not None:
         day = formats.long_date(repaired.copied_at.date())
         said.append(_("{count} taken from the backup of {day}", count=formats.number(repaired.copied), day=day))
-    if repaired.missing:
-        said.append(_("at most {count} lost", count=formats.number(repaired.missing)))
-    text = ", ".join(said)
+    text = f"{', '.join(said)}. {losses_text(repaired.lost)}".strip()
     if not repaired.unsure:
         return text
     unsure = _(
         "No backup confirms {count} of them: a letter or a figure may have changed there, check what matters most.",
         count=formats.number(repaired.unsure),
     )
-    return f"{text}. {unsure}"
+    return f"{text} {unsure}"
 
 
 class AlteredFile(QObject):

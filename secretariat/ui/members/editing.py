@@ -149,9 +149,7 @@ class Editing(QObject):
         def work(command: AddMember | EditMember) -> int:
             if isinstance(command, AddMember):
                 return app.members.add_member(command)
-            app.members.edit_member(command)
-            if headcount is not None:
-                app.members.set_headcount(headcount)
+            app.members.edit_member(command, headcount)
             return command.party_id
 
         send(self.page.context, editor.form, command, work, on_done=self._recorded, on_refused=self._refused,

@@ -271,6 +271,6 @@ def _read(app: Application, _progress: Progress | None = None) -> _Read:
         is_server=app.store.is_server,
         member_count=app.directory.counts().members,
         target=app.store.target,
-        latest={each.id: each.label for each in app.history(limit=5)},
+        latest={each.id: each.sentence for each in app.history(limit=5)},
         copies=app.copies.standing(),
     )

@@ -214,8 +214,8 @@ class ProxiesView(MeetingPart, TakesScans):
     # Typing
 
     def take_scan(self, code: str) -> bool:
-        """The next form, once the last one is recorded."""
-        if self._giver is None:
+        """The next form, once the last one is recorded or refused."""
+        if self._giver is None or self._refused is not None:
             self.giver.enter(code)
         else:
             self._say("warn", _(_UNFINISHED))
@@ -232,6 +232,9 @@ class ProxiesView(MeetingPart, TakesScans):
     def _choose_giver(self, party_id: int, _with_control: bool) -> None:
         if not party_id:
             return
+        if self._refused is not None and self._refused.giver_id != party_id:
+            self._clear()  # the refused form is put aside: its holder is not that of the next one
+            self.said.hide()
         self._giver = party_id
         self._write(self.giver, party_id)
         self.holder.field.setFocus()
@@ -297,7 +300,9 @@ class ProxiesView(MeetingPart, TakesScans):
             standing = _(STANDING_LABELS[kept.standing])
             tone = "ok" if kept.standing in GOOD else "warn"
             self._clear()
-            self._say(tone, _("Proxy of {name}: {standing}.", name=kept.giver, standing=standing))
+            told = _("Proxy of {name}: {standing}.", name=kept.giver, standing=standing)
+            held = _("Holder: {name}.", name=kept.holder) if kept.holder else ""
+            self._say(tone, f"{told} {held}".strip())
             self.giver.field.setFocus()
 
         def refused(refusal: Refusal) -> None:

@@ -1,0 +1,34 @@
+"""What a repair could not save, in the words of the office: « 55 paiements », not « 110 lignes »."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from secretariat.base.formats import enumeration, number
+from secretariat.base.i18n import N_, _
+from secretariat.dues.records import Due, Payment
+from secretariat.events.records import Event, Registration
+from secretariat.meetings.decisions.records import Decision
+from secretariat.meetings.proxies.records import Proxy
+from secretariat.meetings.records import Meeting, Minutes
+from secretariat.meetings.voting.records import Resolution
+from secretariat.members.records import Membership
+
+_CALLED = {
+    Membership: N_("Members"), Due: N_("Dues"), Payment: N_("Payments"), Event: N_("Events"),
+    Registration: N_("Registrations"), Meeting: N_("Meetings"), Proxy: N_("Proxies"), Resolution: N_("Resolutions"),
+    Minutes: N_("Minutes"), Decision: N_("Decisions"),
+}  # fmt: skip
+
+
+def losses_text(lost: Mapping[str, int]) -> str:
+    """The sentence on ``Repaired.lost``; empty when nothing is missing."""
+    if not lost:
+        return ""
+    counts = {_(called): lost[kind.__tablename__] for kind, called in _CALLED.items() if kind.__tablename__ in lost}
+    named = enumeration([f"{called} ({number(count)})" if count else called for called, count in counts.items()])
+    if all(lost.values()):
+        said = _("Lines lost, at most: {count}", count=number(sum(lost.values())))
+    else:
+        said = _("Lines were lost, nobody can tell how many")
+    return _("{said}. To be checked against your papers: {named}.", said=said, named=named) if named else f"{said}."
