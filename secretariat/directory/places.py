@@ -126,6 +126,7 @@ class OneMeeting(Meetings):
 
     meeting_id: int | None = None
     step: MeetingStep = MeetingStep.PREPARE
+    decision_id: int | None = None
 
 
 class NewMeeting(Meetings):

@@ -43,10 +43,10 @@ def events_entailed(unit: WriteUnit) -> Iterator[str]:
         count = sum(state in TAKES_A_PLACE for state in reads.states_of(unit.session, event_id))
         if capacity is not None and count > capacity:
             yield ngettext(
-                "{count} person is registered for {capacity} places.",
-                "{count} people are registered for {capacity} places.",
+                "{count} person is registered for {places}.",
+                "{count} people are registered for {places}.",
                 count,
-                capacity=capacity,
+                places=ngettext("{count} place", "{count} places", capacity),
             )
     yield from _still_expected(unit)
 

@@ -6,6 +6,7 @@ payment, the dialog that opened, the list behind a panel that closed.
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
@@ -62,7 +63,8 @@ class SecondClicks(QObject):
 
     def __init__(self, parent: QObject) -> None:
         super().__init__(parent)
-        self._under: QWidget | None = None
+        # What lay under the last two presses, and where it stood: a window sees both, then the double click.
+        self._under: deque[tuple[QWidget, QPoint] | None] = deque([None, None], maxlen=2)
         self._last: tuple[QObject, int, QPoint] | None = None  # the last press: its window, when, where on the screen
         self._is_late = False
         application = QGuiApplication.instance()
@@ -81,16 +83,16 @@ class SecondClicks(QObject):
         if kind == QEvent.Type.MouseButtonPress and isinstance(event, QMouseEvent):
             self._is_late = self._was_for_closed(watched, event)
             self._last = watched, event.timestamp(), event.globalPosition().toPoint()
-            if self._is_late:
-                self._under = None
+            under = None if self._is_late else _under_mouse(watched, event)
+            self._under.append(None if under is None else (under, under.mapToGlobal(QPoint())))
+            return self._is_late
+        if kind == QEvent.Type.MouseButtonDblClick:
+            first, second = self._under
+            if first is None or second is None or first[0] is not second[0]:
                 return True
-            self._under = _under_mouse(watched, event)
-        elif kind == QEvent.Type.MouseButtonDblClick and isinstance(event, QMouseEvent):
-            now = _under_mouse(watched, event)
-            first, self._under = self._under, None
-            if now is None or now is not first:
-                return True
-            return isinstance(now, QAbstractButton) and not _counts_each_click(now)
+            if isinstance(second[0], QAbstractButton):
+                return not _counts_each_click(second[0])
+            return first[1] != second[1]  # a list that slid has another row there
         return False
 
     def _was_for_closed(self, window: QObject, event: QMouseEvent) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -277,3 +278,13 @@ def test_a_payer_is_found_by_the_name_of_whoever_belongs_to_it(app: Application)
         unit.add(Contact(organisation_id=members["Caillou"], person_id=person.id))
     found = [row for row in app.dues.payers() if is_found("bonneau", row.search_key)]
     assert [(row.party_id, row.people) for row in found] == [(members["Caillou"], ("Hugo Bonneau",))]
+
+
+def test_the_same_cheque_under_another_member_is_asked_about_and_names_the_first(app: Application) -> None:
+    members = called(app)
+    cheque = RecordPayment(party_id=members["Nacelle"], paid_on=date(2027, 5, 1), amount=Decimal(100),
+                           method=PaymentMethod.CHEQUE, cheque_number="7654321")  # fmt: skip
+    app.dues.record_payment(cheque)
+    with pytest.raises(SamePayment, match="Nacelle"):
+        app.dues.record_payment(replace(cheque, party_id=members["Brume"]))
+    app.dues.record_payment(replace(cheque, party_id=members["Brume"], amount=Decimal(50)))

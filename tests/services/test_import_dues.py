@@ -250,6 +250,14 @@ def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_p
     assert "bientôt" in report.lines[2].warnings[0]
 
 
+def test_the_next_list_leaves_no_stale_word_and_tells_who_is_paid_here_only(app: Application, tmp_path: Path) -> None:
+    members = called(app)
+    imported(app, listed(tmp_path, "Payé", "oui", "non", ""))
+    report = imported(app, listed(tmp_path, "Payé", "non", "oui", ""))
+    assert "un paiement est enregistré ici" in report.lines[0].warnings[0]
+    assert app.members.member(members["Caillou"]).extra == {"Payé": "oui"}
+
+
 def test_amounts_below_a_title_of_debts_are_not_paid(app: Application, tmp_path: Path) -> None:
     called(app)
     names = (*NAMES[:2], "IMPAYÉS", NAMES[2])

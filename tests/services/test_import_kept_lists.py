@@ -306,6 +306,51 @@ def test_of_a_line_under_anothers_number_its_namesake_is_offered(office: Office)
     assert getattr(report.lines[0].twin, "name", "") == "Brume"
 
 
+def test_firms_named_from_memory_are_asked_about_unless_they_are_elsewhere(office: Office) -> None:
+    firms = ("Fonderie Roux;Bourg-en-Bresse", "Laboratoire Hubert Curien;Pau", "École des Mines d’Alès;Saint-Étienne")
+    office.take("Société;Ville", *firms, "Garage Martin;Niort")
+    recalled = ("Fonderie Roux SA;Bourg", "Labo Hubert Curien;", "Ecole des mines;St Etienne", "Garage Martin Fils;Pau")
+    assert [line.is_asked for line in office.take("Société;Ville", *recalled).lines] == [True, True, True, False]
+
+
+def test_a_firm_in_capitals_of_which_nothing_is_known_is_no_title(office: Office) -> None:
+    headers, told = "Société;Contact;Ville", ("Acier;Luc Roy;Lyon", "Bois;Eva Gil;Lille", "Carton;Max Rey;Vienne")
+    assert office.take(headers, told[0], "SNF;;", "Dumas Frères;;", *told[1:]).to_create == 5
+    assert office.take(headers, told[0], "SNF;;", *told[1:]).unchanged == 4
+    (line,) = office.take("Nom;Prénom", "Roy;Luc").lines
+    assert "Acier" in line.warnings[0]
+
+
+def test_what_our_export_calls_a_field_of_the_record_stays_one(office: Office) -> None:
+    office.take("Société;Champ\u00a0: Date de la commande", "Alpha;03/09/2026")
+    assert office["Alpha"].extra == {"Date de la commande": "03/09/2026"}
+
+
+def test_a_column_of_members_holds_people_and_firms_and_one_of_standings_the_dead(office: Office) -> None:
+    office.take(
+        "Adhérent;Adresse 1;Adresse 2;Année d’adhésion;Statut", "Jean Dupont;Rés. Les Pins;12 rue Hoche;2015;Actif",
+        "Boulangerie Martin;;;;Bienfaiteur", "Anne Le Bihan;;;;Décédée", "Saint-Gobain;;;;Bienfaiteur", "Cycles SA;;;;",
+    )  # fmt: skip
+    people = [row.name for row in office.app.directory.rows() if row.kind is PartyKind.PERSON]
+    assert sorted(people) == ["Anne Le Bihan", "Jean Dupont"]
+    assert office.state("Anne Le Bihan") is State.DECEASED
+    jean = office["Jean Dupont"]
+    assert (jean.street, getattr(jean.membership, "joined_on", None)) == ("12 rue Hoche", date(2015, 1, 1))
+
+
+def test_who_bears_another_name_with_the_same_first_name_and_birthday_is_asked_about(office: Office) -> None:
+    office.take("Nom;Prénom;Né le", "France;Marie;01/01/2001", "Mairie de Bron;;")
+    assert office["Mairie de Bron"].kind is PartyKind.ORGANISATION
+    report = office.take("Nom;Prénom;Né le", "Legrand;Marie;01/01/2001", "Legrand;Hugo;01/01/2001")
+    assert [line.is_asked for line in report.lines] == [True, False]
+
+
+def test_the_title_of_a_second_list_is_nobody_and_one_at_the_right_is_told(office: Office) -> None:
+    office.take("Société;Contact;Ville", "Acier;Luc Roy;Lyon", "Individuels;;", "Nom;Prénom;Mail", "Adam;Luc;")
+    assert names(office.app) == ["Acier"]
+    assert "droite" in office.take("Nom;Prénom;;Nom;Prénom", "Adam;Luc;;Marin;Eva").notes[0]
+
+
 def test_who_was_deleted_is_asked_about_and_who_is_left_out_is_named(office: Office) -> None:
     office.take("Société;Ville", *(f"{name};Pau" for name in (*FIRMS, "Zut")))
     office.app.members.delete_members([office["Zut"].id])

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
+from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.association.records import Association, Signatory
@@ -32,6 +33,8 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.candidates import CandidatesDialog
 from secretariat.ui.members.contact import open_contact
 from secretariat.ui.settings.dialog import open_settings
+from secretariat.ui.widgets.form import BEFORE, Form
+from secretariat.ui.widgets.recording import recorded_command
 from tests.helpers.seats import elsewhere
 from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agenda, open_form, sources
 from tests.ui.hands import Hands
@@ -348,3 +351,17 @@ ELSEWHERE = {
 def test_every_editor_is_walked() -> None:
     files = {name for name, text in sources().items() if re.search(r"\bversion=", text)}
     assert files == {each.made_in for each in EDITORS} | ELSEWHERE.keys()
+
+
+def test_a_draft_stops_once_at_what_somebody_recorded_since(qtbot: QtBot) -> None:
+    """The field was below the fold, and a colleague's note was replaced unseen."""
+    form = Form()
+    qtbot.addWidget(form)
+    form.add("notes", "Notes", QLineEdit())
+    draft = {"notes": "Promis un stand", BEFORE: {"notes": ""}}
+    for _left_again in range(2):
+        form.set_values({"notes": "Rappeler jeudi"})
+        form.set_typed(draft)
+        draft = form.edited()
+    assert recorded_command(form, dict, on_refused=pytest.fail) is None
+    assert recorded_command(form, dict, on_refused=pytest.fail) == {"notes": "Promis un stand"}

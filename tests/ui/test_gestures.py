@@ -86,6 +86,22 @@ def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(open
     assert len(behind.selectedItems()) == 1, "the next click counts"
 
 
+@pytest.mark.parametrize("slides", [False, True])
+def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
+    opened: MainWindow, hands: Hands, slides: bool
+) -> None:
+    """The panel that opened made the chips wrap, and the payment above was shown."""
+    rows = QListWidget(opened)
+    rows.setGeometry(opened.rect())
+    rows.addItems(["x"] * 200)
+    rows.show()
+    clicked: list[int] = []
+    rows.pressed.connect(lambda index: (clicked.append(index.row()), rows.move(0, 40 * slides)))
+    rows.doubleClicked.connect(lambda index: clicked.append(index.row()))
+    hands.double_click(rows.viewport())
+    assert clicked == [rows.currentRow()] * (1 if slides else 2)
+
+
 def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
     opened: MainWindow, campaign: CampaignView, hands: Hands
 ) -> None:

@@ -138,6 +138,29 @@ def test_cells_copied_in_a_spreadsheet_or_on_a_web_page_are_a_list(
     assert names(app) == ["Garage de l'Étoile"]
 
 
+@pytest.mark.parametrize(
+    ("copied", "read"),
+    [
+        ("Outillage Perrin\tPerrin\tLouis\tlouis@example.org\n", ["Outillage Perrin"]),
+        ('Claire Roy <c@example.org>; "MOREL, Antoine" <a@example.org>', ["Claire Roy", "Antoine MOREL"]),
+        ("Nos adhérents\n• Cycles Morin – Roanne\n• Mairie de Firminy", ["Cycles Morin", "Mairie de Firminy"]),
+    ],
+)
+def test_one_row_the_recipients_of_a_message_and_lines_behind_bullets_are_lists(
+    qtbot: QtBot, window: QWidget, context: UiContext, copied: str, read: list[str]
+) -> None:
+    QGuiApplication.clipboard().setText(copied)
+    wizard = _open(qtbot, window, context, None)
+    wizard.paste()
+    context.runner.wait_idle()
+    assert [row.line.name for row in wizard.review_step.model.rows] == read
+    columns = wizard.columns_step
+    columns.show()
+    columns.show_source(context.opened.imports.read_source(b"Nom;Ville\nAlpha;Pau\n"))  # as another sheet is
+    assert columns._strip.height() >= columns._combos[0].sizeHint().height()
+    wizard.reject()
+
+
 def test_a_word_on_the_clipboard_is_no_list(qtbot: QtBot, window: QWidget, context: UiContext) -> None:
     QGuiApplication.clipboard().setText("bonjour")
     wizard = _open(qtbot, window, context, None)

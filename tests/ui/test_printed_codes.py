@@ -187,6 +187,7 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE), (form, ABSENT)):
         scan(code, arrivals.arrival.field)
         assert reason in arrivals.said.text.text().replace("\u00a0", " ")
+        assert (arrivals.arrival.field.selectedText() == "Abeille Data") is (code == expired), "one Entrée admits her"
     assert sitting.live is not None
     assert not sitting.live.is_there(abeille)
     scan(good, arrivals.arrival.field)

@@ -168,9 +168,10 @@ def _written(session: Session, wanted: tuple[str, ...]) -> list[SearchRow]:
         return []
     found: dict[Found, dict[str, SearchRow]] = {Found.DECISION: {}, Found.PASSAGE: {}}
     for each in writings(session):
-        kind = Found.DECISION if each.is_decision or each.outcome else Found.PASSAGE
+        kind = Found.DECISION if each.decision_id or each.outcome else Found.PASSAGE
         if (said := passage(wanted, each.text)) and said not in found[kind]:
-            place = OneMeeting(each.meeting_id, MeetingStep.DECISIONS if each.is_decision else MeetingStep.MINUTES)
+            step = MeetingStep.DECISIONS if each.decision_id else MeetingStep.MINUTES
+            place = OneMeeting(each.meeting_id, step, each.decision_id)
             subtitle = " · ".join(filter(None, (each.outcome, short_date(each.held_on), each.reference)))
             found[kind][said] = SearchRow(found=kind, place=place, title=said, subtitle=subtitle)
     return [

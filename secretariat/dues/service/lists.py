@@ -182,6 +182,11 @@ class ListedDues:
             for each in called
             if each.unclear and each.is_paid and not each.paid_on
         ]
+        warnings += [
+            _("The list does not say that {year} is paid, yet a payment is recorded here.", year=str(each.year))
+            for each in called
+            if not (each.is_paid or each.unclear) and (here := self._dues.get((party_id, each.year))) and here.received
+        ]
         for told in (each for each in called if each.is_paid):
             earlier = known.get((first, told.year))
             said = known[first, told.year] = _together(earlier, told)
@@ -214,7 +219,7 @@ class ListedDues:
                         called=money(due.amount, self._currency),
                     )
                 )
-        columns = tuple(at for said in called for at in said.columns)
+        columns = tuple(at for said in called if said.is_paid for at in said.columns)
         return Settled(columns=columns, payments=tuple(payments), warnings=tuple(warnings))
 
 

@@ -89,7 +89,7 @@ class PaymentActions(Actions):
             if command.operation and (known := unit.session.scalar(same)):
                 return known
             if not command.is_another:
-                _refuse_same(unit, command, name, currency)
+                _refuse_same(unit, command, currency)
             by_party = reads.open_charges(unit.session, [party_id], others)
             owed = sum((charge.balance for charge in by_party.get(party_id or 0, ())), ZERO)
             if not command.is_another and command.owed not in (None, owed):
@@ -287,18 +287,20 @@ def _check(command: RecordPayment, currency: Currency, day: date) -> None:
         raise Invalid(errors)
 
 
-def _refuse_same(unit: WriteUnit, command: RecordPayment, name: str, currency: Currency) -> None:
+def _refuse_same(unit: WriteUnit, command: RecordPayment, currency: Currency) -> None:
     same: ColumnElement[bool] = (Payment.paid_on == command.paid_on) & (Payment.amount == command.amount)
     if command.cheque_number:
         # Two cheques of one day are two payments; one cheque is one, whatever the day and the amount that were typed.
         same = Payment.cheque_number == command.cheque_number
     by_same = Payment.party_id == command.party_id if command.party_id else Payment.payer == command.payer
+    if command.cheque_number:  # it may have been put under a namesake
+        by_same |= Payment.amount == command.amount
     found = unit.session.scalars(select(Payment).where(by_same, Payment.cancelled_on.is_(None), same)).first()
     if found is not None:
         raise SamePayment(
             N_("{amount} from {name} are recorded already, received on {date}: payment {number}."),
             amount=money(found.amount, currency),
-            name=name,
+            name=found.payer if found.party_id is None else unit.get(Party, found.party_id).name,
             date=short_date(found.paid_on),
             number=found.number,
         )

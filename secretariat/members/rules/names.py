@@ -131,6 +131,13 @@ def is_addressed(text: str) -> bool:
     return bool(civility) and (" " in civility or any(map(is_first_name, parts))) and not is_of_firm(text)
 
 
+def is_of_person(text: str) -> bool:
+    """Whether a name is more likely a person's than a firm's: a first name and one family name, in either order."""
+    parts = [part for part in text.split() if not _is_particle(part)]
+    is_plain = len(parts) == 2 and all(part.replace("-", "").isalpha() for part in parts)
+    return is_plain and any(map(is_first_name, parts)) and not is_of_firm(text) and fold(parts[0]) != "chez"
+
+
 def is_of_firm(text: str) -> bool:
     """Whether a name is surely an organisation's, in a list of people: « Boulangerie du Port », « Aubert SARL »."""
     return not _FIRMS.isdisjoint(words(text.partition(",")[0]))

@@ -17,10 +17,19 @@ from secretariat.base.text import bare, fold
 from secretariat.members.commands import NewAddress, NewContact
 from secretariat.members.rules import AddressKind, PartyKind, Role, State, said_of
 from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, telling
-from secretariat.members.rules.names import FullName, bears_name, is_addressed, is_civility, is_of_firm, split_full_name
+from secretariat.members.rules.names import (
+    FullName,
+    bears_name,
+    is_addressed,
+    is_civility,
+    is_of_firm,
+    is_of_person,
+    split_full_name,
+)
 from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.fields import BY_KEY
 from secretariat.members.transfer.places import FRENCH, is_spelled, settle
+from secretariat.members.transfer.shapes import BUILDING, STREET
 from secretariat.members.transfer.words import state_remarked
 
 _SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\W?\d\d){4}$)")
@@ -56,6 +65,8 @@ class Shape:
     family_first: frozenset[str]
     ending: State
     reaches_contacts: bool
+    is_mixed: bool = False
+    """Whether its only column of names holds people and firms alike."""
 
     @classmethod
     def of(cls, keys: Iterable[str], family_first: Iterable[str] = (), ending: State = State.RESIGNED) -> Shape:
@@ -93,7 +104,11 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
         values["joined_on"], draft.is_ordered = ordered, True
     if shape.has_siren:
         _identifiers(draft)
-    if not shape.has_people and not shape.has_kind and "name" in values and not is_addressed(values["name"]):
+    if shape.is_mixed and "siret" not in values and is_of_person(values.get("name", "")):
+        values["kind"] = PartyKind.PERSON
+        draft.tell(_("Read as a person. If it is a firm, its record can make it one."))
+        _who(draft, shape)
+    elif not shape.has_people and not shape.has_kind and "name" in values and not is_addressed(values["name"]):
         draft.name = values["name"]
     else:
         remark = _family_names(draft)
@@ -102,6 +117,8 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
             draft.tell(_("“{remark}”: a new member comes in as “{state}”.", remark=remark, state=said))
     if shape.has_country or not is_spelled(values.get("postcode", ""), territory):
         settle(draft, "", territory, splits=not shape.has_postcode)
+    if "building" in values and STREET.fullmatch(values["building"]) and _is_no_street(values.get("street", "")):
+        values["building"], values["street"] = values["street"], values["building"]
     if city := values.get("city"):
         values["city"] = town_name(city, values.get("postcode", ""))
     is_french = values.get("country", "") in FRENCH
@@ -126,6 +143,11 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
     elif not draft.reasons:
         draft.refuse(_("This line has no name: fill in the name of the organisation or of the person."))
         draft.may_be_member = bool(values.get("contacts"))
+
+
+def _is_no_street(text: str) -> bool:
+    """« Résidence Les Pins » or « chez M. Roy », where a list has the lines of an address as they are written."""
+    return bool(BUILDING(text) or text.lower().startswith("chez ")) and not STREET.fullmatch(text)
 
 
 def _end(draft: Draft, left: date, today: date, ending: State) -> None:
@@ -188,6 +210,8 @@ def _who(draft: Draft, shape: Shape) -> None:
         if both in (bare(first + last), bare(last + first)):
             kind = PartyKind.PERSON if first else PartyKind.ORGANISATION
             last = last if first else values.pop("last_name") and ""
+    if kind is None and not (name or first or values.get("civility")) and " " in last and is_of_firm(last):
+        name, last = values.pop("last_name"), ""
     if kind is None and last and fold(name) in _IN_PERSON:
         kind = PartyKind.PERSON
     if kind is None and not (first or last or "siret" in values) and is_addressed(name):

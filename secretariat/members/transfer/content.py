@@ -9,7 +9,7 @@ from secretariat.base.geography import is_commune
 from secretariat.base.text import fold
 from secretariat.interchange.tables import Table
 from secretariat.members.rules import State
-from secretariat.members.rules.names import is_civility, is_first_name, is_of_firm
+from secretariat.members.rules.names import is_civility, is_first_name, is_of_firm, is_of_person
 from secretariat.members.transfer import shapes
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA, meaning
 from secretariat.members.transfer.words import is_kind_of_member, state_of
@@ -49,7 +49,10 @@ def by_content(table: Table) -> list[str]:
     if texts:
         most = max(texts, key=lambda at: (len({fold(value) for value in columns[at]}), -at))
         following = [at for at in texts if at == most + 1 and _looks_like_people(columns[most], columns[at])]
-        if following:
+        pair = [at for at in texts if at == most + 1 and at + 1 in texts and _are_first_names(columns[at + 1])]
+        if pair:  # a firm, then the two names of whom it sends
+            keys[most : most + 3] = "name", "last_name", "first_name"
+        elif following:
             keys[most], keys[following[0]] = "last_name", "first_name"
         else:
             keys[most] = "full_name" if are_people(columns[most], is_told=True) else "name"
@@ -125,6 +128,12 @@ def are_people(values: Sequence[str], title: str = "", *, is_told: bool = False)
     people = sum(1 < len(words) < 5 and _are_names(words, is_told=is_told) for words in names)
     is_called_so = people * 4 >= max(len(names), 2) * (2 if is_told else 3) and not any(map(title.count, _FIRMS))
     return bool(names) and (called * 5 >= len(names) * 4 or is_called_so)
+
+
+def are_mixed(values: Sequence[str], title: str) -> bool:
+    """Whether people stand among the firms of a column whose folded title speaks of neither: « Adhérent », « Nom »."""
+    people = sum(map(is_of_person, values))
+    return people > 1 and people * 5 >= len(values) and not any(map(title.count, _FIRMS))
 
 
 def _are_names(words: Sequence[str], *, is_told: bool) -> bool:

@@ -239,7 +239,7 @@ _SIMPLE = (
            "adhesion, adhesion le, date d adhesion, date adhesion, adherent depuis, membre depuis, date d entree,"
            "date entree, entree, date d inscription, date inscription, date crea adh,"
            "date d adhesion initiale, premiere adhesion, joined on, member since, join date, date de creation adh,"
-           "date joined, date enrolled, eintritt, eintrittsdatum",
+           "annee d adhesion, annee adhesion, annee d entree, date joined, date enrolled, eintritt, eintrittsdatum",
            tense=Tense.ENTRY, day=(1, 1)),
     _field("left_on", N_("Left on"), MEMBERSHIP,
            "depart, depart le, date de sortie, date sortie, date de depart, date depart, sortie, date de demission,"

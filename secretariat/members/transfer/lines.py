@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Container, Iterator, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from itertools import chain
 from typing import Any, Literal
@@ -21,12 +22,13 @@ from secretariat.members.rules.names import lists_family_first
 from secretariat.members.transfer import shapes
 from secretariat.members.transfer.assembly import WHOLE_NAMES, Shape, assemble
 from secretariat.members.transfer.cells import KEPT, Reader, day_first, email, has_month_first, read_column
-from secretariat.members.transfer.content import SAMPLE
+from secretariat.members.transfer.content import SAMPLE, are_mixed
 from secretariat.members.transfer.drafts import BULK, Draft
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA, Field, Several, meaning
 from secretariat.members.transfer.headers import by_header, folded
 from secretariat.members.transfer.mapping import Mapping, column_title
 from secretariat.members.transfer.sections import Sections
+from secretariat.members.transfer.words import state_remarked
 
 REPORT_EVERY = 500
 _NO_DATES = frozenset((
@@ -44,9 +46,11 @@ class LineReader:
     """Reads the lines of one table by one mapping; memory of repeated cells makes long files quick."""
 
     def __init__(
-        self, table: Table, mapping: Mapping, *, today: date, territory: Territory, members: Container[int] = ()
-    ) -> None:
-        """``members`` are the lines that the user said to be somebody, whatever they look like."""
+        self, table: Table, mapping: Mapping, *, today: date, territory: Territory, members: Container[int] = (),
+        names: Container[str] = (),
+    ) -> None:  # fmt: skip
+        """``members`` are the lines that the user said to be somebody, whatever they look like; so are those that bear
+        one of the bare ``names``."""
         self._table = table
         self._today = today
         self.told: list[str] = []
@@ -59,8 +63,15 @@ class LineReader:
         self._titles = [mapping.kept_title(table, at) for at in range(len(mapping.keys))]
         self._places = _places(mapping.keys)
         self._mapping, self._members = mapping, members
-        self._sections = Sections(table, mapping, members)
+        self._sections = Sections(table, mapping, members, names)
         self._shape = Shape.of(mapping.keys, _family_first(table, mapping), _ending(table, mapping))
+        if "name" in keys and not (self._shape.has_people or self._shape.has_kind):
+            at = mapping.keys.index("name")
+            called = [row.cells[at] for row in table.rows[:SAMPLE] if row.cells[at]]
+            self._shape = replace(self._shape, is_mixed=are_mixed(called, folded(table.headers[at])))
+        # « Statut » that says now which member, now how it stands, is no column of states as a whole.
+        self._standings = [at for at, key in enumerate(mapping.keys) if key in ("category", KEPT_AS_EXTRA)
+                           and folded(table.headers[at]) in ("statut", "etat", "situation")]  # fmt: skip
 
     def read(self, progress: Progress | None = None) -> Iterator[Draft]:
         """Each line in turn. Raises ``Cancelled``."""
@@ -81,8 +92,18 @@ class LineReader:
                 elif draft.may_be_member and _is_on_its_own(draft.values):
                     draft.become_person()
                     draft.tell(_("No organisation is named: this is somebody who is a member in person."))
+                for at in self._standings:
+                    self._stand(draft, at, cells[at])
                 place(draft, cells)
                 yield draft
+
+    def _stand(self, draft: Draft, at: int, cell: str) -> None:
+        if (state := state_remarked(cell)) is None:
+            return
+        if self._mapping.keys[at] == "category":
+            draft.values.pop("category", None)
+        if said := draft.come_in_as(state):
+            draft.tell(_("“{remark}”: a new member comes in as “{state}”.", remark=cell, state=said))
 
     def _as_above(self, cells: tuple[str, ...], above: tuple[str, ...]) -> tuple[str, ...]:
         """« idem » is what stands above; said of a street, of the rest of the address too. « - » is nothing."""

@@ -24,7 +24,15 @@ from secretariat.members.transfer.content import (
     holds,
     proves,
 )
-from secretariat.members.transfer.fields import ADDRESS, BY_KEY, FIELDS, KEPT_AS_EXTRA, Several, merge_headers
+from secretariat.members.transfer.fields import (
+    ADDRESS,
+    BY_KEY,
+    FIELDS,
+    KEPT_AS_EXTRA,
+    Several,
+    extra_header,
+    merge_headers,
+)
 from secretariat.members.transfer.headers import by_header, folded, header_words, without_prefix
 from secretariat.members.transfer.judging import (
     BY_CELLS,
@@ -42,6 +50,7 @@ from secretariat.members.transfer.words import are_computed
 
 _SHOWN = 12
 _FIRST_NAMES = ("first_name", "contact.1.first_name")
+_KEPT = Claim(KEPT_AS_EXTRA, FIRM)
 _A_CLUB = 10
 _NUMBER = re.compile(r"[A-Za-z]{0,4}[-/ ]?\d{1,6}")
 _OF_PROGRAMS = frozenset(("champ", "custom", "field"))
@@ -98,6 +107,7 @@ def automatic(table: Table, own: Collection[str] = ()) -> Mapping:
         for name, header, values in zip(names, headers, columns, strict=True)
     ]
     found = [Claim("", 0) if header in merge_headers() else each for header, each in zip(headers, found, strict=True)]
+    found = [_KEPT if _is_kept(header) else each for header, each in zip(table.headers, found, strict=True)]
     Owners(found, columns).settle()
     _tell_context(headers, found, columns)
     keys = _shared_out(found, table)
@@ -108,6 +118,11 @@ def automatic(table: Table, own: Collection[str] = ()) -> Mapping:
             keys[at] = "" if is_left or _is_repeated(table, keys, at) else KEPT_AS_EXTRA
     _name_somebody(table, headers, keys)
     return Mapping(keys=tuple(keys))
+
+
+def _is_kept(header: str) -> bool:
+    """Whether our own export says that a column is no field of the record: « Champ : Date de la commande »."""
+    return ":" in header and folded(header.partition(":")[0]) == folded(extra_header(""))
 
 
 def _name_somebody(table: Table, headers: Sequence[str], keys: list[str]) -> None:
@@ -265,7 +280,7 @@ def _tell_context(headers: Sequence[str], found: list[Claim | None], columns: Se
         found[at] = Claim(key, rank)
 
     for at, (name, values) in enumerate(zip(names, columns, strict=True)):
-        if found[at] == Claim(KEPT_AS_EXTRA, FIRM):
+        if found[at] == _KEPT:
             continue  # somebody else's
         if name == "titre":
             if is_register:

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import combinations
+from itertools import combinations, product
 from operator import itemgetter
 from typing import Any
 
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
-from secretariat.base.text import bare, fold
+from secretariat.base.text import bare, fold, town_key
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.names import LEGAL_FORMS, is_first_name
 from secretariat.members.transfer.current import Corrections
 from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.recognising import Known, member_twin, recognise
-from secretariat.members.transfer.repeats import Doubt, Matches, find_repeats, is_shortened, line_twin
+from secretariat.members.transfer.repeats import Doubt, Matches, conflict, find_repeats, is_shortened, line_twin
 
 _NEIGHBOURS = 5
 _PUNCTUATION = {ord(sign): None for sign in "."} | {ord(sign): " " for sign in "'-,;:()/&\""}
@@ -38,12 +38,17 @@ def match(
     find_repeats(drafts, found)
     if known:
         recognise(drafts, known, found, hands, merged)
+    for index in found.namesakes.keys() - found.known.keys():
+        first = drafts[found.namesakes[index]]
+        reason = _("Same name as “{name}”, but not the same particulars.", name=first.name)
+        found.doubts.setdefault(index, Doubt(twin=line_twin(first, 95), reason=reason))
     progress.update(0, 0, _("Looking for duplicates"))
     open_ = found.open(drafts)
     _find_shared(drafts, open_, known, found)
     _find_similar(drafts, open_, known, found, progress)
     if known:
-        _find_placeless(drafts, known, found)
+        _find_from_memory(drafts, known, found)
+        _find_renamed(drafts, known, found)
     return found
 
 
@@ -176,30 +181,59 @@ def _doubt(drafts: Sequence[Draft], known: Sequence[Known], found: Matches, low:
     found.doubts[high] = Doubt(twin=twin, reason=_("The name resembles “{name}”, at the same place.", name=name))
 
 
-def _find_placeless(drafts: Sequence[Draft], known: Sequence[Known], found: Matches) -> None:
-    """A name typed from memory, without a place, may be any member's: « MARTIN P. », « Zenith Service »."""
-    lines = [at for at in found.open(drafts) if not any(map(drafts[at].values.get, ("postcode", "city")))]
-    if not lines:
-        return
+def _find_from_memory(drafts: Sequence[Draft], known: Sequence[Known], found: Matches) -> None:
+    """A name typed from memory may be that of any member whom its place does not rule out: « MARTIN P. », « Zenith
+    Service », « Labo Hubert Curien »."""
+    lines = found.open(drafts)
+    postcodes = {drafts[index].values.get("postcode") or "" for index in lines}
+    taken = set(found.known.values())
+    by_word: dict[tuple[str, str], list[tuple[str, Known]]] = defaultdict(list)
+    for row in known:
+        places = postcodes & {"", row.postcode} if row.id not in taken else ()
+        for called in (row.name, *row.former_names) if places else ():
+            name = _entry(fold(called), 0)[0]
+            for key in product(name.split(), places):
+                by_word[key].append((name, row))
+    for index in lines if by_word else ():
+        draft = drafts[index]
+        name, postcode = _entry(draft.folded_name, 0)[0], draft.values.get("postcode") or ""
+        bearers = (by_word.get((word, postcode), []) for word in name.split())
+        near = (each for some in bearers if len(some) <= _COMMON for each in some)
+        if twin := next((row for other, row in near if _is_recalled(draft, name, row, other)), None):
+            reason = _("The name resembles “{name}”.", name=twin.name)
+            found.doubts[index] = Doubt(twin=member_twin(twin, _SIMILAR_FROM), reason=reason)
+
+
+def _find_renamed(drafts: Sequence[Draft], known: Sequence[Known], found: Matches) -> None:
+    """Somebody with the first name and the birthday of a member whom the list does not name may have married."""
+    taken = set(found.known.values())
+    free = (row for row in known if row.born_on and row.id not in taken)
+    born: dict[object, Known] = {(row.born_on, fold(row.name).partition(" ")[0]): row for row in free}
+    for index in found.open(drafts) if born else ():
+        draft = drafts[index]
+        if row := born.get((draft.values.get("born_on"), draft.folded_name.partition(" ")[0])):
+            reason = _("Same first name and date of birth as “{name}”.", name=row.name)
+            found.doubts[index] = Doubt(twin=member_twin(row, _SIMILAR_FROM), reason=reason)
+
+
+def _is_recalled(draft: Draft, name: str, row: Known, other: str) -> bool:
+    """``name`` and ``other`` are the words of the line's name and of the member's, in the order of the alphabet."""
     from rapidfuzz import fuzz
 
-    by_word: dict[str, list[tuple[str, Known]]] = defaultdict(list)
-    for row in known:
-        name = _entry(fold(row.name), 0)[0]
-        for word in name.split():
-            by_word[word].append((name, row))
-    taken = set(found.known.values())
-    for index in lines:
-        name = _entry(drafts[index].folded_name, 0)[0]
-        bearers = (by_word.get(word, []) for word in name.split())
-        near = [each for some in bearers if len(some) <= _COMMON for each in some]
-        for other, row in (each for each in near if each[1].id not in taken):
-            is_short = row.kind is PartyKind.PERSON and _begins(name.split(), other.split())
-            is_like = _figures(name) == _figures(other) and fuzz.ratio(name, other) >= _SIMILAR_FROM
-            if is_short or is_like:
-                reason = _("The name resembles “{name}”.", name=row.name)
-                found.doubts[index] = Doubt(twin=member_twin(row, _SIMILAR_FROM), reason=reason)
-                break
+    postcode, town = draft.values.get("postcode"), draft.values.get("city")
+    if _figures(name) != _figures(other) or conflict(draft.values, row._asdict(), ()):
+        return False
+    if town and row.city and not postcode and not _town(row.city).startswith(_town(town)):
+        return False
+    is_like = fuzz.ratio(name, other) >= _SIMILAR_FROM
+    if row.kind is PartyKind.PERSON:  # where the place is told, relatives live there
+        return not (postcode or town) and (is_like or _begins(name.split(), other.split()))
+    short, whole = sorted((name.split(), other.split()), key=lambda words: len("".join(words)))
+    return is_like or (len(short) > 1 and _begins(short, whole))
+
+
+def _town(name: str) -> str:
+    return min(map(bare, town_key(fold(name)).split("\n")), key=len)  # « stetienne »
 
 
 def _begins(short: Sequence[str], whole: list[str]) -> bool:

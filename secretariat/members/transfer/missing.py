@@ -1,17 +1,17 @@
-"""Who is on one side only: members whom a list no longer names, and lines whose member is no longer here."""
+"""Who is on one side only: members whom a list no longer names, and lines whose member is gone, or a contact."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session
+from sqlalchemy.orm import Session, aliased
 
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _, ngettext
 from secretariat.members.reads import present_memberships
-from secretariat.members.records import Membership, Party
-from secretariat.members.rules import State
+from secretariat.members.records import Contact, Membership, Party
+from secretariat.members.rules import PartyKind, State
 from secretariat.members.transfer.drafts import Draft
 from secretariat.members.transfer.recognising import Known
 from secretariat.members.transfer.repeats import Doubt, Matches, line_twin
@@ -47,6 +47,16 @@ def _deleted_names(session: Session) -> set[str]:
     gone = [(table, id_, unpack(before) or {}) for table, id_, before in session.execute(query)]
     members = {row.get("party_id") for table, _id, row in gone if table == Membership.__tablename__}
     return {row.get("folded_name", "") for table, id_, row in gone if table == Party.__tablename__ and id_ in members}
+
+
+def tell_contacts(session: Session, drafts: Sequence[Draft], found: Matches) -> None:
+    """Say of somebody new that a member has a contact of this name: the list may only name the people of firms."""
+    firm = aliased(Party)
+    query = select(Party.folded_name, firm.name).join(Contact, Contact.person_id == Party.id)
+    firms = dict(session.execute(query.join(firm, firm.id == Contact.organisation_id)).all())
+    for draft in map(drafts.__getitem__, found.open(drafts) if firms else ()):
+        if draft.kind is PartyKind.PERSON and draft.match_key in firms:
+            draft.tell(_("“{firm}” has a contact of this name: this line makes a member.", firm=firms[draft.match_key]))
 
 
 def absent_members(session: Session, known: Sequence[Known], found: Matches) -> str:

@@ -47,6 +47,8 @@ class Matches:
     folded: set[int] = field(default_factory=set)
     repeated: dict[int, int] = field(default_factory=dict)
     """The earlier draft that a line repeats."""
+    namesakes: dict[int, int] = field(default_factory=dict)
+    """The earlier organisation of the same name, where nothing on a line tells that it is another one."""
     called_otherwise: set[int] = field(default_factory=set)
     """The known ones whose line was said to be them, though it bears another name."""
 
@@ -82,9 +84,7 @@ def find_repeats(drafts: Sequence[Draft], found: Matches) -> None:
                 break
         else:
             if same and draft.kind is PartyKind.ORGANISATION and not _is_placed(draft):
-                first = drafts[same[0]]
-                reason = _("Same name as “{name}”, but not the same particulars.", name=first.name)
-                found.doubts[index] = Doubt(twin=line_twin(first, 95), reason=reason)
+                found.namesakes[index] = same[0]
             same.append(index)
 
 

@@ -32,9 +32,11 @@ _LONGEST_TITLE = 40
 
 
 class Sections:
-    """Follows the lines of one table from its top; ``members`` are those that the user said to be somebody."""
+    """Follows the lines of one table from its top; ``members`` are those that the user said to be somebody, ``names``
+    the bare ones of those who are members already."""
 
-    def __init__(self, table: Table, mapping: Mapping, members: Container[int]) -> None:
+    def __init__(self, table: Table, mapping: Mapping, members: Container[int], names: Container[str]) -> None:
+        self._names = names
         self._keys, self._members, self._words = mapping.keys, members, vocabulary() | {"nom"}
         lines = [row.cells for row in table.rows[:SAMPLE]]
         told = [cells for cells in lines if sum(map(bool, cells)) > 1]
@@ -43,11 +45,15 @@ class Sections:
         if "name" in mapping.keys:
             # Names in capitals stand apart where most lines say more than a name, in small letters.
             at = mapping.keys.index("name")
+            body = lines[: max((rank for rank, cells in enumerate(lines) if sum(map(bool, cells)) > 1), default=0)]
+            alone = [cells[at] for cells in body if cells[at] and sum(map(bool, cells)) == 1]
             self._has_titles = sum(not cells[at].isupper() for cells in told) * 2 > len(lines) - len(told)
+            self._has_titles &= sum(map(str.isupper, alone)) * 3 > len(alone) * 2
         first = mapping.keys.index("first_name") if {"first_name", "last_name"} <= set(mapping.keys) else None
         is_first = first is not None and sum(bool(cells[first]) for cells in told) * 2 > len(told)
         self._gives_first_names = self._says_more and is_first
         self._above: Draft | None = None  # the organisation that a line without a name may belong to
+        self._lone: Draft | None = None  # the line before, when one word stood alone on it
         self._is_below = False  # what stands alone under a total is a remark
         self._title, self._other_list = "", 0
 
@@ -55,11 +61,14 @@ class Sections:
         """Tell what the next line is, by what stands above it."""
         is_usual = not (self._title or self._other_list or self._is_below or draft.reasons)
         if is_usual and draft.values.get("postcode") and draft.folded_name.partition(" ")[0] not in self._words:
-            self._above = draft if draft.kind is PartyKind.ORGANISATION else None
+            self._above, self._lone = draft if draft.kind is PartyKind.ORGANISATION else None, None
             return
         is_total = bool(_TOTAL.fullmatch(draft.folded_name))
+        before, self._lone = self._lone, draft if sum(map(bool, cells)) == 1 else None
         if self._is_of_headers(draft, cells):
             self._begin_list(draft, cells)
+            if before is not None and before.name and not before.reasons and before.line not in self._members:
+                self._refuse(before, before.name, is_title=False)  # alone above headers, it names their list
         elif self._other_list:
             draft.reasons = (
                 _("Another list begins at line {line}, with other columns: import it apart.", line=self._other_list),
@@ -83,7 +92,8 @@ class Sections:
         is_shouted = self._has_titles and draft.name.isupper() and not draft.name[-1].isdecimal()
         is_person = self._gives_first_names and draft.kind is PartyKind.PERSON
         is_short = is_shouted or (is_person and not draft.values.get("first_name"))
-        return (is_short or self._is_below) and sum(map(bool, draft.values.values())) == 1
+        is_apart = (is_short or self._is_below) and draft.match_key not in self._names
+        return is_apart and sum(map(bool, draft.values.values())) == 1
 
     def _alone(self, cells: Sequence[str]) -> str:
         """The words that stand alone on a line, in a column of numbers or of nothing."""

@@ -39,6 +39,14 @@ def refuse_other_lists(table: Table, file_name: str) -> None:
         raise AnotherList(IS_STATEMENT, file=file_name)
 
 
+def list_beside(table: Table) -> str:
+    """What is said of a second list at the right of the first, behind an empty column; nothing where there is none."""
+    left, gap, right = "\t".join(table.headers).partition("\t\t")
+    if not (gap and "\t" in left and right.lstrip("\t").startswith(left)):
+        return ""
+    return _("A second list stands at the right of the first: its people are not imported. Put it below the first.")
+
+
 def nameless(table: Table) -> NothingToRead:
     """The refusal of a list in which nobody has a name."""
     titles = ", ".join(f"« {header} »" for header in table.headers[:8] if header)
@@ -51,7 +59,7 @@ def drop_ranks(drafts: Sequence[Draft], known: Sequence[Known]) -> str:
     """Take its numbers from a list that only counts its lines, and has members under those of others; what is said."""
     lines = [draft for draft in drafts if draft.values.get("number") and not draft.reasons] if known else []
     numbers = [plain_number(draft.values["number"]) for draft in lines]
-    if numbers != [str(rank) for rank in range(1, len(lines) + 1)]:
+    if any(number != str(rank) for rank, number in enumerate(dict.fromkeys(numbers), start=1)):
         return ""
     holders, names = {plain_number(row.number): row.folded_name for row in known}, {row.folded_name for row in known}
     named = ((number, draft.match_key) for number, draft in zip(numbers, lines, strict=True))

@@ -34,7 +34,7 @@ from secretariat.members.transfer.fields import KEPT_AS_EXTRA, header_of
 from secretariat.members.transfer.lines import LineReader
 from secretariat.members.transfer.mapping import Mapping, describe_mapping, left_out
 from secretariat.members.transfer.matching import match
-from secretariat.members.transfer.missing import absent_members, doubt_deleted, some_names
+from secretariat.members.transfer.missing import absent_members, doubt_deleted, some_names, tell_contacts
 from secretariat.members.transfer.recognising import known_members, mark_of, merged_before
 from secretariat.members.transfer.repeats import Doubt, complete, place_of, plain_number
 from secretariat.members.transfer.rows import (
@@ -48,7 +48,7 @@ from secretariat.members.transfer.rows import (
     Twin,
 )
 from secretariat.members.transfer.said import marks_of, said_before
-from secretariat.members.transfer.strangers import doubt_numbers, drop_ranks, nameless, refuse_other_lists
+from secretariat.members.transfer.strangers import doubt_numbers, drop_ranks, list_beside, nameless, refuse_other_lists
 from secretariat.members.transfer.words import is_of_debtors
 from secretariat.members.transfer.writing import Groups, add_own_fields, apply, create, new_categories, tie_to_groups
 from secretariat.store.units import ReadUnit, WriteUnit
@@ -78,22 +78,25 @@ class Work:
         self._territory = _territory(unit.session)
         refuse_other_lists(source.table, source.file_name)
         wanted = {line for line, choice in choices.items() if choice is Choice.CREATE}
-        reader = LineReader(source.table, mapping, today=today, territory=self._territory, members=wanted)
+        known = known_members(unit.session)
+        names = {row.folded_name for row in known}
+        reader = LineReader(source.table, mapping, today=today, territory=self._territory, members=wanted, names=names)
         self._drafts = list(self._read(reader, extra_fields(unit.session)))
         self._told = reader.told
         if self._drafts and not any(draft.name for draft in self._drafts):
             raise nameless(source.table)
-        known = known_members(unit.session)
         if "parent" in mapping.keys:
-            self._keep_unknown_groups({row.folded_name for row in known})
+            self._keep_unknown_groups(names)
         ranks = drop_ranks(self._drafts, known)
         self._hands = corrected(unit.session)
         self._matches = match(self._drafts, known, self._hands, merged_before(unit.session), self._progress)
         twins = {doubt.twin.party_id for doubt in self._matches.doubts.values()}
         self._twins = {row.id: row for row in known if row.id in twins}
         doubt_deleted(unit.session, self._drafts, self._matches, was_imported=source.was_imported)
+        tell_contacts(unit.session, self._drafts, self._matches)
         foreign = doubt_numbers(self._drafts, self._matches, {row.id: row.number for row in known})
-        self._told += filter(None, [ranks, foreign, absent_members(unit.session, known, self._matches)])
+        self._told += filter(None, [list_beside(source.table), ranks, foreign])
+        self._told += filter(None, [absent_members(unit.session, known, self._matches)])
         self._only_fills = source.was_imported or bool(foreign)
         self._give_numbers_up({plain_number(row.number): row.id for row in known if row.number})
         self._members = {
@@ -108,6 +111,7 @@ class Work:
             if self._choice(index, self._matches.doubts[index]) is not Choice.CREATE
         }
         self._dues = dues(unit.session, source.table, mapping.keys, today)
+        self._spent: dict[int, dict[str, str]] = {}  # the cells that became payments, by their titles
         self._settled = self._settle_dues()
         for index, first in self._repeats.items():
             with self._drafts[first].opened():
@@ -191,11 +195,7 @@ class Work:
                     draft.tell(_("The number {number} is taken: the member keeps the one it has.", number=number))
                 seen.add(plain)
                 continue
-            is_taken = plain in seen or (
-                doubt is not None
-                and plain_number(doubt.twin.number) == plain
-                and self._choice(index, doubt) is Choice.CREATE
-            )
+            is_taken = plain in seen or (plain in holders and self._choice(index, doubt) is Choice.CREATE)
             if doubt is None or not doubt.is_repeat:
                 seen.add(plain)
             if is_taken:
@@ -216,8 +216,9 @@ class Work:
             return {}
         for index, settled in found.items():
             with self._drafts[index].opened() as values:
-                for at in settled.columns:
-                    values.get(KEPT_AS_EXTRA, {}).pop(self._mapping.kept_title(table, at), None)
+                kept = values.get(KEPT_AS_EXTRA, {})
+                titles = (self._mapping.kept_title(table, at) for at in settled.columns)
+                self._spent[index] = {title: kept.pop(title) for title in titles if title in kept}
             for warning in settled.warnings:
                 self._drafts[index].tell(warning)
         return found
@@ -237,6 +238,10 @@ class Work:
             current = current_members(unit.session, set(some.values()), self._today)
             for index, party_id in some.items():
                 draft = self._drafts[index].whole()
+                # « Payé : non » of last month does not stay on the record of somebody who has paid.
+                there = current[party_id].values.get(KEPT_AS_EXTRA) or {}
+                if stale := {title: cell for title, cell in self._spent.get(index, {}).items() if title in there}:
+                    draft.values[KEPT_AS_EXTRA] = draft.values.get(KEPT_AS_EXTRA, {}) | stale
                 # Of a line that is surely a member, « merge » says that what the list says anew is right.
                 is_right = index in self._matches.known and self._choices.get(draft.line) is Choice.MERGE
                 told = how | {"only_fills": self._only_fills and not is_right, "is_right": is_right}

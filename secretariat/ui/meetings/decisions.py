@@ -47,6 +47,9 @@ _ROOMY, _WIDE, _LARGE = 700, 900, 1180
 class DecisionsView(MeetingPart):
     """Chips for open, late and all; a body or one meeting, a search; editors open at the right."""
 
+    sought: int | None = None
+    """The decision that a search found: it is chosen as soon as it is shown."""
+
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened
         self._loaded: LoadedDecisions | None = None
@@ -157,6 +160,8 @@ class DecisionsView(MeetingPart):
         self.choice.set_value(chosen)
         self.choice.blockSignals(False)
         self._show_lines()
+        if self.sought is not None and self.table.select_id(self.sought):
+            self.sought = None
         then, self._then = self._then, None
         if then is not None:
             then()

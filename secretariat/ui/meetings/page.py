@@ -129,7 +129,9 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
 
     def go_to(self, place: Place) -> None:
         match place:
-            case OneMeeting(meeting_id, step):
+            case OneMeeting(meeting_id, step, decision_id):
+                if decision_id is not None:
+                    self.decisions.sought = decision_id
                 self._rows.when_shown(lambda: self._go_to_meeting(meeting_id, step))
             case NewMeeting():
                 self.new_record()

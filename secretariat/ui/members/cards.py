@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 from typing import BinaryIO
 
@@ -11,6 +12,7 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.application import Application
 from secretariat.association.rules import Period
+from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.progress import Progress
 from secretariat.directory.rules import Status
@@ -24,6 +26,8 @@ from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.form import Form
 
 _USUAL = "C32011"
+
+_SOON = timedelta(days=60)
 
 
 class CardsDialog(SheetsDialog):
@@ -93,6 +97,8 @@ class CardsDialog(SheetsDialog):
         )
         said = ngettext("{count} card, valid for {year}", "{count} cards, valid for {year}", count,
                         year=draft.year_label)
+        if draft.cards and (until := draft.cards[0].valid_until) - self.context.today() < _SOON:
+            said += ". " + _("They expire on {date}: no door takes them after that day.", date=date_text(until))
         self.ready(count, today=draft.year_label, said=said, left_out=left_out, missing=("",) * left)
 
     def _offer_late(self, count: int) -> None:

@@ -30,7 +30,7 @@ from secretariat.members.transfer.fields import BY_KEY, FIELDS, KEPT_AS_EXTRA, O
 from secretariat.members.transfer.mapping import Mapping, column_title
 from secretariat.members.transfer.rows import Source
 from secretariat.ui import theme
-from secretariat.ui.widgets.basics import clear, column, fill, label, row
+from secretariat.ui.widgets.basics import clear, column, fill, label, row, show_added
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Panel
@@ -253,6 +253,7 @@ class ColumnsStep(QWidget):
             self._combos.append(combo)
             fill(self._field_row, combo, 8)
         self._field_row.addSpacing(look.px(24))
+        show_added(self._field_row)
         self._fields.adjustSize()
         self._strip.setFixedHeight(self._fields.sizeHint().height() + 2)
 

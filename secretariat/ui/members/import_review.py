@@ -78,7 +78,8 @@ def _group(row: LineRow) -> tuple[int, str]:
         return 0, _("To decide")
     if _chip(line) == LineStatus.REFUSED:
         return 1, _("To correct in the list")
-    if line.is_held or (line.warnings and line.status in (LineStatus.NEW, LineStatus.CHANGED)):
+    is_named = line.may_be_member and bool(line.done)  # a title in capitals, or a firm of which nothing is known
+    if is_named or line.is_held or (line.warnings and line.status in (LineStatus.NEW, LineStatus.CHANGED)):
         return 2, _("To look at")
     if line.status is LineStatus.CHANGED:
         return 3, _("Changed")

@@ -15,6 +15,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.progress import Progress
 from secretariat.directory.places import Members
+from secretariat.interchange.pasted import as_cells
 from secretariat.members.transfer.rows import Choice, ImportLine, ImportMembers, ImportReport, Source
 from secretariat.ui import theme
 from secretariat.ui.act import act
@@ -69,7 +70,7 @@ def copied_cells() -> bytes:
     text, page = data.text(), data.html()
     if "\t" not in text and "<table" in page.lower():
         return page.encode()
-    return text.encode() if len(text.strip().splitlines()) > 1 else b""
+    return as_cells(text).encode()
 
 
 FILE, COLUMNS, REVIEW = range(3)

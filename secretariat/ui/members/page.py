@@ -39,7 +39,7 @@ from secretariat.ui.members.setting import PageData, Setting, first_setting, rea
 from secretariat.ui.members.toolbar import MembersToolbar
 from secretariat.ui.page import Page
 from secretariat.ui.pause import pause
-from secretariat.ui.widgets.basics import column, line, stacked
+from secretariat.ui.widgets.basics import button, column, line, stacked
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.notices import BulkBar, ListFoot, StatusFooter
 from secretariat.ui.widgets.panels import EmptyState, centred
@@ -83,7 +83,10 @@ class MembersPage(Page):
         self.view = RowsView(self.model, lead=16, name=_("Members"), several=True)
         self.view.notes = lambda rows: (self.filtering.in_force(self.toolbar.search.text().strip()), *counted(rows))
         self.actions_, self.filtering, self.footing = MemberActions(self), Filtering(self), Foot(self)
-        self.footer = StatusFooter()
+        self.footer = StatusFooter(
+            button(_("Import…"), "link", icon="upload", compact=True, tip="Ctrl+I", on=self.actions_.import_file),
+            button(_("Export…"), "link", icon="download", compact=True, tip="Ctrl+Shift+E", on=self.export_records),
+        )
         self.bulk = BulkBar(self.actions_.bulk_bar(), self.actions_.bulk_others())
         self.foot = ListFoot(self.footer, self.bulk)
         self.foot.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from secretariat.association.rules.codes import begins_code, is_code
+from secretariat.association.rules.codes import CodeStanding, begins_code, is_code
 from secretariat.base.i18n import _
 from secretariat.meetings.sitting.rules import Elector
 from secretariat.ui import theme
@@ -168,8 +168,12 @@ class PersonPicker(QWidget):
             wanted = current if is_among and not is_code(text) else found[0].party_id
             self._pick(wanted or found[0].party_id, with_control=with_control)
         else:
+            said, code = self._nobody_text(text), self.finder.codes.read(text)
+            if code is not None and code.standing is CodeStanding.EXPIRED and (bearer := self.finder.by_code(code)):
+                self.field.setText(bearer.name)  # the roll tells who votes: one Entrée finds the name on it
+                said = _("{refusal} It is that of {name}.", refusal=said, name=bearer.name)
             self.field.selectAll()  # the next card, or the name mended, is typed over it
-            self.nobody.emit(self._nobody_text(text))
+            self.nobody.emit(said)
 
     def form_of(self, text: str) -> str | None:
         """Whose pouvoir was scanned where none is taken."""

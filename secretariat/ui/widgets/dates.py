@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import date, time, timedelta
 
-from PySide6.QtCore import QDate, QLocale, QPoint, Qt
+from PySide6.QtCore import QDate, QLocale, QPoint, QSize, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCalendarWidget, QFrame, QLineEdit, QWidget
 
@@ -34,6 +34,11 @@ class DateEdit(ValueEdit[date]):
         self._open.triggered.connect(self.open_calendar)
         self.set_value(day)
         theme.current().changed.connect(self._recolour)
+
+    def minimumSizeHint(self) -> QSize:
+        """Room for a whole day beside the button: a year that is cut reads as another."""
+        room = self.fontMetrics().horizontalAdvance("00/00/0000") + theme.current().px(50)
+        return super().minimumSizeHint().expandedTo(QSize(room, 0))
 
     def doubt(self) -> str:
         """What to ask about a day that is possible, and yet looks like a slip of the finger."""

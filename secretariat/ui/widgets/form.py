@@ -100,6 +100,7 @@ class Form(QWidget):
         self._keys: dict[QObject, str] = {}
         self._shown: dict[str, Any] = {}
         self._meanwhile: dict[str, str] = {}
+        self._unseen: dict[str, Any] = {}  # what stood in those fields when the draft was typed
         self._towns: dict[str, CommuneCompleter] = {}
         self._grid = QGridLayout(self)
         spaced(self._grid, spacing=12)
@@ -189,7 +190,7 @@ class Form(QWidget):
             if key in values:
                 write(field.control, values[key])
             field.set_state("")
-        self._shown, self._meanwhile = self.typed(), {}
+        self._shown, self._meanwhile, self._unseen = self.typed(), {}, {}
 
     def typed(self) -> dict[str, Any]:
         """What stands in the fields as plain values, for a draft."""
@@ -205,7 +206,15 @@ class Form(QWidget):
 
     def edited(self) -> dict[str, Any]:
         """The draft of a change: what differs from what was shown, and under ``BEFORE`` what stood there."""
-        return changes(self._shown, self.typed())
+        draft = changes(self._shown, self.typed())
+        draft.get(BEFORE, {}).update({key: before for key, before in self._unseen.items() if key in draft})
+        return draft
+
+    def stop_at_overtaken(self) -> None:
+        """Before a draft replaces what somebody recorded since, have those fields looked at, once."""
+        edited, unseen, self._unseen = self.edited(), self._unseen, {}
+        for key in unseen.keys() & edited.keys():
+            self.set_error(key, _("{told}. Save again to replace it.", told=self._meanwhile[key]))
 
     def set_typed(self, typed: Mapping[str, Any]) -> None:
         """Show a draft again; say beside a field what somebody else recorded there since it was typed."""
@@ -222,6 +231,7 @@ class Form(QWidget):
                 write(control, value)
             if key in before and recorded.get(key) not in (before[key], value):
                 self._meanwhile[key] = _("Recorded meanwhile: “{text}”", text=present or "—")
+                self._unseen[key] = before[key]
                 field.set_state("warning", self._meanwhile[key])
 
     def validate(self, key: str) -> bool:

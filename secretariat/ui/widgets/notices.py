@@ -180,20 +180,32 @@ class NoticeBar(QFrame):
 
 
 class StatusFooter(QFrame):
-    """The line below a list: counts and totals at the left, how it stands at the right."""
+    """The line below a list: counts and totals at the left, how it stands at the right, then its ``actions``."""
 
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
+    def __init__(self, *actions: QWidget) -> None:
+        super().__init__()
         self.setProperty("panel", "surface")
         self.setFixedHeight(40)
+        self._actions = actions
         self.left = label("", "small")
         self.right = label("", "small")
-        self.setLayout(row(self.left, None, self.right, spacing=16, margins=(16, 0, 16, 0)))
+        self.setLayout(row(self.left, None, self.right, *actions, spacing=16, margins=(16, 0, 16, 0)))
 
     def say(self, *parts: str, right: str = "") -> None:
         """Show counts and totals, joined by a middle dot."""
         self.left.setText(" · ".join(part for part in parts if part))
         self.right.setText(right)
+        self._fit()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fit()
+
+    def _fit(self) -> None:
+        """The actions give way to the figures: the menu has them too."""
+        needed = sum(each.sizeHint().width() + 16 for each in (self.left, self.right, *self._actions)) + 32
+        for each in self._actions:
+            each.setVisible(needed <= self.width())
 
 
 class BulkBar(QFrame):

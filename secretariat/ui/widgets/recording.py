@@ -21,6 +21,7 @@ def recorded_command(
 ) -> Any:
     """The command that ``make`` builds from the values; None when a field is wrong or the command refuses itself."""
     form.validate_all()
+    form.stop_at_overtaken()
     if wrong := form.wrong_keys():
         on_wrong()
         form.focus(wrong[0])

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import null, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.i18n import _
@@ -30,7 +30,7 @@ class Writing:
     meeting_id: int
     reference: str
     held_on: date
-    is_decision: bool
+    decision_id: int | None
     outcome: str
     text: str
 
@@ -38,23 +38,23 @@ class Writing:
 def writings(session: Session) -> Iterator[Writing]:
     """Minutes, points, resolutions and decisions, those of the latest meeting first."""
     texts = (
-        (select(Decision.meeting_id, Decision.text, Decision.outcome), True),
-        (select(Minutes.meeting_id, Minutes.body), False),
-        (select(AgendaItem.meeting_id, AgendaItem.title, AgendaItem.details), False),
+        select(Decision.meeting_id, Decision.id, Decision.text, Decision.outcome),
+        select(Minutes.meeting_id, null(), Minutes.body),
+        select(AgendaItem.meeting_id, null(), AgendaItem.title, AgendaItem.details),
     )
-    found: dict[int, list[tuple[bool, str, str]]] = {}
+    found: dict[int, list[tuple[int | None, str, str]]] = {}
     votes = select(Resolution.meeting_id, Resolution.state, Resolution.title, Resolution.text)
     for meeting_id, state, title, text in session.execute(votes):
         outcome = _(state.label) if state in _VOTED else ""
-        found.setdefault(meeting_id, []).append((False, outcome, f"{title}\n{text}"))
-    for query, is_decision in texts:
-        for meeting_id, *parts in session.execute(query):
-            found.setdefault(meeting_id, []).append((is_decision, "", "\n".join(filter(None, parts))))
+        found.setdefault(meeting_id, []).append((None, outcome, f"{title}\n{text}"))
+    for query in texts:
+        for meeting_id, decision_id, *parts in session.execute(query):
+            found.setdefault(meeting_id, []).append((decision_id, "", "\n".join(filter(None, parts))))
     meetings = select(Meeting.id, Meeting.reference, Meeting.held_on).order_by(Meeting.held_on.desc(), Meeting.id)
     for id_, reference, held_on in session.execute(meetings):
-        for is_decision, outcome, text in found.get(id_, ()):
+        for decision_id, outcome, text in found.get(id_, ()):
             yield Writing(
-                meeting_id=id_, reference=reference, held_on=held_on, is_decision=is_decision, outcome=outcome,
+                meeting_id=id_, reference=reference, held_on=held_on, decision_id=decision_id, outcome=outcome,
                 text=text,
             )  # fmt: skip
 
