@@ -33,6 +33,7 @@ def add_commands(commands: Any) -> None:
     importing.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
     recording = _("record what the list says was paid")
     importing.add_argument("--dues", action="store_true", default=None, help=recording)
+    importing.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
     importing.add_argument("--sheet", metavar=_("NAME"), help=_("the sheet to read, instead of the first"))
 
     exporting = command(members, "export", export_members, _("write the members: .csv, .xlsx, .ods or .vcf"))
@@ -91,7 +92,7 @@ def import_members(context: CommandContext, arguments: Any) -> None:
     try:
         report = context.app.imports.import_file(
             Path(arguments.source), overrides, arguments.dry_run, ConsoleProgress(), sheet=arguments.sheet,
-            records_dues=arguments.dues,
+            records_dues=arguments.dues, takes_doubtful=arguments.doubtful,
         )  # fmt: skip
     except NothingToRead as refusal:
         raise WrongMapping(
@@ -106,6 +107,8 @@ def import_members(context: CommandContext, arguments: Any) -> None:
                 say(_("Line {line}: {reason}", line=line.line, reason=" · ".join((line.name, *line.changes))))
     for problem in report.problems():
         complain(problem)
+    if not arguments.doubtful and any(line.is_asked for line in (report.lines if report.doubtful else ())):
+        complain(_("Possible duplicates are left out: decide of them in the window, or add --doubtful to create them."))
     if report.question and not arguments.dues:
         complain(_("{question} Add --dues.", question=report.question))
     if arguments.dry_run and not arguments.json:

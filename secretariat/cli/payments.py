@@ -41,9 +41,10 @@ def list_payments(context: CommandContext, arguments: Any) -> None:
         say_rows(rows, "number paid_on member=member_number name amount method cheque_number bank reference "
                        "dues=allocated_to credit kept_until cancelled_on cancel_reason")  # fmt: skip
         return
+    fates = (_("Cancelled") if row.cancelled_on else row.allocated_to for row in rows)
     say_table(
         (_("Receipt n°"), _("Date"), _("Member"), _("Amount"), _("Allocated to")),
-        [(row.number, short_date(row.paid_on), row.name, money(row.amount, code), row.allocated_to) for row in rows],
+        [(row.number, short_date(row.paid_on), row.name, money(row.amount, code), next(fates)) for row in rows],
     )
 
 

@@ -25,6 +25,7 @@ from secretariat.members.rows import ContactRow
 from secretariat.members.rules import PartyKind, call_of
 from secretariat.members.rules.extra import extra_title, extra_value
 from secretariat.members.transfer.cards import EXTRA, cells_of
+from secretariat.members.transfer.consents import written_consents
 from secretariat.members.transfer.current import FEW, Current, current_members, shown
 from secretariat.members.transfer.fields import CONTACTS, FIELDS, extra_header, header_of, merge_headers
 
@@ -95,6 +96,9 @@ def export_members(
         )
     ids = [row.id for row in matching_rows(session, on, search)] if only is None else only
     members = [*current_members(session, ids, on).values()]
+    consents = written_consents(session)
+    for member in members:
+        member.values["consents"] = consents.get(member.party_id)
     keys, extras = _keys(members)
     if target.suffix.lower() == CARDS:
         write_vcards(target, (card for member in members for card in _whole_cards(member, keys)), progress=progress)
@@ -135,6 +139,7 @@ def _keys(members: Sequence[Current]) -> tuple[list[str], list[str]]:
     """The fields that are written (contacts and addresses as far as there are any), and titles of extra ones."""
     contacts = min(max((len(member.contacts) for member in members), default=0), CONTACTS)
     has = {kind: any(f"{kind}.city" in member.values for member in members) for kind in ("postal", "billing")}
+    has["consents"] = any(member.values["consents"] for member in members)
     told = {
         name for name in _RARELY_KNOWN if any(getattr(each, name) for member in members for each in member.contacts)
     }

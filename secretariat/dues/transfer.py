@@ -23,6 +23,7 @@ from secretariat.interchange.tables import Table
 from secretariat.members.transfer.cells import day_first, has_month_first
 from secretariat.members.transfer.content import SAMPLE
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA
+from secretariat.members.transfer.words import is_of_debtors
 
 # Words of money received, then those of dues: an amount below them is what is paid, or only what is asked.
 _RECEIVED_TEXT = """
@@ -68,6 +69,8 @@ _HOW = frozenset(("mode", "moyen", "par", "type"))
 _HOW_AND_WHEN = re.compile(r"(\D+?)\.?,? (?:le |du )?(\d\d?[/.]\d\d?(?:[/.]\d{2,4})?)")
 _CHEQUE = re.compile(r"(?:ch[eè]que|chq|ch)\.? ?(?:n ?[°o] ?)?(\d{5,8})", re.IGNORECASE)
 _DAY_AND_MONTH = re.compile(r"\d\d?/\d\d")
+_SUBJECTS = ("objet", "libelle", "motif", "designation")
+_RANK = re.compile(r"\d(?:er|e|eme|nd)?|montant")
 _LESS = frozenset(("promo", "reduction", "remise"))
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
 _ZEROS = re.compile(r"(?<=[.,]\d\d)0+$")  # « 30.00000000 », as databases write it
@@ -108,6 +111,8 @@ class _Column:
     is_left: bool = False
     is_part: bool = False
     is_less: bool = False
+    has_zeros: bool = False
+    """Whether it writes that nothing is left: an empty cell does not say so."""
 
 
 class _Cheque(str):
@@ -141,15 +146,27 @@ class DuesColumns:
         self.groups = {year: found for year, found in self.groups.items() if any(each.tells for each in found)}
         self.titles = [table.headers[each.at] for found in self.groups.values() for each in found if each.tells]
         """The headers of those that say that something was paid."""
+        subjects = (at for at, header in enumerate(table.headers) if fold(header) in _SUBJECTS)
+        # What each line of a journal was paid for: dues, a meal, a gift.
+        self._subject = next((at for at in subjects if any(_is_of_dues(cells[at]) for cells in lines)), None)
+        self._rates = [at for at, header in enumerate(table.headers) if fold(header) in ("tarif", "formule")
+                       and any(_is_of_dues(cells[at]) for cells in lines)]  # fmt: skip
+        self._remarks = [at for at, key in enumerate(keys) if key == "notes"]
         titled = (_YEARS.search(_DAYS.sub("", text)) for text in (table.title, table.sheet))
         self._titled = next((found[0] for found in titled if found), "")  # « Adhérents 2025 » above the list
 
     def read(self, cells: Sequence[str]) -> Iterator[Said]:
         """What one line says of each year."""
-        for year, columns in self.groups.items():
+        for titled, columns in self.groups.items():
             read = [(column, column.read(cells[column.at])) for column in columns if cells[column.at]]
             # Nobody knows whether an amount is the one before a reduction or after it.
             less = [_("reduction: {amount}", amount=cells[each.at]) for each, value in read if each.is_less and value]
+            subject = cells[self._subject] if self._subject is not None else ""
+            less += [subject] if subject and not _is_of_dues(subject) else []
+            named_in = (subject, *(cells[at] for at in self._rates))
+            year = next((found[0] for text in named_in if (found := _YEARS.search(text))), titled)
+            if not any(column.is_proof for column in columns):  # an amount alone may be what is asked
+                less += [cells[at] for at in self._remarks if is_of_debtors(cells[at])]
             read = [(column, value) for column, value in read if not column.is_less]
             unread = [column for column, value in read if value is None and (column.tells or column.read == self._when)]
             unclear = less + [cells[column.at] for column in unread]
@@ -158,13 +175,16 @@ class DuesColumns:
             if not told and not unclear:
                 continue
             values = [value for _column, value in told]
-            proven = [value for column, value in told if column.is_proof]
+            # How somebody usually pays proves nothing where another column says whether, or when.
+            proofs = [column for column in columns if column.is_proof]
+            proofs = [column for column in proofs if column.read is not _method_of] or proofs
+            proven = [value for column, value in told if column in proofs]
             parts = [value for column, value in told if column.is_part and isinstance(value, Decimal)]
             received = [sum(parts, ZERO)] if parts else [value for value in proven if isinstance(value, Decimal)]
             amount = max(received or (value for value in values if isinstance(value, Decimal)), default=None)
             days = [value for value in values if isinstance(value, date)]
-            has_proofs = any(column.is_proof for column in columns)
-            is_said = bool(proven) if has_proofs else any(column.tells for column, _value in told)
+            is_said = bool(proven) if proofs else any(column.tells for column, _value in told)
+            is_said &= bool(proven) or all(cells[column.at] for column in columns if column.has_zeros)
             left = [value for column, value in read if column.is_left and value not in (False, ZERO)]
             if left and not received:
                 amount = amount - left[0] if amount is not None and isinstance(left[0], Decimal) else ZERO
@@ -207,7 +227,10 @@ class DuesColumns:
         words = {word for word in said if not word.isdecimal()}
         is_denied = "non" in words and bool(words & _RECEIVED)
         if (words & _LEFT or is_denied) and words <= _LEFT | _RECEIVED | _ASKED | _PLAIN | {"non", "payer", "regler"}:
-            return _Column(at=at, read=self._left, is_left=True)
+            return _Column(at=at, read=self._left, is_left=True, has_zeros=not all(map(self._left, cells)))
+        means = [word for word in said if not _RANK.fullmatch(word)]  # « 1er chèque », « Espèces »
+        if len(means) == 1 and _method_of(means[0]) and all(type(self._paid(cell)) is Decimal for cell in cells):
+            return _Column(at=at, read=self._paid, is_proof=True, tells=True, is_part=True)
         if not words <= _RECEIVED | _ASKED | _PLAIN or said[-1:] == ("du",):
             return None
         has_come = words & _ASKED and words & {"recu", "recue"}
@@ -282,6 +305,10 @@ class DuesColumns:
         except Refusal:
             return None
         return amount if amount >= 0 else None
+
+
+def _is_of_dues(subject: str) -> bool:
+    return bool((_ASKED - _PRICES).intersection(folded_words(subject)))
 
 
 def _span(campaign: CampaignRow) -> tuple[int, int]:

@@ -24,7 +24,8 @@ def as_cells(text: str) -> str:
         # What stands above the first bullet is the title of the list.
         first = next(at for at, line in enumerate(lines) if _BULLET.fullmatch(line))
         named = (found[1] if (found := _BULLET.fullmatch(line)) else line for line in lines[first:])
-        cells = [_BESIDE.split(line, 1) for line in named]
-        titles = [_("Name"), _("Detail")][: max(map(len, cells))]
-        return "".join("\t".join(row) + "\n" for row in (titles, *cells))
+        rows = [_BESIDE.split(line) for line in named]
+        if (width := max(map(len, rows))) < 3 and "@" not in text:  # names alone would be taken for headers
+            rows.insert(0, [_("Name"), _("Detail")][:width])
+        return "".join("\t".join(row) + "\n" for row in rows)
     return text if len(lines) > 1 else ""

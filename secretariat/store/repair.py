@@ -17,7 +17,7 @@ from secretariat.store.backup import intact_backup
 from secretariat.store.copying import copy_database
 from secretariat.store.engine import APPLICATION_ID, check_file, make_private
 from secretariat.store.faults import DamagedFile, WrongFile
-from secretariat.store.journal import counter, journal_entry
+from secretariat.store.journal import counter, journal_change, journal_entry
 from secretariat.store.lineage import has_entry, last_entry
 from secretariat.store.plain import raw_connection
 from secretariat.store.restoring import exchange
@@ -127,6 +127,7 @@ class _Saving:
         self._ends: dict[str, int] = {}
         self.read = self.copied = self.unsure = 0
         self.lost: Counter[str] = Counter()
+        self._taken: set[tuple[str, object]] = set()  # from the copy, by table and id
         self._confirmed = 0  # rows that are the same in the copy
         self._in_the_way: list[tuple[str, list[str], Row]] = []  # of a row that was altered to say the same
 
@@ -168,6 +169,8 @@ class _Saving:
                 self.read += is_put
                 self._lose(name, 1 - is_put)
             self._mend_references(copy)
+            if copy is not None:
+                self._count_changed_since(copy)
         for _kind, _name, sql in (each for each in made if each[0] != "table"):
             self._new.execute(sql)
         for name, last in self._ends.items():  # no id is given twice, even when those who had them are lost
@@ -185,10 +188,18 @@ class _Saving:
             found = _between(copy, table, columns, first, last) if copy is not None else []
             taken = sum(self._put(table, columns, row) for row in found)
             self.copied += taken
+            self._taken.update((table, row[0]) for row in found)
             end = min(last, self._ends.get(table, first - 1))  # the last id that was ever given
             self._lose(table, end - first + 1 - taken)
             if not self._ends and copy is None:
                 self.lost[table] += 0
+
+    def _count_changed_since(self, copy: sqlite3.Connection) -> None:
+        """A row from the copy lacks what the journal says was done to it since: a payment is not cancelled there."""
+        (last,) = copy.execute(f"SELECT coalesce(max(id), 0) FROM {journal_entry.name}").fetchone()
+        since = f"SELECT DISTINCT table_name, first_id FROM {journal_change.name} WHERE entry_id > ?"
+        for table, _id in self._taken.intersection(self._new.execute(since, (last,))):
+            self._lose(table, 1)
 
     def _lose(self, table: str, count: int) -> None:
         if count > 0:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
@@ -16,6 +17,7 @@ from secretariat.directory.transfer import ExportColumn
 from secretariat.interchange.tables import read_table
 from secretariat.interchange.vcards import read_vcards
 from secretariat.members.commands import AddMember, NewAddress, NewContact, SaveCategory, SaveCollege
+from secretariat.members.records import Consent
 from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, State
 from secretariat.store.store import Store
 from tests.helpers.tables import tables_of
@@ -208,3 +210,19 @@ def test_an_unknown_ending_is_refused_and_nothing_changes(app: Application, tmp_
         app.directory.export_members(tmp_path / "export.doc")
     assert tables_of(app.store) == before
     assert not (tmp_path / "export.doc").exists()
+
+
+@pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".vcf"])
+def test_who_asked_for_no_letter_gets_none_from_the_next_file(
+    app: Application, other: Application, tmp_path: Path, suffix: str
+) -> None:
+    _fill(app)
+    row = app.directory.rows()[0]
+    with app.store.write("Consents") as unit:
+        unit.add(Consent(party_id=row.id, purpose="newsletter", wording="Par téléphone : à 9 h",
+                         given_on=date(2026, 1, 12), withdrawn_on=date(2026, 4, 3)))  # fmt: skip
+        unit.add(Consent(party_id=row.id, purpose="publication", given_on=date(2026, 1, 12)))
+    app.directory.export_members(tmp_path / f"un{suffix}")
+    other.imports.import_file(tmp_path / f"un{suffix}")
+    mine, theirs = (each.members.member(each.directory.rows()[0].id).consents for each in (app, other))
+    assert [replace(each, id=0) for each in theirs] == [replace(each, id=0) for each in mine]

@@ -60,6 +60,16 @@ LISTS = {
     "a reduction that may be taken off or not": (
         "Cotisation 2027;Code promo;Montant code promo", ["600;;", "300;AMI;20,00", "1200;;0"], "600 0 1200",
     ),
+    "how each usually pays, and the day on which one did": (
+        "Montant;Réglé le;Mode de règlement", ["600;12/01/2027;chèque", "300;;virement", "1200;;"], "600 0 0",
+    ),
+    "nothing where others have a nought left": ("Cotisation;Reste à payer", ["600;0", "300;", "1200;1200"], "600 0 0"),
+    "a journal of all that came in": (
+        "Montant payé;Objet", ["200;Cotisation 2027 1/3", "45;Repas de gala", "1200;Cotisation 2026"], "200 0 0",
+    ),
+    "cheques one by one": ("Cotisation 2027;1er chèque;2e chèque", ["600;300;300", "300;100;", "1200;;"], "600 100 0"),
+    "a remark that it is owed": ("Cotisation 2027;Remarque", ["600;", "300;pas encore payé", "1200;CA"], "600 0 1200"),
+    "a rate of another year": ("Tarif;Montant payé", ["Adhésion 2027;600", "Adhésion 2028;300", ";"], "600 0 0"),
     "remarks and a method": ("Cotisation 2027;Payé", ["600;chèque impayé", "300;virement", "1200;"], "0 300 0"),
     "whether it came, before each year": (
         "Payé;Cotisation 2026;Payé;Cotisation 2027", ["oui;600;non;600", "non;300;oui;300", ";;;"], "0 300 0",
@@ -256,6 +266,12 @@ def test_the_next_list_leaves_no_stale_word_and_tells_who_is_paid_here_only(app:
     report = imported(app, listed(tmp_path, "Payé", "non", "oui", ""))
     assert "un paiement est enregistré ici" in report.lines[0].warnings[0]
     assert app.members.member(members["Caillou"]).extra == {"Payé": "oui"}
+
+
+def test_instalments_keep_their_days(app: Application, tmp_path: Path) -> None:
+    called(app)
+    imported(app, listed(tmp_path, "Montant payé;Payé le", "100;13/01/2027", "200;14/02/2027", names=NAMES[:1] * 2))
+    assert sorted((row.paid_on.month, row.amount) for row in app.dues.payments()) == [(1, 100), (2, 200)]
 
 
 def test_amounts_below_a_title_of_debts_are_not_paid(app: Application, tmp_path: Path) -> None:

@@ -13,7 +13,7 @@ import xlsxwriter
 from secretariat.application import Application
 from secretariat.base.i18n import _
 from secretariat.directory.rules import STATUS_LABELS
-from secretariat.members.commands import ChangeState, EditContact, EditMember, NewAddress, SetHeadcount
+from secretariat.members.commands import AddMember, ChangeState, EditContact, EditMember, NewAddress, SetHeadcount
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import AddressKind, PartyKind, State
 from secretariat.members.rules.refusals import AnotherList
@@ -349,6 +349,68 @@ def test_the_title_of_a_second_list_is_nobody_and_one_at_the_right_is_told(offic
     office.take("Société;Contact;Ville", "Acier;Luc Roy;Lyon", "Individuels;;", "Nom;Prénom;Mail", "Adam;Luc;")
     assert names(office.app) == ["Acier"]
     assert "droite" in office.take("Nom;Prénom;;Nom;Prénom", "Adam;Luc;;Marin;Eva").notes[0]
+
+
+def test_what_was_typed_in_the_form_of_a_new_member_is_held_too(office: Office) -> None:
+    office.take("Société;Ville", "Alpha;Pau")
+    category = office.app.members.categories()[0].id
+    office.app.members.add_member(
+        AddMember(kind=PartyKind.ORGANISATION, name="Main", category_id=category, email="bon@example.org", headcount=7,
+                  postcode="42300", city="Roanne")
+    )  # fmt: skip
+    lines = ("Société;E-mail;Effectif;Ville;CP", "Main;vieux@example.org;3;Roanne;42300")
+    assert office.take(*lines).lines[0].is_held
+    main = office["Main"]
+    assert (main.email, main.headcounts[0].count) == ("bon@example.org", 7)
+    office.take(*lines, choices={2: Choice.MERGE})
+    office.take(lines[0], "Main;neuf@example.org;4;;42300")
+    assert (office["Main"].email, office["Main"].headcounts[0].count) == ("neuf@example.org", 4)
+
+
+def test_a_siret_that_slipped_by_a_line_renames_nobody(office: Office) -> None:
+    office.take("Société;SIRET;Ville", "Ancre Réseaux;73282932000074;Bressuire", "Ancre Médias;55210055400013;Niort")
+    assert office.take("Société;SIRET;Ville", "Ancre Médias;73282932000074;Niort").lines[0].is_asked
+    assert office["Ancre Réseaux"].city == "Bressuire"
+
+
+def test_contacts_below_their_firm_are_its_own_and_one_whose_name_is_put_right_stays_one(office: Office) -> None:
+    headers = "Société;Nom;Prénom;Fonction;Mail;Ville"
+    office.take(headers, "Acier;Roy;Luc;DG;royer@example.org;Lyon", ";Gil;Eva;RH;;", ";Seul;Tom;;;Nice")
+    office.take(headers, "Acier;Royer;Luc;DG;royer@example.org;Lyon")
+    assert names(office.app) == ["Acier", "Tom Seul"]
+    assert [each.name for each in office["Acier"].contacts] == ["Luc Royer", "Eva Gil"]
+
+
+def test_namesakes_in_two_streets_are_two_and_one_odd_date_turns_no_column(office: Office) -> None:
+    report = office.take(
+        "Votre nom;Votre prénom;Nom de votre entreprise;Adresse;Date d’adhésion", "Martin;Jean;;50 av Brune;05/03/2019",
+        "Martin;Jean;;7 rue Neuve;12/13/2020", "Roy;Eva;Acier;;01/09/2020", "Gil;Max;Bois;;02/10/2021",
+        "Ott;Ana;Cuir;;07/01/2018",
+    )  # fmt: skip
+    assert report.to_create == 5
+    assert getattr(office["Acier"].membership, "joined_on", None) == date(2020, 9, 1)
+
+
+def test_whatever_way_a_list_says_gone_nobody_comes_in_as_active_and_its_foot_is_nobody(office: Office) -> None:
+    headers = "Nom;Prénom;Ville;Actif;Décédé le"
+    office.take(headers, "Adam;Luc;Pau;oui;", "Brun;Eva;Pau;non;", "Colin;Max;Pau;non;03/04/2025",
+                "Fait à Lyon le 3/12/2026;;La secrétaire;;")  # fmt: skip
+    states = [row.state for row in office.app.directory.rows()]
+    assert states == [State.ACTIVE, State.RESIGNED, State.DECEASED]
+    (line,) = office.take(headers, "Adam;Luc;Pau;oui;01/05/2027").lines
+    assert (office.state("Luc Adam"), "sur la fiche" in line.warnings[-1]) == (State.ACTIVE, True)
+
+
+def test_a_line_that_was_left_out_is_asked_about_next_month(office: Office) -> None:
+    office.take("Société;Ville", "Alpha;Pau", "Omega;Pau", choices={3: Choice.SKIP})
+    report = office.take("Société;Ville", "Omega;Pau", "Brume;Pau")
+    assert [line.is_asked for line in report.lines] == [True, False]
+
+
+def test_a_town_that_is_written_short_takes_nothing_from_an_address(office: Office) -> None:
+    office.take("Société;E-mail;CP;Ville", "Alpha;a@example.org;43000;Le Puy-en-Velay", "Brume;;1000;Bruxelles")
+    assert office.take("Société;E-mail;Ville", "Alpha;a@example.org;Le Puy (43)").unchanged == 1
+    assert office["Brume"].country == "BE"
 
 
 def test_who_was_deleted_is_asked_about_and_who_is_left_out_is_named(office: Office) -> None:

@@ -107,6 +107,19 @@ def test_without_a_backup_nobody_vouches_for_what_was_read(file: Path) -> None:
     assert repaired.unsure == repaired.read > ROWS
 
 
+def test_a_row_from_the_backup_that_was_changed_since_is_counted_as_lost(file: Path) -> None:
+    """A cancelled payment came back as received, and nothing said where to look."""
+    make_backup(file, now=NOW, member_count=0)
+    store = Store.open(file)
+    with store.write("Changed") as unit:
+        for row in unit.session.query(Category):
+            row.position = 1
+    store.close()
+    _zero(file, page=_full_page(file))
+    repaired = repair_file(file, now=NOW)
+    assert repaired.lost == {Category.__tablename__: repaired.copied}
+
+
 def test_without_a_backup_all_but_the_damaged_page_is_saved_and_the_loss_is_counted(file: Path) -> None:
     _zero(file, page=_full_page(file))
     repaired = repair_file(file, now=NOW)

@@ -143,6 +143,7 @@ def test_cells_copied_in_a_spreadsheet_or_on_a_web_page_are_a_list(
     [
         ("Outillage Perrin\tPerrin\tLouis\tlouis@example.org\n", ["Outillage Perrin"]),
         ('Claire Roy <c@example.org>; "MOREL, Antoine" <a@example.org>', ["Claire Roy", "Antoine MOREL"]),
+        ("1. Jean Dupont - 06 00 00 00 01 - jd@example.org\n2. Paul Roy - 06 00 00 00 03", ["Jean Dupont", "Paul Roy"]),
         ("Nos adhérents\n• Cycles Morin – Roanne\n• Mairie de Firminy", ["Cycles Morin", "Mairie de Firminy"]),
     ],
 )

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog
 
+from secretariat.directory.places import MeetingStep, OneMeeting
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.ui.home.search import KNOWN
 from secretariat.ui.main_window import MainWindow
@@ -69,3 +70,7 @@ def test_a_sentence_of_the_minutes_is_found_with_its_meeting(opened: MainWindow,
     opened._search(" ".join(decision.text.split()[:4]))
     settle(opened)
     assert any(hit.group == "Décisions" for hit in opened._search_popup.hits())
+    for decision in app.decisions.decisions()[:3]:
+        opened.context.go_to(OneMeeting(decision.meeting_id, MeetingStep.DECISIONS, decision.id))
+        settle(opened)
+        assert page.decisions.table.current_row().id == decision.id  # type: ignore[attr-defined]

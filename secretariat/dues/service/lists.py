@@ -105,7 +105,7 @@ class ListedDues:
         commands = [
             RecordPayment(
                 party_id=party_id,
-                paid_on=said.paid_on or self._today,
+                paid_on=day or self._today,
                 amount=part,
                 method=said.method,
                 cheque_number=said.cheque_number,
@@ -113,7 +113,8 @@ class ListedDues:
                 allocation={due.id: part},
             )
             for (party_id, year), said in wanted.items()
-            if (due := dues.get((party_id, year))) is not None and (part := _part(said, due)) > 0
+            if (due := dues.get((party_id, year))) is not None
+            for day, part in _instalments(said, due)
         ]
         if commands:
             self.recorded = len(insert_payments(unit, commands, self._today))
@@ -167,6 +168,10 @@ class ListedDues:
             )
         return is_called
 
+    def _owes(self, party_id: int, year: int, amount: Decimal | None) -> bool:
+        due = self._dues.get((party_id, year))
+        return due is not None and due.amount - due.received == amount
+
     def _settled(
         self, called: Sequence[Said], party_id: int, first: int, known: dict[tuple[int, int], Said]
     ) -> Settled:
@@ -210,6 +215,11 @@ class ListedDues:
                 payments.append(Difference(label=label, before=before, after=after))
             elif due.received < min(due.amount, said.amount or due.amount):
                 warnings.append(_("{label}: the payment was cancelled here, it is not recorded again.", label=label))
+            elif owed := [str(year) for year in self._campaigns if self._owes(party_id, year, told.amount)]:
+                warnings.append(
+                    _("{label} is paid here already: nothing is recorded. As much is owed for {years}.", label=label,
+                      years=enumeration(owed))
+                )  # fmt: skip
             if due is not None and said.amount and said.amount > due.amount:
                 warnings.append(
                     _(
@@ -233,6 +243,18 @@ def _together(earlier: Said | None, said: Said) -> Said:
     if (part := (said.paid_on, said.amount)) in parts:
         return earlier
     return replace(said, amount=earlier.amount + said.amount, paid_on=max(part, *parts)[0], parts=parts | {part})
+
+
+def _instalments(said: Said, due: Any) -> Iterator[tuple[date | None, Decimal]]:
+    """What is to be recorded, each part on its own day; what was recorded before are the earliest."""
+    left = _part(said, due)
+    by_day: dict[date | None, Decimal] = {}
+    for paid_on, amount in sorted(said.parts, reverse=True):
+        by_day[paid_on] = by_day.get(paid_on, ZERO) + amount
+    for day, amount in (by_day or {said.paid_on: left}).items():
+        if (part := min(amount, left)) > 0:
+            yield day, part
+            left -= part
 
 
 def _part(said: Said, due: Any) -> Decimal:

@@ -38,13 +38,15 @@ def attendance_rows(session: Session, meeting: Meeting, roll: RollSheet) -> tupl
 
 
 def _expected(entry: RollEntry, attendance: Attendance | None, is_assembly: bool) -> AttendanceRow:
+    came = attendance.organisation if attendance is not None and attendance.organisation != entry.name else ""
+    person = came or entry.representative  # the alternate who came is named, not the one who was expected
     return made_from(
         AttendanceRow,
         entry,
         key=f"p{entry.party_id}",
         attendance_id=attendance.id if attendance else None,
-        name=(entry.representative or entry.name) if is_assembly else entry.name,
-        organisation=entry.name if is_assembly and entry.representative else entry.representative,
+        name=(person or entry.name) if is_assembly else entry.name,
+        organisation=entry.name if is_assembly and person else entry.representative,
         title="" if is_assembly else entry.college,
         presence=attendance.presence if attendance else None,
         represented_by=attendance.represented_by if attendance else "",

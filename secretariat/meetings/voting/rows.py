@@ -99,6 +99,7 @@ class VoteSheet:
     counts: tuple[Counted, ...]
     tally: Tally
     voted_votes: int
+    cast: frozenset[int] = frozenset()
     difference: int
     decision: Decision | None
     casting: Choice | None

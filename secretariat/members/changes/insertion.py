@@ -42,6 +42,9 @@ from secretariat.members.rules.facts import PARTY_FACTS
 from secretariat.members.rules.refusals import NoCategory, NumberTaken, TwoRepresentatives
 from secretariat.store.units import WriteUnit
 
+ADDED_BY_HAND = N_("Member {name} added")
+"""What the journal calls the making of one member in the form."""
+
 _CHUNK = 500
 # What a new member holds in each field that nothing fills.
 DEFAULTS: dict[str, Any] = {

@@ -99,7 +99,7 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
     """Turn the values of a draft into fields of a new member; the draft's name and keys follow."""
     values = draft.values
     if shape.has_order and values.pop("order_status", ""):
-        draft.refuse(_("The order is cancelled or refunded."))
+        draft.refuse(_("The order is cancelled, refunded or not paid yet. If its payment was recorded, cancel it."))
     if shape.has_order_day and (ordered := values.pop("ordered_on", None)) and "joined_on" not in values:
         values["joined_on"], draft.is_ordered = ordered, True
     if shape.has_siren:

@@ -89,8 +89,8 @@ def _more(card: VCard) -> str:
         for each in (*card.telephones, *card.emails)
         if each.value not in taken
     ]
-    if card.categories:
-        others.append(card.categories)
+    others += [" ".join(filter(None, (each.street, each.postcode, each.city))) for each in card.addresses[1:]]
+    others += filter(None, (card.department, card.categories))
     return _("Also on the card: {values}", values=", ".join(others)) if others else ""
 
 

@@ -111,10 +111,18 @@ def _are_numbers(cells: Sequence[str]) -> bool:
 
 
 def has_month_first(cells: Iterable[str]) -> bool:
-    """Whether a column writes 12/31/2026: the first date that tells decides, unless the others show it was a slip."""
-    tells = (int(found[2]) > 12 for cell in cells if (found := _MONTH_FIRST.match(cell))
-             and (int(found[1]) > 12) != (int(found[2]) > 12))  # fmt: skip
-    return next(tells, False) and sum(1 if each else -1 for each in tells) >= 0
+    """Whether a column writes 12/31/2026: the first date that tells decides, unless the others show it was a slip.
+
+    One alone among many that tell nothing is a slip too.
+    """
+    count, votes = 0, list[int]()
+    for found in filter(None, map(_MONTH_FIRST.match, cells)):
+        count += 1
+        if (int(found[1]) > 12) != (is_turned := int(found[2]) > 12):
+            if not (votes or is_turned):
+                return False
+            votes.append(1 if is_turned else -1)
+    return sum(votes) > 0 and (len(votes) > 1 or count <= 4)
 
 
 def day_first(cell: str) -> str:
@@ -123,7 +131,9 @@ def day_first(cell: str) -> str:
 
 
 def website(cell: str) -> str:
-    return cell.split()[0]
+    if "." not in (address := cell.split()[0]):
+        raise Unreadable(N_("“{text}” is not the address of a web site."), text=cell)
+    return address
 
 
 def departement(cell: str) -> str:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from secretariat.base.i18n import _
-from secretariat.base.text import bare, fold, group_key
+from secretariat.base.text import bare, fold, group_key, words
 from secretariat.members.commands import NewContact
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules.facts import (
@@ -82,5 +82,11 @@ def says_same(key: str, before: Any, after: Any) -> bool:
         return is_same(key, before or "", after)
     if key == "name" and len(after) < len(before or "") and is_shortened(fold(after), fold(before)):
         return True  # « Écume Carto » takes nothing from « Écume Cartographie »
+    if key == "city" and before and f"{' '.join(words(before))} ".startswith(f"{_town(after)} "):
+        return True  # nor « Le Puy (43) » from « Le Puy-en-Velay »
     compared = bare if key.endswith("name") else group_key if key in GROUPS else fold
     return isinstance(after, str) and compared(str(before or "")) == compared(after)
+
+
+def _town(text: str) -> str:
+    return " ".join(words(text.partition("(")[0]))

@@ -50,6 +50,10 @@ def compare_contact(change: Change, contact: NewContact, with_roles: bool) -> No
     """Add somebody whom a line names, or what it says anew of them; who was removed by hand does not come back."""
     people = change.current.contacts
     row = _contact_row(contact, people) or _renamed(change, contact)
+    is_called_anew = row is None and not change.was_said(contact.name) and not change.only_fills
+    if is_called_anew and contact.email and contact.first_name:  # a family name that is put right, or a marriage
+        same = (contact.email.lower(), fold(contact.first_name))
+        row = next((each for each in people if (each.email.lower(), fold(each.first_name)) == same), None)
     if row is None and change.was_said(contact.name):
         told = _("{field}: “{after}” is not put back, somebody erased it.", field=_("Contact"), after=contact.name)
         change.warnings.append(told)
@@ -66,7 +70,7 @@ def compare_contact(change: Change, contact: NewContact, with_roles: bool) -> No
         change.differences.append(Difference(label=label, before="", after=" – ".join(filter(None, parts))))
         return
     edits: dict[str, Any] = {}
-    for key in OF_CONTACT:
+    for key in (*OF_CONTACT, *(["last_name"] if is_called_anew else [])):
         if key == "roles" and not with_roles:
             continue
         after, before = getattr(contact, key), getattr(row, key)

@@ -51,9 +51,9 @@ def by_content(table: Table) -> list[str]:
         following = [at for at in texts if at == most + 1 and _looks_like_people(columns[most], columns[at])]
         pair = [at for at in texts if at == most + 1 and at + 1 in texts and _are_first_names(columns[at + 1])]
         if pair:  # a firm, then the two names of whom it sends
-            keys[most : most + 3] = "name", "last_name", "first_name"
-        elif following:
-            keys[most], keys[following[0]] = "last_name", "first_name"
+            keys[most], most = "name", most + 1
+        if pair or following:
+            keys[most], keys[most + 1] = "last_name", "first_name"
         else:
             keys[most] = "full_name" if are_people(columns[most], is_told=True) else "name"
         if "street" not in keys and "postcode" in keys:

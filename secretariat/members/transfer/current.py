@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -15,6 +15,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.members import reads
+from secretariat.members.changes.insertion import ADDED_BY_HAND
 from secretariat.members.records import (
     Category,
     College,
@@ -36,7 +37,7 @@ from secretariat.members.rules import (
     Role,
     State,
 )
-from secretariat.members.rules.facts import ADDRESS_FACTS, PARTY_FACTS
+from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, PARTY_FACTS, telling
 from secretariat.members.transfer.fields import BY_KEY, meaning
 from secretariat.store.journal import journal_change, journal_entry, unpack
 
@@ -132,7 +133,29 @@ def corrected(session: Session) -> Corrections:
                     if name in groups and value:
                         value = getattr(session.get(groups[name], value), "name", value)
                     found[party_id][name.removesuffix("_id")][at].append(value)
+    for party_id, name, value in _typed_first(session):
+        found[party_id].setdefault(name, Hand([None], [value]))
     return found
+
+
+def _typed_first(session: Session) -> Iterator[tuple[int, str, Any]]:
+    """Where members who were made in the form are reached, and their headcount, as far as no list changed it since."""
+    entry, change = journal_entry.c, journal_change.c
+    joined = journal_change.join(journal_entry, entry.id == change.entry_id)
+    made = select(change.first_id).select_from(joined).where(entry.message == ADDED_BY_HAND, entry.kind == "do")
+    of_party = change.table_name == Party.__tablename__
+    later = select(change.first_id, change.after).where(of_party, change.operation == "update")
+    parties = made.where(of_party)
+    changed = {(id_, name) for id_, after in session.execute(later.where(change.first_id.in_(parties)))
+               for name in unpack(after) or ()}  # fmt: skip
+    names = [key for key in (*telling(ANSWERS), *ADDRESS_FACTS) if key != "country" and key in PARTY_FACTS]
+    columns = select(Party.id, *(getattr(Party, name) for name in names))
+    for id_, *values in session.execute(columns.where(Party.id.in_(parties))):
+        told = zip(names, values, strict=True)
+        yield from ((id_, name, value) for name, value in told if value and (id_, name) not in changed)
+    counted = Headcount.id.in_(made.where(change.table_name == Headcount.__tablename__)) & (Headcount.version == 1)
+    for id_, count in session.execute(select(Headcount.party_id, Headcount.count).where(counted)):
+        yield id_, Headcount.count.key, count
 
 
 def _parties(session: Session, party_ids: Collection[int] | None) -> Iterable[Current]:

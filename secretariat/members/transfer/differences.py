@@ -12,9 +12,11 @@ from secretariat.base.i18n import _
 from secretariat.base.text import bare, fold
 from secretariat.members.records import Headcount
 from secretariat.members.rules import (
+    ENDED,
     STATE_LABELS,
     TRANSITIONS,
     Role,
+    State,
 )
 from secretariat.members.rules.extra import extra_text, extra_title, former_names
 from secretariat.members.rules.facts import (
@@ -104,6 +106,8 @@ def compare(
     _headcount(change, values, today)
     if not draft.has_left:
         _state(change, values, today)
+    elif known["state"] not in (None, values["state"], *ENDED) and not values.get("left_on"):
+        change.warnings.append(_not_changed(known["state"], values["state"]))
     _days(change, values)
     _addresses(change, values)
     contacts = values.get("contacts", ())
@@ -166,6 +170,7 @@ def _move(change: Change) -> None:
     towns = communes(known.get("postcode") or "") if known.get("country") in FRENCH else ()
     if towns and "city" in new and "postcode" not in new and not is_among(new["city"], towns):
         change.put("postcode", known["postcode"], "")
+        change.warnings.append(_("Another town, and nothing else of the address: complete it on the record."))
 
 
 def _extra(change: Change, told: Mapping[str, Any]) -> None:
@@ -224,14 +229,20 @@ def _state(change: Change, values: dict[str, Any], today: date) -> None:
     if after is None or after is before or change.was_said("state", after):
         return
     if after not in TRANSITIONS[before]:
-        change.warnings.append(
-            _("A member cannot go from “{now}” to “{then}”.", now=_(STATE_LABELS[before]), then=_(STATE_LABELS[after]))
-        )
+        change.warnings.append(_not_changed(before, after))
         return
     since = values.get("state_since") or values.get("left_on") or today
     latest = change.current.values.get("state_since")
     change.put("state", before, after)
     change.values["state_since"] = max(since, latest) if latest else since
+
+
+def _not_changed(before: State, after: State) -> str:
+    return _(
+        "“{now}” here, “{then}” in the list: no list makes this change. Open the member’s record for it.",
+        now=_(STATE_LABELS[before]),
+        then=_(STATE_LABELS[after]),
+    )
 
 
 def _days(change: Change, values: dict[str, Any]) -> None:
@@ -241,7 +252,7 @@ def _days(change: Change, values: dict[str, Any]) -> None:
         if day and "state" not in change.values and day != change.current.values.get(key):
             change.warnings.append(
                 _(
-                    "{field}: {value} is not taken, this column only serves new members.",
+                    "{field}: {value} is not taken without a change of state. Open the member’s record for it.",
                     field=BY_KEY[key].label,
                     value=shown(key, day),
                 )

@@ -14,6 +14,7 @@ from secretariat.base.identifiers import check_ape, check_iban, check_ridet, che
 from secretariat.base.text import squeeze
 from secretariat.members.rules import PartyKind
 from secretariat.members.transfer import cells, shapes
+from secretariat.members.transfer.consents import read_consents
 from secretariat.members.transfer.words import channel_of, country_of, kind_of, roles_of, state_of
 
 CONTACTS = 50
@@ -260,6 +261,7 @@ _SIMPLE = (
            Several.JOINED, read=cells.domains, is_added=True),
     _field("iban", N_("IBAN"), OTHER, "iban, compte bancaire, coordonnees bancaires, bank account, n iban",
            read=check_iban, shape=shapes.IBAN, write=formats.iban),
+    _field("consents", N_("Consents given and withdrawn"), OTHER, "", read=read_consents),
     _field("notes", N_("Notes"), OTHER,
            "notes, note, remarques, remarque, remark, remarks, observations, observation, commentaires, commentaire,"
            "info adh, infos, autres informations, informations complementaires, additional information, comments,"

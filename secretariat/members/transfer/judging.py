@@ -38,6 +38,7 @@ _TECHNICAL_TEXT = """
 _OURS, ELSE, _TECHNICAL = (frozenset(text.split()) for text in (_OURS_TEXT, _ELSE_TEXT, _TECHNICAL_TEXT))
 _MEMBER = frozenset(("id", "adh", "adherent", "client", "contact", "member", "membership", "membre", "personne",
                      "user"))  # fmt: skip
+_FIRMS = frozenset(("association", "entreprise", "organisation", "organisme", "societe", "structure"))
 _MEMBERSHIP = _MEMBER | {"adhesion"}
 _PAYERS = frozenset(("acheteur", "buyer", "payer", "payeur"))
 ROLES = frozenset(word for person in PEOPLE for word in person.split()) - _OURS - LITTLE - ELSE
@@ -147,6 +148,8 @@ def _claims(part: Sequence[str], whole: Sequence[str], values: Sequence[str]) ->
             continue  # of a club
         owner = _owner(rest, key)
         if key == NAME and named == ["nom"]:
+            if _FIRMS & set(whole):
+                continue  # « Nom de votre entreprise » is never a family's
             yield Claim(NAME, BARE if not owner else UNPROVEN, owner | beside)
         elif not owner:
             yield Claim(key, FIRM + (8 if _WHOSE.issuperset(named) else -len(named)), frozenset(beside))

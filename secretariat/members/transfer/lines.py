@@ -28,7 +28,7 @@ from secretariat.members.transfer.fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA, 
 from secretariat.members.transfer.headers import by_header, folded
 from secretariat.members.transfer.mapping import Mapping, column_title
 from secretariat.members.transfer.sections import Sections
-from secretariat.members.transfer.words import state_remarked
+from secretariat.members.transfer.words import STANDINGS, state_under
 
 REPORT_EVERY = 500
 _NO_DATES = frozenset((
@@ -37,8 +37,13 @@ _NO_DATES = frozenset((
 _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
 _MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »
 _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
+_OF_YEARS = 1905  # what a spreadsheet makes of « 2013 » in a column of dates
 _IDEM = ("idem", "Idem", "IDEM", '"', "〃")
-_NOTHING = ("-", "--", "---", "–", "—", "/", ".", "?", "??", "???", "n/a", "néant", "aucun", "aucune", "sans objet")
+_NOTHING = (
+    "-", "--", "---", "–", "—", "/", ".", "?", "??", "???", "n/a", "néant", "aucun", "aucune", "sans objet",
+    "à définir", "à compléter",
+)  # fmt: skip
+_OF_ITS_OWN = frozenset(("number", *(key for key in BY_KEY if BY_KEY[key].group is ADDRESS)))
 _NOT_MEANT = frozenset((*_IDEM, *(write(word) for word in _NOTHING for write in (str, str.upper, str.capitalize))))
 
 
@@ -69,9 +74,12 @@ class LineReader:
             at = mapping.keys.index("name")
             called = [row.cells[at] for row in table.rows[:SAMPLE] if row.cells[at]]
             self._shape = replace(self._shape, is_mixed=are_mixed(called, folded(table.headers[at])))
+        is_of_firms = "name" in keys and "function" in keys and not _OF_ITS_OWN.isdisjoint(keys)
+        self._firm = mapping.keys.index("name") if is_of_firms else None
         # « Statut » that says now which member, now how it stands, is no column of states as a whole.
-        self._standings = [at for at, key in enumerate(mapping.keys) if key in ("category", KEPT_AS_EXTRA)
-                           and folded(table.headers[at]) in ("statut", "etat", "situation")]  # fmt: skip
+        titles = [(at, table.headers[at]) for at, key in enumerate(mapping.keys) if key in ("category", KEPT_AS_EXTRA)]
+        self._standings = [at for at, title in titles if state_under(title, "oui")]
+        self._standings += [at for at, title in titles if folded(title) in STANDINGS]
 
     def read(self, progress: Progress | None = None) -> Iterator[Draft]:
         """Each line in turn. Raises ``Cancelled``."""
@@ -84,6 +92,8 @@ class LineReader:
             if not _NOT_MEANT.isdisjoint(chain.from_iterable(row.cells for row in block)):
                 for at, row in enumerate(block):
                     block[at] = Row(row.line, self._as_above(row.cells, block[at - 1].cells if at else above))
+            if self._firm is not None:
+                block = list(self._under_firms(block, above))
             above = block[-1].cells
             drafts = self._block(block) if self._is_straight else (self._line(line, cells) for line, cells in block)
             for draft, (line, cells) in zip(drafts, block, strict=True):
@@ -97,13 +107,24 @@ class LineReader:
                 place(draft, cells)
                 yield draft
 
+    def _under_firms(self, rows: Sequence[Row], above: tuple[str, ...]) -> Iterator[Row]:
+        """A firm is written once: who has a function below it, and neither number nor place, is of it too."""
+        at, keys = self._firm or 0, self._mapping.keys
+        for line, cells in rows:
+            told = {key for key, cell in zip(keys, cells, strict=True) if cell}
+            is_employed = {"last_name", "function"} <= told and not told & _OF_ITS_OWN
+            is_below = is_employed and above and above[at] and not cells[at]
+            above = (*cells[:at], above[at], *cells[at + 1 :]) if is_below else cells
+            yield Row(line, above)
+
     def _stand(self, draft: Draft, at: int, cell: str) -> None:
-        if (state := state_remarked(cell)) is None:
+        title = self._table.headers[at]
+        if (state := state_under(title, cell)) is None:
             return
         if self._mapping.keys[at] == "category":
             draft.values.pop("category", None)
         if said := draft.come_in_as(state):
-            draft.tell(_("“{remark}”: a new member comes in as “{state}”.", remark=cell, state=said))
+            draft.tell(_("“{remark}”: a new member comes in as “{state}”.", remark=f"{title} {cell}", state=said))
 
     def _as_above(self, cells: tuple[str, ...], above: tuple[str, ...]) -> tuple[str, ...]:
         """« idem » is what stands above; said of a street, of the rest of the address too. « - » is nothing."""
@@ -271,7 +292,11 @@ class LineReader:
             return None
         if _YEAR.fullmatch(cell):
             raise WrongDate(N_("“{text}” is a year, not a date: type for example 05/11/2026."), text=cell)
-        return parse_date(cell, tense, self._today, is_whole=True)
+        day = parse_date(cell, tense, self._today, is_whole=True)
+        if day.year == _OF_YEARS and tense is Tense.ENTRY:
+            year = str((day - date(1899, 12, 30)).days)
+            raise WrongDate(N_("“{text}” is a year, not a date: type for example 05/11/2026."), text=year)
+        return day
 
 
 def _is_on_its_own(values: dict[str, Any]) -> bool:

@@ -13,7 +13,7 @@ from secretariat.members.reads import present_memberships
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import PartyKind, State
 from secretariat.members.transfer.drafts import Draft
-from secretariat.members.transfer.recognising import Known
+from secretariat.members.transfer.recognising import Known, mark_of, merged_before
 from secretariat.members.transfer.repeats import Doubt, Matches, line_twin
 from secretariat.store.journal import journal_change, journal_entry, unpack
 
@@ -22,14 +22,17 @@ _WHOLE_FROM = 0.8  # of the active members: a list that names fewer is of some o
 
 
 def doubt_deleted(session: Session, drafts: Sequence[Draft], found: Matches, *, was_imported: bool) -> None:
-    """Nobody whom somebody deleted comes back unasked, nor who stood in this very file and is no member."""
+    """Nobody whom somebody deleted or left out comes back unasked, nor who stood in this very file and is no member."""
     deleted = _deleted_names(session)
-    for index in found.open(drafts) if was_imported or deleted else ():
+    left_out = {mark for mark, party_id in merged_before(session).items() if not party_id}
+    for index in found.open(drafts) if was_imported or deleted or left_out else ():
         draft = drafts[index]
         if was_imported:
             reason = _("This line was in the file when it was imported before: it was left out then, or deleted since.")
         elif draft.match_key in deleted:
             reason = _("A member called “{name}” was deleted here.", name=draft.name)
+        elif left_out and mark_of(draft) in left_out:
+            reason = _("This line was left out of an earlier list.")
         else:
             continue
         found.doubts[index] = Doubt(twin=line_twin(draft, 100), reason=reason, is_repeat=True)

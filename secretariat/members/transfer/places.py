@@ -18,6 +18,7 @@ _POSTCODE_AND_CITY = re.compile(r"(\d{5})\s+(\D.*)")
 _ABROAD = re.compile(r"(?:[A-Z]{1,2}-)?(\d{4})\s+(\D.*)")
 _MARKED = re.compile(r"([A-Z]{1,2}) ?- ?(\d{4,5})")  # « CH-1003 »
 _MARKS = {"B": "BE", "BE": "BE", "CH": "CH", "D": "DE", "DE": "DE", "E": "ES", "I": "IT", "L": "LU", "LU": "LU"}
+_NEIGHBOURS = {"bruxelles": "BE", "liege": "BE", "namur": "BE", "geneve": "CH", "lausanne": "CH", "luxembourg": "LU"}
 _IN_COUNTRY = re.compile(r"(.{1,60}?) ?[(,]\s*([^(),]+)\)?")
 _TWO_ADDRESSES = re.compile(
     r"(.{0,200}?\b(\d{5}) (\D{1,60}?))(?: ?[/;|(] ?| ou | et | - |,? (?=\d))(.*\b\d{5}\b.*?)\)?", re.DOTALL
@@ -46,7 +47,7 @@ def settle(draft: Draft, prefix: str, territory: Territory, *, splits: bool = Fa
         values.setdefault(f"{prefix}country", _MARKS[marked[1]])
     country = values.get(f"{prefix}country", "")
     if len(postcode) == 4 and not country and not is_among(city, communes(f"0{postcode}")):
-        country = _reached_in(values)
+        country = _reached_in(values) or _NEIGHBOURS.get(fold(city), "")
     if country not in FRENCH:
         values[f"{prefix}country"] = country
     if not postcode or country not in FRENCH:

@@ -17,6 +17,7 @@ from secretariat.members.reads import present_memberships
 from secretariat.members.records import ImportMapping, Membership, Party
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.extra import former_names
+from secretariat.members.rules.facts import REGISTER, telling
 from secretariat.members.transfer.assembly import MOBILES, REACHED
 from secretariat.members.transfer.current import Corrections
 from secretariat.members.transfer.drafts import Draft
@@ -96,7 +97,14 @@ def recognise(
         for index in [index for index in signs if signs[index][rank] in lookup]:
             sign = signs[index][rank] or ()
             only = _only([each for each in lookup[sign] if each.id not in taken], sign, drafts[index].values)
-            if only is not None:
+            namesakes = lookup.get(("name", drafts[index].match_key), ()) if sign[0] == "register" else ()
+            if only is not None and namesakes and all(each.id != only.id for each in namesakes):
+                reason = _("The name is that of one member, the SIRET or RIDET that of “{name}”.", name=only.name)
+                found.doubts[index] = Doubt(twin=member_twin(namesakes[0], 90), reason=reason, is_repeat=True)
+                for fact in telling(REGISTER):  # whoever the line is, it takes nobody else's
+                    drafts[index].values.pop(fact, None)
+                del signs[index]
+            elif only is not None:
                 found.known[index] = only.id
                 taken.add(only.id)
                 del signs[index]
@@ -147,13 +155,13 @@ def _only(rows: Sequence[Known], key: tuple[Any, ...], values: Mapping[str, Any]
     sign, is_alone = key[0], len(key) == 2
     is_own = sign in ("email", "born_on") or (sign == "phone" and key[1].startswith(MOBILES))
 
-    def telling(row: Known) -> Sequence[str]:
+    def tells(row: Known) -> Sequence[str]:
         if is_alone:  # how a contact is reached tells nothing of the firm
             return [each for each in TELLING_ANYWHERE if each not in REACHED or not values.get("contacts")]
         return ("born_on",) if is_own else TELLING[row.kind]
 
     if sign not in ("number", "register"):
-        rows = [row for row in rows if not conflict(values, row._asdict(), telling(row), by_register=not is_own)]
+        rows = [row for row in rows if not conflict(values, row._asdict(), tells(row), by_register=not is_own)]
     rows = [row for row in rows if row.siret and row.siret[:9] == values.get("siren")] or rows
     others = [row for row in rows if row.id != rows[0].id]
     is_open = any(is_alone or conflict(rows[0]._asdict(), row._asdict(), TELLING_ANYWHERE) for row in others)

@@ -11,7 +11,7 @@ from typing import Any
 
 from secretariat.base.geography import is_among
 from secretariat.base.i18n import _
-from secretariat.base.text import bare_folded, fold, is_same_name
+from secretariat.base.text import bare_folded, fold, is_same_name, words
 from secretariat.members.commands import NewContact
 from secretariat.members.rules import PartyKind, Role
 from secretariat.members.rules.facts import OWN, PLACE, REGISTER, telling
@@ -76,7 +76,7 @@ def find_repeats(drafts: Sequence[Draft], found: Matches) -> None:
                     _fold_into(first, draft)
                 found.folded.add(index)
                 break
-            if not conflict(draft.values, first.values, TELLING_ANYWHERE):
+            if not conflict(draft.values, first.values, TELLING_ANYWHERE) and not _live_apart(draft, first):
                 reason = _("This line repeats line {line}.", line=first.line)
                 found.doubts[index] = Doubt(twin=line_twin(first, 100), reason=reason, is_repeat=True)
                 found.repeated[index] = other
@@ -86,6 +86,12 @@ def find_repeats(drafts: Sequence[Draft], found: Matches) -> None:
             if same and draft.kind is PartyKind.ORGANISATION and not _is_placed(draft):
                 found.namesakes[index] = same[0]
             same.append(index)
+
+
+def _live_apart(draft: Draft, first: Draft) -> bool:
+    """Whether two people of one name have two streets, not two ways of writing one."""
+    one, other = (set(words(each.values.get("street", ""))) for each in (draft, first))
+    return draft.kind is PartyKind.PERSON and bool(one and other) and len(one & other) * 2 < min(len(one), len(other))
 
 
 def _is_placed(draft: Draft) -> bool:

@@ -203,11 +203,15 @@ class ImportReport:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImportMembers:
-    """Import the lines of a source; ``choices`` decides doubtful lines by their line number."""
+    """Import the lines of a source; ``choices`` decides doubtful lines by their line number.
+
+    The others are new members if it ``takes_doubtful`` ones, unless they repeat something.
+    """
 
     source: Source
     mapping: Mapping
     choices: Dictionary[int, Choice] = field(default_factory=dict)
+    takes_doubtful: bool = True
 
 
 class LazyLines(Sequence[ImportLine]):

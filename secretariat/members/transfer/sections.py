@@ -26,6 +26,7 @@ _TOTAL = re.compile(
     r"|\(?suite\)?|(?:page|departement|section|secteur|annee|exercice|saison)s? [\d /-]*\d"
     r"|\d+ (?:tota(?:l|ux)|nombre|nbre|nb)\b.*|sous[ -]?tota(?:l|ux)\b.*|(?:reste|solde|montant) (?:a|du|total)\b.*"
 )
+_FOOT = re.compile(r"fait a .*\d|(?:mise?|mettre) a jour\b|(?:edite|imprime|arrete)e? (?:le|au) |.+ page [\d/]+$")
 _OF_ITSELF = telling(REGISTER, PLACE)
 _TELLS_WHO = ("contacts", *telling(REGISTER, ANSWERS, PLACE))
 _LONGEST_TITLE = 40
@@ -55,7 +56,9 @@ class Sections:
         self._above: Draft | None = None  # the organisation that a line without a name may belong to
         self._lone: Draft | None = None  # the line before, when one word stood alone on it
         self._is_below = False  # what stands alone under a total is a remark
-        self._title, self._other_list = "", 0
+        # A sheet of former members is a section of them.
+        said = (words for words in (table.sheet, table.title) if state_remarked(words))
+        self._title, self._other_list = next(said, ""), 0
 
     def place(self, draft: Draft, cells: Sequence[str]) -> None:
         """Tell what the next line is, by what stands above it."""
@@ -75,6 +78,9 @@ class Sections:
             )
         elif draft.line in self._members:
             pass
+        elif _FOOT.match(fold(next(filter(None, cells), ""))):
+            draft.reasons, draft.warnings = (_("This line is a remark, not a member."),), ()
+            draft.done, draft.may_be_member = _("Title or total"), bool(draft.name)
         elif draft.name and (is_total or self._is_title(draft)):
             self._refuse(draft, draft.name, is_title=not is_total)
         elif not draft.name and (alone := self._alone(cells)):

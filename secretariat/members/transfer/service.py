@@ -88,11 +88,12 @@ class ImportsService:
         mapping: Mapping | None = None,
         choices: Dictionary[int, Choice] | None = None,
         progress: Progress | None = None,
+        takes_doubtful: bool = True,
     ) -> ImportReport:
         """What each line would do; nothing is written. Raises ``Cancelled``, ``NothingToRead``."""
         with self._store.read() as unit:
             mapping = mapping or source.mapping
-            work = Work(unit, self._today(unit), source, mapping, choices or {}, progress, self._dues)
+            work = Work(unit, self._today(unit), source, mapping, choices or {}, progress, self._dues, takes_doubtful)
             return work.report(is_written=False)
 
     @collector_paused()
@@ -101,9 +102,12 @@ class ImportsService:
         progress = progress or Progress()
         with self._store.write(N_("Members imported from “{file}”"), file=command.source.file_name) as unit:
             today = self._today(unit)
-            work = Work(unit, today, command.source, command.mapping, command.choices, progress, self._dues)
+            work = Work(
+                unit, today, command.source, command.mapping, command.choices, progress, self._dues,
+                command.takes_doubtful,
+            )  # fmt: skip
             report = work.report(is_written=True)
-            if report.to_create or report.to_change or work.merged:
+            if report.to_create or report.to_change or any(work.merged.values()):
                 work.write(unit)
                 _remember(unit, command, work)
                 _label(unit, report, work.payments)
@@ -119,15 +123,16 @@ class ImportsService:
         progress: Progress | None = None,
         sheet: str | None = None,
         records_dues: bool | None = None,
+        takes_doubtful: bool = True,
     ) -> ImportReport:
-        """Read a file and import it, or only say what it would do; doubtful lines are taken as new members."""
+        """Read a file and import it, or only say what it would do; doubtful lines are new members, or left out."""
         source = self.read_source(path, sheet=sheet, progress=progress)
         mapping = mappings.overridden(source.table, source.mapping, mapping_overrides or {})
         if records_dues is not None:
             mapping = replace(mapping, records_dues=records_dues)
         if dry_run:
-            return self.prepare(source, mapping, progress=progress)
-        return self.run(ImportMembers(source=source, mapping=mapping), progress)
+            return self.prepare(source, mapping, None, progress, takes_doubtful=takes_doubtful)
+        return self.run(ImportMembers(source=source, mapping=mapping, takes_doubtful=takes_doubtful), progress)
 
     def _today(self, unit: ReadUnit) -> date:
         return self._store.clock.today(time_zone(unit.session))

@@ -19,7 +19,7 @@ def _like(pattern: str) -> Shape:
 
 
 EMAIL = _like(r".*[^@\s]@[^@\s]+\.\w+.*")
-PHONE = _like(r"(?:\+|00?[1-9]|\()[\d .\-()/\u00a0]{7,18}.*")
+PHONE = _like(r"(?:\+|00?[1-9]|\()[\d .\-()/\u00a0]{7,18}.*|[1-9]\d{8}")  # a spreadsheet ate the zero
 POSTCODE = _like(r"\d{4,5}|[A-Z]{1,2}-?\d[\w -]{2,6}")
 SIRET = _like(r"(?:\d\s?){13,14}")
 RIDET = _like(r"\d[\d\s.]{5,14}")

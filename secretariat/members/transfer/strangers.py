@@ -56,14 +56,14 @@ def nameless(table: Table) -> NothingToRead:
 
 
 def drop_ranks(drafts: Sequence[Draft], known: Sequence[Known]) -> str:
-    """Take its numbers from a list that only counts its lines, and has members under those of others; what is said."""
+    """Take its numbers from a list that only counts its lines, and whose people bear those of others; what is said."""
     lines = [draft for draft in drafts if draft.values.get("number") and not draft.reasons] if known else []
     numbers = [plain_number(draft.values["number"]) for draft in lines]
     if any(number != str(rank) for rank, number in enumerate(dict.fromkeys(numbers), start=1)):
         return ""
-    holders, names = {plain_number(row.number): row.folded_name for row in known}, {row.folded_name for row in known}
+    holders = {plain_number(row.number): row.folded_name for row in known}
     named = ((number, draft.match_key) for number, draft in zip(numbers, lines, strict=True))
-    if sum(name in names and holders.get(number, name) != name for number, name in named) < _SHIFTED:
+    if sum(holders.get(number, name) != name for number, name in named) < _SHIFTED:
         return ""
     for draft in lines:
         del draft.values["number"]

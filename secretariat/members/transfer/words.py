@@ -20,7 +20,7 @@ from secretariat.members.rules import (
     State,
 )
 
-_OWING = re.compile(r"impaye|\b(?:non|pas) (?:paye|regle|a jour)|relanc|retard|\ba (?:payer|regler)")
+_OWING = re.compile(r"impaye|\b(?:non|pas|pas encore) (?:paye|regle|a jour)|relanc|retard|\ba (?:payer|regler)")
 _REMARKED = (
     (re.compile(r"\bdecede"), State.DECEASED),
     (re.compile(r"\bradie"), State.STRUCK_OFF),
@@ -30,6 +30,10 @@ _REMARKED = (
     (re.compile(r"^candidat"), State.CANDIDATE),
     (re.compile(r"^prospect"), State.PROSPECT),
 )
+_ENDED_ON = re.compile(r"(?:decede|radie|exclu|demissionnaire|parti)\S{0,3}(?: le)?")
+STANDINGS = ("statut", "etat", "situation", "actif")
+"""The folded titles under which cells may say that somebody is gone, among other things."""
+
 W = TypeVar("W")
 _OF_MEMBER = re.compile(r"(?:membre|adh[ée]rente?)\s+", re.IGNORECASE)
 _COMPUTED = frozenset(("a regler", "en retard", "exempte", "non appele", "partiel"))
@@ -71,7 +75,8 @@ _CHANNELS = {
 }  # fmt: skip
 CANCELLED = frozenset(
     ("annule", "annulee", "cancelled", "canceled", "rembourse", "remboursee", "refunded", "refuse", "refusee",
-     "refused", "contestation", "conteste", "echoue", "abandonne", "en attente de paiement")
+     "refused", "contestation", "conteste", "echoue", "abandonne", "en attente de paiement",
+     "en attente", "pending")
 )  # fmt: skip
 
 _COUNTRIES = {"FRA": "FR", "BEL": "BE", "CHE": "CH", "LUX": "LU", "MCO": "MC", "NCL": "NC", "PYF": "PF", "DEU": "DE",
@@ -119,6 +124,15 @@ def is_of_debtors(title: str) -> bool:
 def state_remarked(text: str) -> State | None:
     """The state that a title or a remark speaks of: « ANCIENS MEMBRES », « décédé en mai »."""
     return next((state for said, state in _REMARKED if said.search(fold(text))), None)
+
+
+def state_under(title: str, cell: str) -> State | None:
+    """The state that a cell speaks of under « Statut », under « Actif », or under « Décédé le »."""
+    called, said = fold(title), fold(cell)
+    is_no = said in ("non", "n", "0", "faux", "no")
+    if called in STANDINGS:
+        return State.RESIGNED if is_no and called == "actif" else state_remarked(cell)
+    return state_remarked(title) if said and not is_no and _ENDED_ON.fullmatch(called) else None
 
 
 def country_of(text: str) -> str:

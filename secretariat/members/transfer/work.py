@@ -71,8 +71,9 @@ class Work:
         choices: Dictionary[int, Choice],
         progress: Progress | None,
         dues: DuesReader,
+        takes_doubtful: bool,
     ) -> None:
-        self._today = today
+        self._today, self._takes_doubtful = today, takes_doubtful and not source.was_imported
         self._source, self._mapping, self._choices = source, mapping, choices
         self._progress = progress or Progress()
         self._territory = _territory(unit.session)
@@ -131,9 +132,10 @@ class Work:
 
     @property
     def merged(self) -> dict[str, int]:
-        """The members that the user said doubtful lines to be, by the marks of these lines."""
-        doubts = self._matches.doubts
-        return {mark_of(self._drafts[index]): party_id for index, party_id in self._members.items() if index in doubts}
+        """The members that the user said doubtful lines to be, by the marks of these lines; 0 for those left out."""
+        said = {at: 0 for at in (range(len(self._drafts)) if self._choices else ()) if self._is_left_out(at)}
+        said |= {at: party_id for at, party_id in self._members.items() if at in self._matches.doubts}
+        return {mark_of(self._drafts[at]): party_id for at, party_id in said.items() if at not in self._matches.known}
 
     def _read(self, reader: LineReader, fields: Sequence[ExtraField]) -> Iterator[Draft]:
         """The lines; columns that are called like a field of the association's own are read as that field does."""
@@ -172,7 +174,7 @@ class Work:
             return Choice.SKIP if self._is_left_out(index) else Choice.CREATE
         chosen = self._choices.get(self._drafts[index].line)
         if chosen is None:
-            chosen = Choice.SKIP if doubt.is_repeat or self._source.was_imported else Choice.CREATE
+            chosen = Choice.SKIP if doubt.is_repeat or not self._takes_doubtful else Choice.CREATE
         if chosen is Choice.MERGE and doubt.twin.party_id is None:
             return Choice.SKIP
         return chosen

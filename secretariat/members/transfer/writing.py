@@ -18,6 +18,7 @@ from secretariat.base.progress import Progress
 from secretariat.base.text import bare, fold, group_key
 from secretariat.members.changes.editing import edit_party, present_membership, set_headcount, set_roles
 from secretariat.members.changes.insertion import DEFAULTS, insert_lines, numbered
+from secretariat.members.changes.names import call
 from secretariat.members.changes.persons import contact_row, known_persons, person_key, person_row
 from secretariat.members.changes.states import move_state
 from secretariat.members.commands import EditMember, NewAddress, NewContact
@@ -171,6 +172,7 @@ def apply(unit: WriteUnit, change: Change, groups: Groups, territory: Territory,
                 set_roles(unit, contact_record, value, today)
             else:
                 setattr(contact_record if hasattr(Contact, key) else person, key, value)
+        call(person)
         unit.session.flush()
 
 

@@ -79,7 +79,7 @@ def _group(row: LineRow) -> tuple[int, str]:
     if _chip(line) == LineStatus.REFUSED:
         return 1, _("To correct in the list")
     is_named = line.may_be_member and bool(line.done)  # a title in capitals, or a firm of which nothing is known
-    if is_named or line.is_held or (line.warnings and line.status in (LineStatus.NEW, LineStatus.CHANGED)):
+    if is_named or line.is_held or (line.warnings and not line.done):
         return 2, _("To look at")
     if line.status is LineStatus.CHANGED:
         return 3, _("Changed")

@@ -249,7 +249,8 @@ class BackupsSection(Section):
             now=now,
         )
         if since := [said for at, said in found.latest.items() if backup.last is not None and at > backup.last[0]]:
-            text += "\n\n" + "\n• ".join([_("The last things done since:"), *since])
+            more = ["…"] if len(since) == len(found.latest) > 1 else []
+            text += "\n\n" + "\n• ".join([_("The last things done since:"), *since, *more])
             text += "\n\n" + _("Numbers of payments and members that were given since will be given again.")
         if self.context.ask(
             self,

@@ -41,11 +41,14 @@ class SittingActions(VoteActions):
         def done(answer: CheckedIn) -> None:
             live = page.live
             if live is not None and live.sheet.meeting.id == command.meeting_id:
+                before = live.moment
                 live.arrived(answer)
                 page.arrived()
                 givers = len(live.moment.givers_of(answer.party_id))
                 detail = _("{time}, {votes}", time=live.clock(answer.at),
                            votes=words.in_hand(live.moment, answer.party_id, givers))  # fmt: skip
+                entailed = words.arrival_entails(before, live.moment, answer.party_id)
+                detail = f"{detail}. {entailed}" if entailed else detail
                 page.presence.door.say("ok", answer.person or answer.name, detail, undoes=page.heard)
 
         def refused(refusal: Refusal) -> None:

@@ -173,7 +173,7 @@ class ElectionView(QWidget):
         self.strip.add_action(self.end)
         self.strip.add_action(self.main)
         self.strip.add_action(KeyCap(pgettext("key", "Enter")))
-        self.voters = VotersCard()
+        self.voters, self._votes = VotersCard(), 0
         self.voters.hide()
         self.voters.marked.connect(self._mark)
         self.setLayout(column(self.card, self._totals, self.candidates, self.strip, self.voters, spacing=12))
@@ -226,6 +226,7 @@ class ElectionView(QWidget):
         for field in (self.ballots, self.blank, self.null, *self._fields.values()):
             field.setReadOnly(round_ is None)
         self._totals.setVisible(shown is not None)
+        self._votes = sum(each.votes for each in voters)  # with those who voted and left
         self.voters.show_voters(
             voters,
             VoteMethod.SECRET,
@@ -362,7 +363,7 @@ class ElectionView(QWidget):
                 self.ballots.number,
                 expressed,
                 [field.number for field in self._fields.values()],
-                present=live.moment.votes,
+                present=max(live.moment.votes, self._votes),
                 marked=round_.voted_votes,
                 preview=self._preview,
             )

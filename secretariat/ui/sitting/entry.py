@@ -55,10 +55,10 @@ class VoteEntry:
         self.counts, self.is_changed = {(each.college, each.counted_as): each.tally for each in counts}, True
 
     def follow(self, moment: Moment) -> None:
-        """Take over who is there now."""
-        early = {row.party_id: row.way for row in self.sheet.voters if row.way in ADVANCE}
+        """Take over who is there now; who has voted stays a voter."""
+        voted = {row.party_id: row.way for row in self.sheet.voters if row.party_id in self.sheet.cast}
         recused = [row.party_id for row in self.sheet.resolution.recused]
-        self.voters = electorate_of(moment, recused, early, self._advance_prevails)
+        self.voters = electorate_of(moment, recused, voted, self._advance_prevails)
 
     @property
     def is_by_place(self) -> bool:

@@ -272,7 +272,8 @@ class SittingPage(Page, TakesScans):
 
     def next_point(self) -> Point | None:
         at = next((at for at, each in enumerate(self.points) if each.key == self.current), -1)
-        return next((each for each in self.points[at + 1 :] if not each.is_done), None)
+        passed_over = (each for each in self.points[: max(at, 0)] if not each.is_talk)
+        return next((each for each in (*self.points[at + 1 :], *passed_over) if not each.is_done), None)
 
     def _following(self) -> str:
         following = self.next_point()

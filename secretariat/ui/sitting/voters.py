@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 
 from PySide6.QtCore import Signal
@@ -78,6 +79,9 @@ class VotersCard(Card):
             self._rows = ()
             return
         self._rows = tuple(rows)
+        self._held: Counter[int | None] = Counter()  # the votes that each puts into the box for others
+        for each in () if self.is_calling else rows:
+            self._held[each.holder_id] += each.votes
         if not self.is_calling:
             # One who votes for others puts all the ballots in: the represented have no line of their own.
             self._rows = tuple(each for each in rows if each.way is not CountedAs.PROXY and each.way not in ADVANCE)
@@ -136,7 +140,7 @@ class VotersCard(Card):
             part
             for part in (
                 voter.representative,
-                votes_text(voter.votes),
+                votes_text(voter.votes + self._held[voter.party_id]),
                 _("represented by {name}", name=voter.holder) if voter.holder else "",
             )
             if part

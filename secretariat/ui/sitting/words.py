@@ -5,6 +5,7 @@ from __future__ import annotations
 from secretariat.association.rules import MajorityBase
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.meetings.phrases import votes_text
+from secretariat.meetings.proxies.rules import ProxyStanding
 from secretariat.meetings.sitting.rows import MovementRow
 from secretariat.meetings.sitting.rules import Mode, Moment, MovementKind, QuorumNow
 from secretariat.meetings.voting.rules.figures import Figures
@@ -188,3 +189,15 @@ def missing_text(quorum: QuorumNow) -> str:
     if quorum.threshold is None:
         return ""
     return _("{counted} of the {threshold} required.", counted=quorum.counted, threshold=quorum.threshold)
+
+
+def arrival_entails(before: Moment, now: Moment, party_id: int) -> str:
+    """What an arrival does to pouvoirs, of which somebody is to be told; mostly nothing."""
+    if (holder := now.electors.get(before.represented.get(party_id, 0))) is not None:
+        votes = votes_text(now.votes_of(holder.party_id))
+        return _("The proxy that was given falls: {name} has {votes} now.", name=holder.name, votes=votes)
+    if any(each.holder_id == party_id and each.standing is ProxyStanding.LAPSED for each in now.judged):
+        return _(
+            "The proxies held before leaving have lapsed. If your statutes give them back, say so in the settings."
+        )
+    return ""

@@ -34,7 +34,7 @@ from secretariat.meetings.voting.rules.colleges import decide_by_college
 from secretariat.meetings.voting.rules.electorate import ADVANCE, Electorate, electorate_of
 from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures, college_decision, decision_of
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally, decide, fraction_of
-from secretariat.meetings.voting.rules.words import Choice, CountedAs
+from secretariat.meetings.voting.rules.words import Choice, CountedAs, VoteMethod
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
 
@@ -187,7 +187,10 @@ def counts(session: Session, resolution_id: int) -> tuple[Counted, ...]:
 def electorate(
     session: Session, meeting: Meeting, moment: Moment, *, resolution_id: int | None = None, round_id: int | None = None
 ) -> Electorate:
-    """The voters of one vote at a moment: who steps aside is out, who voted has voted."""
+    """The voters of one vote at a moment: who steps aside is out, who voted has voted.
+
+    Where nobody ticks who puts a secret ballot into the box, whoever was there when it opened may have done so.
+    """
     marks = ballot_marks(session, resolution_id=resolution_id, round_id=round_id)
     cast = {party_id: mark.counted_as for party_id, mark in marks.items()}
     recused: frozenset[int] = frozenset()
@@ -196,7 +199,21 @@ def electorate(
         cast |= {party_id: vote.counted_as for party_id, vote in named.items()}
         recused = frozenset(row.party_id for row in recusal_rows(session, resolution_id))
     prevails = meeting_reads.statutes_of(session, meeting).advance_vote_prevails
+    opened_at = _box_opened_at(session, resolution_id, round_id)
+    if opened_at is not None and opened_at < moment.at and all(way in ADVANCE for way in cast.values()):
+        then = sitting_reads.sitting_sheet(session, meeting, now=opened_at, today=meeting.held_on).moment(opened_at)
+        now = electorate_of(moment, recused, cast, prevails).ways
+        gone = {each: way for each, way in electorate_of(then, recused, cast, prevails).ways.items() if each not in now}
+        cast |= gone
     return electorate_of(moment, recused, cast, prevails)
+
+
+def _box_opened_at(session: Session, resolution_id: int | None, round_id: int | None) -> datetime | None:
+    """When ballots began to go into a box; never for any other way of voting."""
+    if resolution_id is None:
+        return session.get_one(ElectionRound, round_id).opened_at
+    resolution = session.get_one(Resolution, resolution_id)
+    return resolution.opened_at if resolution.method in (VoteMethod.SECRET, VoteMethod.PAPER) else None
 
 
 def college_weights(session: Session, meeting: Meeting) -> dict[str, Fraction]:

@@ -70,6 +70,7 @@ def vote_sheet(
         votes_present=voters.votes,
         colleges=colleges,
         voters=voter_rows(voters, named, marks, is_sealed=is_sealed),
+        cast=voters.cast,
         counts=counted,
         tally=tally,
         voted_votes=voted,

@@ -25,6 +25,8 @@ class Electorate:
     ways: Mapping[int, CountedAs]
     holders: Mapping[int, int]
     roll_votes: int
+    cast: frozenset[int] = frozenset()
+    """Those who stay voters if they leave."""
 
     @property
     def votes(self) -> int:
@@ -83,5 +85,6 @@ def electorate_of(
         electors=moment.electors,
         ways=ways,
         holders=holders,
+        cast=frozenset(voted),
         roll_votes=sum(each.votes for party_id, each in moment.electors.items() if party_id not in recused),
     )

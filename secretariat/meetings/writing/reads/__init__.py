@@ -98,7 +98,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         has_failed=has_failed,
         notes=tuple(note.text for note in sheet.notes if places[note.id] is None and note.text),
         items=items,
-        loose=_loose(votes),
+        loose=_loose(votes, tuple(note.text for note in sheet.notes if places[note.id] == 0 and note.text)),
         pauses=tuple(
             PauseFact(from_at=timeline.local(each.from_at), to_at=timeline.local(each.to_at) if each.to_at else None)
             for each in sheet.pauses
@@ -115,12 +115,12 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
     )
 
 
-def _loose(votes: Votes) -> ItemFact | None:
+def _loose(votes: Votes, notes: tuple[str, ...]) -> ItemFact | None:
     """Resolutions and elections outside the agenda, after its items."""
     resolutions, elections = votes.resolutions_of(None), votes.elections_of(None)
     if not resolutions and not elections:
         return None
-    return ItemFact(number=0, title=votes.loose_title(), resolutions=resolutions, elections=elections)
+    return ItemFact(number=0, title=votes.loose_title(), notes=notes, resolutions=resolutions, elections=elections)
 
 
 def _quorum(sheet: SittingSheet, opening: Moment | None, attended: Iterable[Attendance]) -> QuorumFact | None:

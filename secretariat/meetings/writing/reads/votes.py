@@ -127,8 +127,12 @@ class Votes:
             self._by_item.setdefault(each.agenda_item_id, []).append(each)
 
     def item_at(self, at: datetime) -> int | None:
-        """The item that was voted last at an instant."""
-        return next((item for when, item in reversed(self._course) if when <= at), None)
+        """The item that was voted last at an instant; 0 just before or behind a vote outside the agenda."""
+        before = [item for when, item in self._course if when <= at]
+        if not before:
+            return None
+        following = [item for when, item in self._course if when > at]
+        return 0 if None in (before[-1], *following[:1]) else before[-1]
 
     def resolutions_of(self, agenda_item_id: int | None) -> tuple[ResolutionFact, ...]:
         return tuple(self._resolutions[each.id] for each in self._by_item.get(agenda_item_id, ()))

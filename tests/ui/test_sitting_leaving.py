@@ -1,0 +1,65 @@
+"""People leave as soon as they have voted, and step out to telephone: no true vote is lost or refused for it."""
+
+from __future__ import annotations
+
+import pytest
+
+from secretariat.meetings.sitting.commands import CheckOut
+from secretariat.meetings.sitting.rules import Mode
+from secretariat.meetings.voting.commands import MarkVoted, RecordNamedVotes
+from secretariat.meetings.voting.rules.words import Choice, ResolutionState, VoteMethod
+from tests.services.board_sample import at
+from tests.services.voting_sample import Room, called, set_rule
+from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
+
+
+def leave(held: Held, minute: int, party_id: int, holder_id: int | None = None) -> None:  # noqa: F811
+    held.clock.instant = at(15, minute)
+    held.app.sitting.check_out(CheckOut(meeting_id=held.meeting, party_id=party_id, holder_id=holder_id))
+    held.settle()
+
+
+@pytest.mark.parametrize("how", ["by name", "ticked", "nobody ticks"])
+def test_who_voted_and_left_stays_in_the_count(held: Held, how: str) -> None:  # noqa: F811
+    open_sitting(held)
+    voting, people = held.app.voting, list(held.people.values())[:17]
+    room = Room(app=held.app, meeting=held.meeting, people=held.people,
+                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    called(room, VoteMethod.ROLL_CALL if how == "by name" else VoteMethod.SECRET)
+    if how == "by name":
+        choices = dict.fromkeys(people, Choice.FOR)
+        voting.record_named_votes(RecordNamedVotes(resolution_id=room.resolution, choices=choices))
+    else:
+        room.vote(12, 5)
+    if how == "ticked":
+        voting.mark_voted(MarkVoted(resolution_id=room.resolution, party_ids=tuple(people)))
+    leave(held, 5, people[-1])
+    assert held.page.vote.entry is not None
+    outlook = held.page.vote.entry.outlook()
+    assert (outlook.present, outlook.obstacle) == (17, "")
+    assert voting.proclaim(room.resolution).votes_present == 17
+    assert held.states()[0] is ResolutionState.ADOPTED
+
+
+@pytest.mark.parametrize(
+    ("rule", "back", "come"), [("suspend", "1 pouvoir", "n’a plus que 1 voix"), ("lapse", "sont caducs", "1 voix")]
+)
+def test_the_door_says_what_an_arrival_does_to_pouvoirs(held: Held, rule: str, back: str, come: str) -> None:  # noqa: F811
+    set_rule(held.app, "holder_leaves", rule)
+    open_sitting(held)
+    giver, holder = list(held.people.values())[2:4]
+    leave(held, 5, giver, holder)
+    leave(held, 10, holder)
+    for minute, party_id, told in ((15, holder, back), (20, giver, come)):
+        held.clock.instant = at(15, minute)
+        held.page.actions_of.check_in(party_id, Mode.ROOM)
+        held.settle()
+        assert told in held.page.presence.door.said.detail.text().replace("\u00a0", " ")
+
+
+def test_after_the_last_point_comes_the_first_that_was_passed_over(held: Held) -> None:  # noqa: F811
+    """The window said that every point had been dealt with."""
+    open_sitting(held)
+    held.page.choose_point(held.page.points[-1].key)
+    held.settle()
+    assert held.page.next_point() is next(each for each in held.page.points if not each.is_talk)
