@@ -14,6 +14,7 @@ from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.i18n import language, set_language
 from secretariat.bodies.commands import SaveBody, SaveMandate
+from secretariat.bodies.records import Mandate
 from secretariat.bodies.rules import BodyKind
 from secretariat.events.commands import CreateEvent, EditEvent, PostponeEvent, Register
 from secretariat.meetings.proxies.commands import RecordProxy
@@ -21,6 +22,7 @@ from secretariat.meetings.rules import MeetingState
 from secretariat.members.commands import ChangeState
 from secretariat.members.rules import State
 from secretariat.store.changes import Changes
+from tests.services.board_sample import prepare_board
 from tests.services.meetings_sample import HELD_ON, Sample, assembly, prepare
 
 DINNER = date(2027, 6, 15)
@@ -148,3 +150,20 @@ def test_what_follows_for_others_is_told_with_the_action(scene: Scene, name: str
     assert plain == told
     scene.app.undo()
     assert said[-1].entailed == ()
+
+
+def test_who_leaves_the_board_and_keeps_an_office_is_named(app: Application) -> None:
+    """He had lost the election, and stood on the list for the prefecture."""
+    _meeting, people = prepare_board(app)
+    loser, winner = list(people.values())[:2]
+    bureau = app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU))
+    day = date(2027, 5, 3)
+    for mandate in app.bodies.mandates(app.bodies.bodies()[0].id, day):
+        if mandate.person_id == loser:
+            with app.store.write("Ends") as unit:
+                unit.get(Mandate, mandate.id).planned_end_on = day
+    app.bodies.save_mandate(SaveMandate(body_id=bureau, person_id=loser, starts_on=date(2026, 6, 1), title="Trésorier"))
+    heard: list[Changes] = []
+    app.changes.subscribe(heard.append)
+    app.bodies.save_mandate(SaveMandate(body_id=bureau, person_id=winner, starts_on=day))
+    assert "Trésorier" in " ".join(heard[-1].entailed)

@@ -24,9 +24,10 @@ from tests.ui.windows import preview_shown, settle
 # lower of the two), and the screen of 1366×768 at 150 %.
 LOOKS = [((1366, 688), "light"), ((1280, 640), "light"), ((911, 512), "light"), ((911, 512), "dark")]
 _FILE = (
-    "Raison sociale;CP;Commune;Courriel;Effectif\r\n"
-    "Épicerie d’essai;79000;Niort;e@essai.example;4\r\n"
-    ";16000;;;3\r\n"
+    "Raison sociale;CP;Commune;Courriel;Effectif;Payé;Licence\r\n"
+    "Épicerie d’essai;79000;Niort;e@essai.example;4;oui;A12\r\n"
+    "Épiceries d’essai;79000;Niort;;;non;\r\n"
+    ";16000;;;3;;\r\n"
 )
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeyEvent, QKeySequence, QShortcut
+from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QWidget
 
 from secretariat.base.i18n import _
@@ -16,7 +16,7 @@ from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.members.transfer.rows import STATUS_LABELS, Choice, ImportLine, ImportReport, LineStatus
 from secretariat.ui import theme
 from secretariat.ui.members.import_line import LinePanel
-from secretariat.ui.widgets.basics import KeyCap, button, column, label, line, row
+from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, label, line, row
 from secretariat.ui.widgets.chips import ChipBar
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.notices import ResultStrip
@@ -26,6 +26,7 @@ from secretariat.ui.widgets.rows_view import RowsView
 
 ALL = "all"
 _NAMED = 5
+_LOW = 600
 _NOBODY = "nobody"  # the chip of titles and totals
 _KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, figures need the shift key
 _TONES = {
@@ -114,7 +115,8 @@ def _kept_aside(report: ImportReport) -> str:
     """Which columns have no field, and where they are given one."""
     titles = [title for title, field in report.columns if field == BY_KEY[KEPT_AS_EXTRA].label]
     named = ", ".join(titles[:_NAMED]) + ("…" if len(titles) > _NAMED else "")
-    return _("Kept as other information: {columns}. “Columns” gives them a field.", columns=named) if titles else ""
+    said = _("Kept as other information: {columns} (to choose a field for them: “Columns”).", columns=named)
+    return said if titles else ""
 
 
 class ReviewStep(QWidget):
@@ -138,13 +140,16 @@ class ReviewStep(QWidget):
         self.model = RowsModel(_columns(), group=_group, parent=self)
         self.view = RowsView(self.model, row_height=46, name=_("Lines of the file"))
         self.panel = LinePanel()
-        right = ScrollColumn(self.panel)
+        self._aside = column(self.panel, spacing=10)
+        right = ScrollColumn(boxed(self._aside))
         right.setMinimumWidth(theme.current().px(260))
         right.setMaximumWidth(theme.current().px(376))
         self.question = DuesQuestion()
         self.question.answered.connect(self.dues_answered)
-        left = column(self.notes, self.chips, (framed(self.view), 1), self.question, spacing=10)
-        self.setLayout(row((left, 2), line(vertical=True), (right, 1), spacing=14, margins=(0, 8, 0, 0)))
+        self._left = column(self.chips, (framed(self.view), 1), spacing=10)
+        self._aside.addWidget(self.notes)  # until it is known that the list has room for them
+        both = row((self._left, 2), line(vertical=True), (right, 1), spacing=14)
+        self.setLayout(column((both, 1), self.question, spacing=10, margins=(0, 8, 0, 0)))
         self.chips.chosen.connect(self._filter)
         self.view.current_changed.connect(self._show_line)
         self.panel.chosen.connect(self._choose)
@@ -153,6 +158,15 @@ class ReviewStep(QWidget):
             for key in keys:
                 shortcut = QShortcut(QKeySequence(key), self, autoRepeat=False)  # held down, it would decide of all
                 shortcut.activated.connect(partial(self._decide, card))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """On a low screen the list comes first: what is said of the whole file then stands beside it."""
+        super().resizeEvent(event)
+        place = self._left if self.window().height() >= theme.current().px(_LOW) else self._aside
+        if place.indexOf(self.notes) < 0:
+            is_said = not self.notes.isHidden()
+            place.insertWidget(0 if place is self._left else -1, self.notes)
+            self.notes.setVisible(is_said)
 
     def show_report(
         self, report: ImportReport, choices: Dictionary[int, Choice] | None = None, answer: bool | None = None

@@ -111,7 +111,7 @@ class ImportWizard(SheetDialog):
         self.footer.insertWidget(0, self.progress, 1)
         self.save = button(_("Save the report…"), "quiet", icon="download", on=self.save_report)
         self.footer.insertWidget(0, self.save)
-        self.waiting = label("", "small", tone="warn")
+        self.waiting = label("", "small", tone="warn", wrap=True)
         self.footer.addWidget(self.waiting)
         self.back = self.add_button(_("Back"), icon="left")
         self.leave = self.add_button(_("Cancel"))
