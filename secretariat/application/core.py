@@ -100,6 +100,7 @@ class Application:
         "meetings.service:MeetingsService",
         proxies="meetings.proxies.reads:held_proxies",
         begin_agenda="meetings.preparing.service:begin_agenda",
+        drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")
     proxies: ProxiesDesk = _service(

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from sqlalchemy import or_, select, tuple_
 
 from secretariat.base.i18n import _, ngettext
-from secretariat.bodies.reads import mandate_rows
 from secretariat.bodies.records import Body, Mandate
 from secretariat.bodies.rules import BodyKind
 from secretariat.members.entailed import who_leaves
@@ -46,6 +45,8 @@ def _left_in_bureau(unit: WriteUnit) -> Iterator[str]:
     """Who leaves the board on the day that others enter it stays on the list for the prefecture by an office."""
     made = (id_ for id_, (before, _after) in unit.changed(Mandate, "starts_on").items() if not before)
     for day in {unit.get(Mandate, id_).starts_on for id_ in made}:
+        from secretariat.bodies.reads import mandate_rows  # every action comes here, and few need it
+
         rows = [each for each in mandate_rows(unit.session, day) if each.starts_on <= day]
         board = [each for each in rows if each.body_kind is BodyKind.BOARD]
         staying = {each.person_id for each in board if each.last_on is None or each.last_on > day}

@@ -36,7 +36,7 @@ _LEFT_TEXT = "impaye impayee impayes restant reste solde"
 _PLAIN_TEXT = """
     a adherent adherents annee annuelle annuelles asso association au d date dates de dernier derniere des du e effectue
     en est etat eur euro euros exercice f j jour l la le membre mode moyen o oui par recu recue saison statut status
-    total type xpf
+    total type xpf cfp fcfp
 """
 _PERIOD = frozenset(("annee", "exercice", "saison"))
 _YES_TEXT = "1 a_jour acquitte acquittee fait o ok oui paid paye payee payes regle reglee true valide vrai x y yes ✓ ✔"
@@ -73,7 +73,8 @@ _SUBJECTS = ("objet", "libelle", "motif", "designation")
 _RANK = re.compile(r"\d(?:er|e|eme|nd)?|montant")
 _LESS = frozenset(("promo", "reduction", "remise"))
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
-_ZEROS = re.compile(r"(?<=[.,]\d\d)0+$")  # « 30.00000000 », as databases write it
+_THOUSANDS = re.compile(r"(?<=\d)\.(?=\d{3}(?!\d))")  # no money has three decimals
+_ZEROS = re.compile(r"(?<=[.,]\d\d)00+$")  # « 30.00000000 », as databases write it
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -301,7 +302,7 @@ class DuesColumns:
         if word in _YES or word in _NO:
             return word in _YES
         try:
-            amount = parse_amount(_ZEROS.sub("", cell), self._currency)
+            amount = parse_amount(_THOUSANDS.sub("", _ZEROS.sub("", cell)), self._currency)
         except Refusal:
             return None
         return amount if amount >= 0 else None

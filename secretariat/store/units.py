@@ -10,17 +10,20 @@ from typing import Any, TypeVar
 from zlib import crc32
 
 from sqlalchemy import Table, event, insert, inspect, text, update
+from sqlalchemy.exc import IntegrityError
 from sqlalchemy.orm import Mapper, Session, object_session
 
 from secretariat.base.errors import NotFound
 from secretariat.base.i18n import N_
 from secretariat.store.base import Record
 from secretariat.store.bulk import Columns, columns_of, filled, insert_columns, runs
+from secretariat.store.faults import StillUsed
 from secretariat.store.following import changed_since
 from secretariat.store.journal import Image, counter, journal_change, journal_entry, pack, plain, touched
 
 R = TypeVar("R", bound=Record)
 _BLOCK = 5_000
+_POINTED_TO = N_("This cannot be removed: something that was recorded belongs to it. Remove that first.")
 _ENTRY, _CHANGE = insert(journal_entry), insert(journal_change)
 
 
@@ -117,8 +120,12 @@ class WriteUnit(ReadUnit):
         return self.add(row)
 
     def delete(self, row: Record) -> None:
+        """Remove a row. Raises ``StillUsed`` while another one points to it."""
         self.session.delete(row)
-        self.session.flush()
+        try:
+            self.session.flush()
+        except IntegrityError as error:
+            raise StillUsed(_POINTED_TO) from error
 
     def touch(self, row: Record) -> None:
         """Count a change of what hangs on the row (its payments, its lines) as a change of the row itself.

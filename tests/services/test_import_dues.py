@@ -70,6 +70,7 @@ LISTS = {
     "cheques one by one": ("Cotisation 2027;1er chèque;2e chèque", ["600;300;300", "300;100;", "1200;;"], "600 100 0"),
     "a remark that it is owed": ("Cotisation 2027;Remarque", ["600;", "300;pas encore payé", "1200;CA"], "600 0 1200"),
     "a rate of another year": ("Tarif;Montant payé", ["Adhésion 2027;600", "Adhésion 2028;300", ";"], "600 0 0"),
+    "a point for the thousands": ("Montant payé", ["600.00000000", "", "1.200"], "600 0 1200"),
     "remarks and a method": ("Cotisation 2027;Payé", ["600;chèque impayé", "300;virement", "1200;"], "0 300 0"),
     "whether it came, before each year": (
         "Payé;Cotisation 2026;Payé;Cotisation 2027", ["oui;600;non;600", "non;300;oui;300", ";;;"], "0 300 0",

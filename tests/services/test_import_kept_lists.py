@@ -413,6 +413,25 @@ def test_a_town_that_is_written_short_takes_nothing_from_an_address(office: Offi
     assert office["Brume"].country == "BE"
 
 
+def test_a_headcount_is_of_the_year_above_it_and_the_latest_is_taken(office: Office) -> None:
+    office.take("Société;Effectif", "Alpha;306")
+    office.take("Société;Effectif 2018;Effectif 2019", "Alpha;10;12")
+    assert [(each.counted_on.year, each.count) for each in office["Alpha"].headcounts] == [(2027, 306), (2019, 12)]
+
+
+def test_of_people_with_their_birthdays_it_is_said_that_their_employers_become_the_members(office: Office) -> None:
+    report = office.take("Nom;Prénom;Entreprise;Date de naissance", "Adam;Luc;Acier;01/01/1980")
+    assert "Entreprise" in report.notes[0]
+
+
+def test_a_line_that_was_put_off_brings_all_it_says_once_it_is_decided(office: Office) -> None:
+    office.take("Société;Ville", "Abeille;Pau")
+    lines = ("Société;Ville", "Abeille;Nice", "Brume;Pau")
+    office.take(*lines, choices={2: Choice.SKIP})
+    office.take(*lines, choices={2: Choice.MERGE})
+    assert office["Abeille"].city == "Nice"
+
+
 def test_who_was_deleted_is_asked_about_and_who_is_left_out_is_named(office: Office) -> None:
     office.take("Société;Ville", *(f"{name};Pau" for name in (*FIRMS, "Zut")))
     office.app.members.delete_members([office["Zut"].id])

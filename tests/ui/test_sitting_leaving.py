@@ -63,3 +63,19 @@ def test_after_the_last_point_comes_the_first_that_was_passed_over(held: Held) -
     held.page.choose_point(held.page.points[-1].key)
     held.settle()
     assert held.page.next_point() is next(each for each in held.page.points if not each.is_talk)
+
+
+def test_counts_that_are_typed_after_a_latecomer_check_nobody_in(held: Held) -> None:  # noqa: F811
+    open_sitting(held, 9)
+    held.app.voting.open_vote(held.app.voting.resolutions(held.meeting)[0].id)
+    held.settle()
+    held.page.presence.door.begin_arrival()
+    held.type("c1")
+    assert held.page.live is not None
+    assert len(held.page.live.moment.present) == 9
+    held.page.presence.door.arrival.clear()
+    held.page.actions_of.check_in(list(held.people.values())[9], Mode.ROOM)
+    held.settle()
+    held.type("c2")
+    assert held.page.vote.entry is not None
+    assert (len(held.page.live.moment.present), held.page.vote.entry.value(Choice.AGAINST)) == (10, 2)

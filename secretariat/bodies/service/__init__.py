@@ -5,8 +5,6 @@ from __future__ import annotations
 from datetime import date, timedelta
 from pathlib import Path
 
-from sqlalchemy.exc import IntegrityError
-
 from secretariat.association import reads as association_reads
 from secretariat.association.actions import reading
 from secretariat.base.errors import Refusal
@@ -24,6 +22,7 @@ from secretariat.bodies.service.hours import HoursActions
 from secretariat.bodies.service.seats import end_of, predecessor_of, refuse_seat
 from secretariat.documents.officers import write_officers
 from secretariat.members.records import Party
+from secretariat.store.faults import StillUsed
 
 
 class BodyNameTaken(Refusal):
@@ -79,7 +78,7 @@ class BodiesService(HoursActions):
             name = body.name
             try:
                 unit.delete(body)
-            except IntegrityError as error:
+            except StillUsed as error:
                 raise BodyInUse(N_("“{name}” has meetings: it is kept for the record."), name=name) from error
 
     def save_mandate(self, command: SaveMandate) -> int:

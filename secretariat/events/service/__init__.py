@@ -9,8 +9,6 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
-from sqlalchemy.exc import IntegrityError
-
 from secretariat.association import reads as association_reads
 from secretariat.association.actions import reading
 from secretariat.base.errors import Invalid, Refusal
@@ -25,6 +23,7 @@ from secretariat.events.records import Event, Registration
 from secretariat.events.rows import Bearer, EventDefaults, EventRow, EventSheet, PersonChoice, Promoted, YearCounts
 from secretariat.events.rules import EventState, ImpossibleTime, instant
 from secretariat.events.service.desk import RegistrationDesk, promote_waiting
+from secretariat.store.faults import StillUsed
 from secretariat.store.units import WriteUnit
 
 
@@ -154,7 +153,7 @@ class EventsService(RegistrationDesk):
             title = event.title
             try:
                 unit.delete(event)
-            except IntegrityError as error:
+            except StillUsed as error:
                 raise EventInUse(
                     N_("Time was given to “{title}”: it is kept for the record. Cancel it instead."), title=title
                 ) from error

@@ -130,6 +130,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
                     N_("“{title}” has convocations, a roll or minutes: they are kept. Cancel the meeting instead."),
                     title=meeting.title,
                 )
+            self._drop_votes(unit, meeting_id, None)
             for row in (
                 *reads.agenda_records(unit.session, meeting_id),
                 *reads.document_records(unit.session, meeting_id),

@@ -59,7 +59,7 @@ class AgendaActions(MeetingsPart):
             number_items([*others[:place], item, *others[place:]])
 
     def remove_agenda_item(self, item_id: int, version: int | None = None) -> None:
-        """Take an item off the agenda."""
+        """Take an item off the agenda, with the votes that were prepared for it. Raises ``AlreadyVoted``."""
         with self._store.write("") as unit:
             item = unit.load(AgendaItem, item_id, version)
             unit.label(N_("Agenda item “{title}” removed"), title=item.title)
@@ -67,6 +67,7 @@ class AgendaActions(MeetingsPart):
             refuse_ended(meeting)
             refuse_other_agenda(meeting)
             others = [each for each in reads.agenda_records(unit.session, item.meeting_id) if each.id != item_id]
+            self._drop_votes(unit, item.meeting_id, item_id)
             unit.delete(item)
             number_items(others)
 

@@ -27,7 +27,8 @@ class MeetingsPart(Actions):
     """Holds the store for one part of the service.
 
     ``proxies`` reads who gave a proxy to whom at a meeting (giver → holder), ``begin_agenda`` gives a new meeting its
-    usual agenda: the rooms that know stand above this one.
+    usual agenda, ``drop_votes`` removes those prepared for an item, or for all: the rooms that know stand above this
+    one.
     """
 
     def __init__(
@@ -36,10 +37,11 @@ class MeetingsPart(Actions):
         *,
         proxies: Callable[[Session, int], Mapping[int, int]] = lambda _session, _meeting: {},
         begin_agenda: Callable[[WriteUnit, Meeting], None] = lambda _unit, _meeting: None,
+        drop_votes: Callable[[WriteUnit, int, int | None], None] = lambda _unit, _meeting, _item: None,
     ) -> None:
         super().__init__(store)
         self._proxies = proxies
-        self._begin_agenda = begin_agenda
+        self._begin_agenda, self._drop_votes = begin_agenda, drop_votes
 
     def _sheet(self, unit: ReadUnit, meeting_id: int) -> MeetingSheet:
         return reads.meeting_sheet(unit.session, unit.get(Meeting, meeting_id), self._today(unit))

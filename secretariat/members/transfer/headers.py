@@ -89,6 +89,11 @@ def without_prefix(headers: Sequence[str]) -> list[str]:
     return [header.removeprefix(prefix) if is_of_all else header for header in headers]
 
 
+def year_of(header: str) -> int:
+    """The year that a header names; 0 without one."""
+    return int(found[0]) if (found := re.search(r"\b(?:19|20)\d\d\b", header)) else 0
+
+
 def folded(header: str) -> str:
     """A header as it is compared: without accents, case, spaces and punctuation."""
     return "".join(folded_words(header))

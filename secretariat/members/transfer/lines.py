@@ -25,7 +25,7 @@ from secretariat.members.transfer.cells import KEPT, Reader, day_first, email, h
 from secretariat.members.transfer.content import SAMPLE, are_mixed
 from secretariat.members.transfer.drafts import BULK, Draft
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA, Field, Several, meaning
-from secretariat.members.transfer.headers import by_header, folded
+from secretariat.members.transfer.headers import by_header, folded, year_of
 from secretariat.members.transfer.mapping import Mapping, column_title
 from secretariat.members.transfer.sections import Sections
 from secretariat.members.transfer.words import STANDINGS, state_under
@@ -76,6 +76,16 @@ class LineReader:
             self._shape = replace(self._shape, is_mixed=are_mixed(called, folded(table.headers[at])))
         is_of_firms = "name" in keys and "function" in keys and not _OF_ITS_OWN.isdisjoint(keys)
         self._firm = mapping.keys.index("name") if is_of_firms else None
+        year = year_of(table.headers[mapping.keys.index("headcount")]) if "headcount" in keys else 0
+        self._counted_on = date(year, 12, 31) if 0 < year < today.year else None  # « Effectif 2019 »
+        if "born_on" in keys and "name" in keys and "first_name" in mapping.keys[: mapping.keys.index("name")]:
+            self.told.append(
+                _(
+                    "Whoever has a firm under “{column}” comes in as its contact. If it is the people who are members, "
+                    "make this column other information.",
+                    column=column_title(table, mapping.keys.index("name")),
+                )
+            )
         # « Statut » that says now which member, now how it stands, is no column of states as a whole.
         titles = [(at, table.headers[at]) for at, key in enumerate(mapping.keys) if key in ("category", KEPT_AS_EXTRA)]
         self._standings = [at for at, title in titles if state_under(title, "oui")]
@@ -102,6 +112,8 @@ class LineReader:
                 elif draft.may_be_member and _is_on_its_own(draft.values):
                     draft.become_person()
                     draft.tell(_("No organisation is named: this is somebody who is a member in person."))
+                if self._counted_on and "headcount" in draft.values:
+                    draft.values.setdefault("headcount_on", self._counted_on)
                 for at in self._standings:
                     self._stand(draft, at, cells[at])
                 place(draft, cells)

@@ -33,7 +33,7 @@ from secretariat.members.transfer.fields import (
     extra_header,
     merge_headers,
 )
-from secretariat.members.transfer.headers import by_header, folded, header_words, without_prefix
+from secretariat.members.transfer.headers import by_header, folded, header_words, without_prefix, year_of
 from secretariat.members.transfer.judging import (
     BY_CELLS,
     ELSE,
@@ -165,6 +165,8 @@ def _shared_out(found: Sequence[Claim | None], table: Table) -> list[str]:
             first = found[min(sure or [each for each in columns if each[0] >= STANDS_IN] or columns)[1]]
             is_one = first is not None and first.rank == BY_CELLS
             own = sure or [each for each in columns if found[each[1]] == first][: 1 if is_one else None]
+        if key == "headcount" and all(year_of(table.headers[at]) for _rank, at in own):
+            own = [max(own, key=lambda each: year_of(table.headers[each[1]]))]
         if key == "last_name":  # « Nom d'usage » is filled for some
             filled = {at: sum(bool(row.cells[at]) for row in table.rows[:SAMPLE]) for _rank, at in own}
             own = [each for each in own if filled[each[1]] == max(filled.values())]

@@ -26,7 +26,8 @@ _TOTAL = re.compile(
     r"|\(?suite\)?|(?:page|departement|section|secteur|annee|exercice|saison)s? [\d /-]*\d"
     r"|\d+ (?:tota(?:l|ux)|nombre|nbre|nb)\b.*|sous[ -]?tota(?:l|ux)\b.*|(?:reste|solde|montant) (?:a|du|total)\b.*"
 )
-_FOOT = re.compile(r"fait a .*\d|(?:mise?|mettre) a jour\b|(?:edite|imprime|arrete)e? (?:le|au) |.+ page [\d/]+$")
+_FOOT = re.compile(r"legende\b|fait a .*\d|(?:mise?|mettre) a jour\b|(?:edite|imprime|arrete)e? (?:le|au) "
+                   r"|.+ page [\d/]+$")  # fmt: skip
 _OF_ITSELF = telling(REGISTER, PLACE)
 _TELLS_WHO = ("contacts", *telling(REGISTER, ANSWERS, PLACE))
 _LONGEST_TITLE = 40

@@ -246,7 +246,8 @@ class Work:
                     draft.values[KEPT_AS_EXTRA] = draft.values.get(KEPT_AS_EXTRA, {}) | stale
                 # Of a line that is surely a member, « merge » says that what the list says anew is right.
                 is_right = index in self._matches.known and self._choices.get(draft.line) is Choice.MERGE
-                told = how | {"only_fills": self._only_fills and not is_right, "is_right": is_right}
+                only_fills = self._only_fills and not is_right and index not in self._matches.doubts
+                told = how | {"only_fills": only_fills, "is_right": is_right}
                 told["said"] = said.get(party_id, "")
                 change = compare(draft, current[party_id], self._today, keeps_name=index in otherwise, **told)
                 change.differences += payments.get(index, ())

@@ -7,6 +7,7 @@ import logging
 import platform
 import sys
 import traceback
+from time import monotonic
 from types import TracebackType
 
 from PySide6.QtCore import QObject, QSize, QThread, Signal
@@ -19,6 +20,8 @@ from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.widgets.basics import label
 
 log = logging.getLogger(__name__)
+
+_AGAIN_S = 5
 
 
 class BugDialog(SheetDialog):
@@ -52,7 +55,7 @@ class BugReporter(QObject):
 
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
-        self._seen: set[str] = set()
+        self._seen: dict[str, float] = {}  # when each happened last
         self._caught.connect(self._show)
 
     def install(self) -> None:
@@ -60,16 +63,16 @@ class BugReporter(QObject):
         sys.excepthook = self.catch
 
     def catch(self, kind: type[BaseException], error: BaseException, trace: TracebackType | None) -> None:
-        """Log an exception and show it unless the same one was shown before."""
+        """Log an exception and show it unless it goes on and on: who tries again later is told again."""
         if issubclass(kind, KeyboardInterrupt):
             sys.__excepthook__(kind, error, trace)
             return
         log.error("unforeseen error", exc_info=(kind, error, trace))
         places = [f"{frame.filename}:{frame.lineno}" for frame in traceback.extract_tb(trace)]
         code = hashlib.sha256(f"{kind.__name__} {places}".encode()).hexdigest()[:8].upper()
-        if code in self._seen:
+        before, self._seen[code] = self._seen.get(code), monotonic()
+        if before is not None and self._seen[code] - before < _AGAIN_S:
             return
-        self._seen.add(code)
         details = "".join(traceback.format_exception(kind, error, trace))
         head = f"Secrétariat {__version__} · Python {platform.python_version()} · {platform.platform()}\n\n"
         if QThread.currentThread() is self.thread():

@@ -235,11 +235,10 @@ class ImportWizard(SheetDialog):
     def _written(self, report: ImportReport) -> None:
         self.context.drafts.forget(self._draft)
         self.accept()
-        for note in (*report.notes, *filter(None, [self._left_out()])):
-            # It covers the notice that takes the import back, and does so too; what the steps said already would only
-            # be in its way.
-            if note not in self._told:
-                self.context.notify(note, kind="warning", undo=True)
+        # It covers the notice that takes the import back, and does so too; what the steps said already would only be in
+        # its way.
+        if notes := [note for note in (*report.notes, self._left_out()) if note and note not in self._told]:
+            self.context.notify(" ".join(notes), kind="warning", undo=True)
         self.context.go_to(Members())
 
     def _left_out(self) -> str:

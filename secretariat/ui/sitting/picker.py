@@ -22,6 +22,8 @@ from secretariat.ui.sitting.finder import SHOWN, Finder
 from secretariat.ui.sitting.people import ENTER, PeopleList, PersonLine
 from secretariat.ui.widgets.basics import column, label
 
+_COUNTING = tuple("pcabn")
+
 
 class PersonField(QLineEdit):
     """Where one types or scans; tells what it cannot do itself."""
@@ -109,7 +111,7 @@ class PersonPicker(QWidget):
         found = self.found()
         lines = [self.describe(each) for each in found]
         keyed = [
-            line if at >= SHOWN or not self.has_keys else replace(line, key=str(at + 1) if len(lines) > 1 else "")
+            line if at >= SHOWN or not self._is_keyed else replace(line, key=str(at + 1) if len(lines) > 1 else "")
             for at, line in enumerate(lines)
         ]
         self.answers.show_lines(keyed)
@@ -141,10 +143,15 @@ class PersonPicker(QWidget):
             self.answers.show_lines(())
             self.emptied.emit()
 
+    @property
+    def _is_keyed(self) -> bool:
+        """Whether a digit picks an answer: never behind a letter that counts, for « C 2 » is two votes against."""
+        return self.has_keys and self.field.text().strip().lower() not in _COUNTING
+
     def _takes(self, digit: int) -> bool:
         text = self.field.text()
         typed = f"{text}{digit}"
-        if not text or not self.has_keys or begins_code(typed):
+        if not text or not self._is_keyed or begins_code(typed):
             return False
         return not self.finder.is_number_so_far(typed) and digit <= len(self.answers.lines())
 

@@ -17,6 +17,7 @@ from secretariat.meetings.rules import Ballot, MeetingState, Part
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveResolution
+from secretariat.meetings.voting.reads import elections as election_reads
 from secretariat.meetings.voting.records import Election, NamedVote, Resolution, VoteCount
 from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.majority import MajorityRule, fraction_text
@@ -137,10 +138,7 @@ class ResolutionActions(VotingPart):
             meeting, resolution = self._resolution(unit, resolution_id, *_BEFORE, version=version)
             unit.label(N_("Resolution “{title}” removed"), title=resolution.title)
             known = reads.resolution_records(unit.session, meeting.id)
-            has_votes = reads.named_votes(unit.session, resolution_id) or reads.ballot_marks(
-                unit.session, resolution_id=resolution_id
-            )
-            if has_votes:
+            if _has_votes(unit, resolution_id):
                 raise AlreadyVoted(_KEPT)
             _refuse_once_voted(known)
             _delete(unit, resolution)
@@ -184,6 +182,30 @@ def give_way(unit: WriteUnit, meeting_id: int, item_id: int) -> None:
                 other.number -= 1
         _delete(unit, each)
         known = left
+
+
+def drop_votes(unit: WriteUnit, meeting_id: int, item_id: int | None) -> None:
+    """Remove the resolutions and elections of an item, or of a whole meeting. Raises :class:`AlreadyVoted`."""
+    known = reads.resolution_records(unit.session, meeting_id)
+    going = [each for each in known if item_id in (None, each.agenda_item_id)]
+    held = unit.session.scalars(select(Election).where(Election.meeting_id == meeting_id))
+    elections = [each for each in held if item_id in (None, each.agenda_item_id)]
+    is_begun = any(election_reads.round_records(unit.session, each.id) for each in elections)
+    if is_begun or any(_has_votes(unit, each.id) for each in going):
+        raise AlreadyVoted(_KEPT)
+    if going:
+        _refuse_once_voted(known)
+    for resolution in going:
+        _delete(unit, resolution)
+    _number([each for each in known if each not in going])
+    for election in elections:
+        for row in (*election_reads.candidate_records(unit.session, election.id), election):
+            unit.delete(row)
+
+
+def _has_votes(unit: WriteUnit, resolution_id: int) -> bool:
+    session = unit.session
+    return bool(reads.named_votes(session, resolution_id) or reads.ballot_marks(session, resolution_id=resolution_id))
 
 
 def _delete(unit: WriteUnit, resolution: Resolution) -> None:
