@@ -17,8 +17,10 @@ from secretariat.bodies.commands import SaveBody, SaveMandate
 from secretariat.bodies.records import Mandate
 from secretariat.bodies.rules import BodyKind
 from secretariat.events.commands import CreateEvent, EditEvent, PostponeEvent, Register
+from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.proxies.commands import RecordProxy
-from secretariat.meetings.rules import MeetingState
+from secretariat.meetings.rules import Ballot, MeetingState
+from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.members.commands import ChangeState
 from secretariat.members.rules import State
 from secretariat.store.changes import Changes
@@ -167,3 +169,21 @@ def test_who_leaves_the_board_and_keeps_an_office_is_named(app: Application) -> 
     app.changes.subscribe(heard.append)
     app.bodies.save_mandate(SaveMandate(body_id=bureau, person_id=winner, starts_on=day))
     assert "Trésorier" in " ".join(heard[-1].entailed)
+
+
+def test_a_resolution_follows_its_point_unless_it_has_words_of_its_own(app: Application) -> None:
+    """The convocation said one thing, and another was put to the vote."""
+    meeting, _people = prepare_board(app)
+    point = SaveAgendaItem(meeting_id=meeting, title="Budget", ballot=Ballot.OPEN)
+    point = replace(point, item_id=app.meetings.save_agenda_item(point))
+    app.voting.make_resolutions(meeting)
+    heard: list[Changes] = []
+    app.changes.subscribe(heard.append)
+    app.meetings.save_agenda_item(replace(point, title="Budget revu", details="120 000 €."))
+    made = app.voting.resolutions(meeting)[-1]
+    assert (made.title, made.text, heard[-1].entailed) == ("Budget revu", "120 000 €.", ())
+    app.voting.save_resolution(
+        SaveResolution(meeting_id=meeting, resolution_id=made.id, title="Budget 2028", agenda_item_id=point.item_id)
+    )
+    app.meetings.save_agenda_item(replace(point, title="Budget voté", details="120 000 €."))
+    assert "modifiez-la aussi" in heard[-1].entailed[0]

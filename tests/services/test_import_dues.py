@@ -275,6 +275,13 @@ def test_instalments_keep_their_days(app: Application, tmp_path: Path) -> None:
     assert sorted((row.paid_on.month, row.amount) for row in app.dues.payments()) == [(1, 100), (2, 200)]
 
 
+def test_the_same_amount_on_another_day_may_be_one_more_payment_and_is_told(app: Application, tmp_path: Path) -> None:
+    called(app)
+    for day, told in (("13/01", 0), ("13/01", 0), ("14/02", 1)):
+        report = imported(app, listed(tmp_path, "Montant payé;Payé le", f"100;{day}/2027", names=NAMES[:1]))
+        assert report.warnings == told
+
+
 def test_amounts_below_a_title_of_debts_are_not_paid(app: Application, tmp_path: Path) -> None:
     called(app)
     names = (*NAMES[:2], "IMPAYÉS", NAMES[2])

@@ -19,13 +19,13 @@ def leave(held: Held, minute: int, party_id: int, holder_id: int | None = None) 
     held.settle()
 
 
-@pytest.mark.parametrize("how", ["by name", "ticked", "nobody ticks"])
+@pytest.mark.parametrize("how", ["by name", "ticked", "nobody ticks", "hands"])
 def test_who_voted_and_left_stays_in_the_count(held: Held, how: str) -> None:  # noqa: F811
     open_sitting(held)
     voting, people = held.app.voting, list(held.people.values())[:17]
     room = Room(app=held.app, meeting=held.meeting, people=held.people,
                 resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
-    called(room, VoteMethod.ROLL_CALL if how == "by name" else VoteMethod.SECRET)
+    called(room, {"by name": VoteMethod.ROLL_CALL, "hands": VoteMethod.SHOW_OF_HANDS}.get(how, VoteMethod.SECRET))
     if how == "by name":
         choices = dict.fromkeys(people, Choice.FOR)
         voting.record_named_votes(RecordNamedVotes(resolution_id=room.resolution, choices=choices))

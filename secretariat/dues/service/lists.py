@@ -6,8 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 from typing import Any
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.base.formats import enumeration, money, short_date
@@ -18,7 +20,7 @@ from secretariat.dues.phrases import means_text
 from secretariat.dues.reads.calls import Plan
 from secretariat.dues.reads.payments import called_dues
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Campaign
+from secretariat.dues.records import Campaign, Payment
 from secretariat.dues.rules import ZERO
 from secretariat.dues.service.campaigns import called_again, raise_dues
 from secretariat.dues.service.payments import insert_payments
@@ -168,6 +170,11 @@ class ListedDues:
             )
         return is_called
 
+    @cached_property
+    def _days(self) -> set[tuple[int | None, date]]:
+        """Who paid something on which day."""
+        return {(party_id, day) for party_id, day in self._session.execute(select(Payment.party_id, Payment.paid_on))}
+
     def _owes(self, party_id: int, year: int, amount: Decimal | None) -> bool:
         due = self._dues.get((party_id, year))
         return due is not None and due.amount - due.received == amount
@@ -215,6 +222,10 @@ class ListedDues:
                 payments.append(Difference(label=label, before=before, after=after))
             elif due.received < min(due.amount, said.amount or due.amount):
                 warnings.append(_("{label}: the payment was cancelled here, it is not recorded again.", label=label))
+            elif told.paid_on and due.received < due.amount and (party_id, told.paid_on) not in self._days:
+                warnings.append(
+                    _("{label}: as much is recorded on another day. If this is one more, type it.", label=label)
+                )
             elif owed := [str(year) for year in self._campaigns if self._owes(party_id, year, told.amount)]:
                 warnings.append(
                     _("{label} is paid here already: nothing is recorded. As much is owed for {years}.", label=label,

@@ -53,7 +53,8 @@ def by_content(table: Table) -> list[str]:
         if pair:  # a firm, then the two names of whom it sends
             keys[most], most = "name", most + 1
         if pair or following:
-            keys[most], keys[most + 1] = "last_name", "first_name"
+            is_turned = not pair and _are_first_names(columns[most]) and not _are_first_names(columns[most + 1])
+            keys[most + is_turned], keys[most + 1 - is_turned] = "last_name", "first_name"
         else:
             keys[most] = "full_name" if are_people(columns[most], is_told=True) else "name"
         if "street" not in keys and "postcode" in keys:

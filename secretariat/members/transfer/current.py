@@ -20,6 +20,7 @@ from secretariat.members.records import (
     Category,
     College,
     CompetenceDomain,
+    Contact,
     Headcount,
     Membership,
     Party,
@@ -118,7 +119,8 @@ def corrected(session: Session) -> Corrections:
     groups: dict[str, type[Category | College]] = {"category_id": Category, "college_id": College}
     entry, change = journal_entry.c, journal_change.c
     is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~entry.message_values.contains('"file"')
-    for kind, owner in ((Party, Party.id), (Membership, Membership.party_id), (Headcount, Headcount.party_id)):
+    for kind, owner in ((Party, Party.id), (Membership, Membership.party_id), (Headcount, Headcount.party_id),
+                        (Contact, Contact.person_id)):  # fmt: skip
         done = ("update", "insert") if kind is Headcount else ("update",)  # a new day's count replaces the last one
         query = (
             select(owner, change.before, change.after)

@@ -33,6 +33,7 @@ from secretariat.members.transfer.words import STANDINGS, state_under
 REPORT_EVERY = 500
 _NO_DATES = frozenset((
     "0001-01-01", "0000-00-00", "00/00/0000", "01/01/0001", "-", "--", "/", "?", "??", "n/a", "na", "nc", "n.c.",
+    "0/0/00",
 ))  # fmt: skip
 _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
 _MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »

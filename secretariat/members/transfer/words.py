@@ -45,7 +45,8 @@ _KINDS_OF_MEMBERS = frozenset((
 _STATES = {
     "actif": State.ACTIVE, "active": State.ACTIVE, "a jour": State.ACTIVE, "adherent": State.ACTIVE,
     "adherente": State.ACTIVE, "membre": State.ACTIVE, "valide": State.ACTIVE, "en cours": State.ACTIVE,
-    "prospect": State.PROSPECT, "candidat": State.CANDIDATE, "candidate": State.CANDIDATE,
+    "prospect": State.PROSPECT, "non adherent": State.PROSPECT,
+    "candidat": State.CANDIDATE, "candidate": State.CANDIDATE,
     "en attente": State.CANDIDATE, "pending": State.CANDIDATE, "aktiv": State.ACTIVE,
     "suspendu": State.SUSPENDED, "suspendue": State.SUSPENDED,
     "demissionnaire": State.RESIGNED, "demission": State.RESIGNED, "ancien": State.RESIGNED,

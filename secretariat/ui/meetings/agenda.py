@@ -88,7 +88,7 @@ def detail_of(item: AgendaRow) -> str:
     """« Partie extraordinaire · Présidente · majorité simple »."""
     details = item.details.strip().split("\n")[0]
     part = _("Extraordinary part") if item.part is Part.EXTRAORDINARY else ""
-    return " · ".join(each for each in (part, item.presenter, item.majority, details) if each)
+    return " · ".join(each for each in (part, item.presenter, details) if each)
 
 
 class AgendaList(QListWidget):

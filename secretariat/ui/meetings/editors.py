@@ -148,8 +148,8 @@ class ItemEditor(Editor):
         form = Form()
         form.add("title", _("Title"), QLineEdit(), required=True)
         form.add("presenter", _("Presented by"), QLineEdit())
-        form.add("ballot", _("Decision"), EnumField(Ballot, BALLOT_LABELS), 6)
-        form.add("majority", _("Majority"), QLineEdit(), 6)
+        form.add("ballot", _("Decision"), EnumField(Ballot, BALLOT_LABELS),
+                 help=_("The majority is that of the statutes, unless its resolution says another."))  # fmt: skip
         form.add("details", _("Text of the resolution or details"), QPlainTextEdit())
         super().__init__(form, self._command, title=_("Agenda item"), verb=_("Record"), drafts=drafts, parent=parent)
 

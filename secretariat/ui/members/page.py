@@ -125,8 +125,10 @@ class MembersPage(Page):
         view.clicked.connect(lambda _index: self.arrangement.bring_back())
         view.edit_asked.connect(lambda _row: self.edit_record())
         view.remove_asked.connect(acts.archive)
-        paste = QShortcut(QKeySequence("Ctrl+V"), view, context=Qt.ShortcutContext.WidgetShortcut, autoRepeat=False)
-        paste.activated.connect(acts.paste_list)
+        where = Qt.ShortcutContext
+        for part, context in ((view, where.WidgetShortcut), (self.empty, where.WindowShortcut)):
+            paste = QShortcut(QKeySequence("Ctrl+V"), part, context=context, autoRepeat=False)
+            paste.activated.connect(acts.paste_list)
         view.menu_asked.connect(acts.show_menu)
         view.columns_changed.connect(self.arrangement.columns_changed)
         self.bulk.clear_asked.connect(self.footing.deselect)

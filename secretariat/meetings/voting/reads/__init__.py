@@ -189,7 +189,8 @@ def electorate(
 ) -> Electorate:
     """The voters of one vote at a moment: who steps aside is out, who voted has voted.
 
-    Where nobody ticks who puts a secret ballot into the box, whoever was there when it opened may have done so.
+    Where nobody ticks who puts a ballot into the box, whoever was there when it opened may have done so; the same of
+    hands, when more were counted than are there now.
     """
     marks = ballot_marks(session, resolution_id=resolution_id, round_id=round_id)
     cast = {party_id: mark.counted_as for party_id, mark in marks.items()}
@@ -199,21 +200,24 @@ def electorate(
         cast |= {party_id: vote.counted_as for party_id, vote in named.items()}
         recused = frozenset(row.party_id for row in recusal_rows(session, resolution_id))
     prevails = meeting_reads.statutes_of(session, meeting).advance_vote_prevails
-    opened_at = _box_opened_at(session, resolution_id, round_id)
-    if opened_at is not None and opened_at < moment.at and all(way in ADVANCE for way in cast.values()):
-        then = sitting_reads.sitting_sheet(session, meeting, now=opened_at, today=meeting.held_on).moment(opened_at)
-        now = electorate_of(moment, recused, cast, prevails).ways
-        gone = {each: way for each, way in electorate_of(then, recused, cast, prevails).ways.items() if each not in now}
-        cast |= gone
-    return electorate_of(moment, recused, cast, prevails)
+    now = electorate_of(moment, recused, cast, prevails)
+    is_unnamed = all(way in ADVANCE for way in cast.values())
+    since = _voting_since(session, resolution_id, round_id, now.votes) if is_unnamed else None
+    if since is None or since >= moment.at:
+        return now
+    then = sitting_reads.sitting_sheet(session, meeting, now=since, today=meeting.held_on).moment(since)
+    ways = electorate_of(then, recused, cast, prevails).ways
+    return electorate_of(moment, recused, cast | {each: ways[each] for each in ways.keys() - now.ways}, prevails)
 
 
-def _box_opened_at(session: Session, resolution_id: int | None, round_id: int | None) -> datetime | None:
-    """When ballots began to go into a box; never for any other way of voting."""
+def _voting_since(session: Session, resolution_id: int | None, round_id: int | None, present: int) -> datetime | None:
+    """When votes began to be cast, where some of them may be of people who left."""
     if resolution_id is None:
         return session.get_one(ElectionRound, round_id).opened_at
     resolution = session.get_one(Resolution, resolution_id)
-    return resolution.opened_at if resolution.method in (VoteMethod.SECRET, VoteMethod.PAPER) else None
+    has_box = resolution.method in (VoteMethod.SECRET, VoteMethod.PAPER)
+    may_have_left = has_box or sum(each.tally.total for each in counts(session, resolution_id)) > present
+    return resolution.opened_at if may_have_left else None
 
 
 def college_weights(session: Session, meeting: Meeting) -> dict[str, Fraction]:
