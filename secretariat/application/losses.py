@@ -6,18 +6,21 @@ from collections.abc import Mapping
 
 from secretariat.base.formats import enumeration, number
 from secretariat.base.i18n import N_, _
+from secretariat.bodies.records import Mandate
 from secretariat.dues.records import Due, Payment
 from secretariat.events.records import Event, Registration
+from secretariat.mailing.records import Message
 from secretariat.meetings.decisions.records import Decision
 from secretariat.meetings.proxies.records import Proxy
 from secretariat.meetings.records import Meeting, Minutes
-from secretariat.meetings.voting.records import Resolution
+from secretariat.meetings.voting.records import Election, Resolution
 from secretariat.members.records import Membership
 
 _CALLED = {
     Membership: N_("Members"), Due: N_("Dues"), Payment: N_("Payments"), Event: N_("Events"),
     Registration: N_("Registrations"), Meeting: N_("Meetings"), Proxy: N_("Proxies"), Resolution: N_("Resolutions"),
-    Minutes: N_("Minutes"), Decision: N_("Decisions"),
+    Minutes: N_("Minutes"), Decision: N_("Decisions"), Election: N_("Elections"), Mandate: N_("Mandates"),
+    Message: N_("Mail"),
 }  # fmt: skip
 
 

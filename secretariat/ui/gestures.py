@@ -10,9 +10,9 @@ from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from PySide6.QtCore import QEvent, QObject, QPoint
+from PySide6.QtCore import QEvent, QObject, QPoint, QRect
 from PySide6.QtGui import QGuiApplication, QMouseEvent, QWindow
-from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
+from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QApplication, QWidget
 from shiboken6 import isValid
 
 if TYPE_CHECKING:
@@ -64,7 +64,7 @@ class SecondClicks(QObject):
     def __init__(self, parent: QObject) -> None:
         super().__init__(parent)
         # What lay under the last two presses, and where it stood: a window sees both, then the double click.
-        self._under: deque[tuple[QWidget, QPoint] | None] = deque([None, None], maxlen=2)
+        self._under: deque[tuple[QWidget, QRect] | None] = deque([None, None], maxlen=2)
         self._last: tuple[QObject, int, QPoint] | None = None  # the last press: its window, when, where on the screen
         self._is_late = False
         application = QGuiApplication.instance()
@@ -84,7 +84,7 @@ class SecondClicks(QObject):
             self._is_late = self._was_for_closed(watched, event)
             self._last = watched, event.timestamp(), event.globalPosition().toPoint()
             under = None if self._is_late else _under_mouse(watched, event)
-            self._under.append(None if under is None else (under, under.mapToGlobal(QPoint())))
+            self._under.append(None if under is None else (under, QRect(under.mapToGlobal(QPoint()), under.size())))
             return self._is_late
         if kind == QEvent.Type.MouseButtonDblClick:
             first, second = self._under
@@ -92,7 +92,9 @@ class SecondClicks(QObject):
                 return True
             if isinstance(second[0], QAbstractButton):
                 return not _counts_each_click(second[0])
-            return first[1] != second[1]  # a list that slid has another row there
+            # A list that slid has another row there, a calendar that shrank another day.
+            is_list = isinstance(second[0].parentWidget(), QAbstractItemView)
+            return first[1].topLeft() != second[1].topLeft() if is_list else first[1] != second[1]
         return False
 
     def _was_for_closed(self, window: QObject, event: QMouseEvent) -> bool:

@@ -14,6 +14,7 @@ from secretariat.bodies.records import Mandate
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.service.base import MeetingEnded
 from secretariat.meetings.service.sealing import MeetingSealed
+from secretariat.meetings.sitting.commands import CheckOut
 from secretariat.meetings.voting.records import Candidate, Election
 from secretariat.meetings.voting.service.base import WrongStep
 from secretariat.meetings.voting.service.ending import SeatRefused
@@ -296,3 +297,18 @@ def test_no_round_is_opened_after_the_sitting(app: Application, clock: FixedCloc
     app.sitting.close_sitting(room.meeting)
     with pytest.raises(MeetingEnded):
         app.voting.open_round(election)
+
+
+def test_a_round_is_closed_although_its_voters_left_while_the_tellers_counted(
+    app: Application, clock: FixedClock
+) -> None:
+    room = board_in_session(app, clock)
+    election = add_election(room)
+    (hugo,) = stand(room, election, "Hugo")
+    round_ = app.voting.open_round(election)
+    for party_id in list(room.people.values())[5:17]:
+        clock.instant += timedelta(minutes=1)
+        app.sitting.check_out(CheckOut(meeting_id=room.meeting, party_id=party_id))
+    count(room, round_, {hugo: 17})
+    assert len(app.voting.round_voters(round_)) == app.voting.close_round(round_).votes_present == 17
+    assert "pas pris part" not in told(room)

@@ -179,7 +179,8 @@ def test_a_resolution_follows_its_point_unless_it_has_words_of_its_own(app: Appl
     app.voting.make_resolutions(meeting)
     heard: list[Changes] = []
     app.changes.subscribe(heard.append)
-    app.meetings.save_agenda_item(replace(point, title="Budget revu", details="120 000 €."))
+    app.meetings.save_agenda_item(replace(point, title="Budget revu", details="120 000 €.", ballot=Ballot.SECRET))
+    assert app.voting.resolutions(meeting)[-1].method == "secret"
     made = app.voting.resolutions(meeting)[-1]
     assert (made.title, made.text, heard[-1].entailed) == ("Budget revu", "120 000 €.", ())
     app.voting.save_resolution(

@@ -71,6 +71,15 @@ LISTS = {
     "a remark that it is owed": ("Cotisation 2027;Remarque", ["600;", "300;pas encore payé", "1200;CA"], "600 0 1200"),
     "a rate of another year": ("Tarif;Montant payé", ["Adhésion 2027;600", "Adhésion 2028;300", ";"], "600 0 0"),
     "a point for the thousands": ("Montant payé", ["600.00000000", "", "1.200"], "600 0 1200"),
+    "ranks, dashes": ("Cotisation;1er versement;2ème versement", ["600;300;300", "300;100;-", "1200;;"], "600 100 0"),
+    "a tick for the means": ("Cotisation 2027;Chèque;Espèces", ["600;x;", "300;;x", "1200;;"], "600 300 0"),
+    "a means, or none": ("Cotisation 2027;Mode", ["600;chèque", "300;Pass’Sport", "1200;"], "600 300 0"),
+    "the number of a cheque": ("Cotisation 2027;N° chèque", ["200;0012345", "300;", "1200;4587123"], "200 0 1200"),
+    "a means that paid something else too": (
+        "Montant payé;Chèque;Réduction", ["600;70;", "200;;20", ";15;"], "600 200 0",
+    ),
+    "yes, and how": ("Payé;Date paiement", ["oui (espèces);sept", "payé par chèque;", "soldé;"], "600 300 1200"),
+    "a gift among the orders": ("Tarif;Montant payé", ["Senior;600", "Don libre;10", ";"], "600 0 0"),
     "remarks and a method": ("Cotisation 2027;Payé", ["600;chèque impayé", "300;virement", "1200;"], "0 300 0"),
     "whether it came, before each year": (
         "Payé;Cotisation 2026;Payé;Cotisation 2027", ["oui;600;non;600", "non;300;oui;300", ";;;"], "0 300 0",

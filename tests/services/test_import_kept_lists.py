@@ -432,6 +432,20 @@ def test_a_line_that_was_put_off_brings_all_it_says_once_it_is_decided(office: O
     assert office["Abeille"].city == "Nice"
 
 
+def test_words_that_only_resemble_a_departure_or_a_remark_turn_nobody_away(office: Office) -> None:
+    office.take(
+        "Adhérents 2026 (hors démissionnaires et radiés);;;;", "Société;Statut;CP;Mail;Don", "Alpha;Nouveau;64000;;5",
+        "Brume;Ancien;64000;;5", "Légende Automobiles;Nouveau;64000;;5", "Total encaissé;;;;15",
+    )  # fmt: skip
+    assert [row.state for row in office.app.directory.rows()] == [State.ACTIVE] * 3
+
+
+def test_who_has_a_dash_for_a_firm_or_an_e_mail_elsewhere_is_not_of_the_firm_above(office: Office) -> None:
+    lines = ("Acier;Roy;Luc;DG;luc@acier.example;Lyon", ";Seul;Tom;Consultant;tom@example.org;",
+             "Bois;Rey;Max;DG;;Lille", "-;Benali;Karim;Retraité;;")  # fmt: skip
+    assert office.take("Société;Nom;Prénom;Fonction;Mail;Ville", *lines).to_create == 4
+
+
 def test_who_was_deleted_is_asked_about_and_who_is_left_out_is_named(office: Office) -> None:
     office.take("Société;Ville", *(f"{name};Pau" for name in (*FIRMS, "Zut")))
     office.app.members.delete_members([office["Zut"].id])

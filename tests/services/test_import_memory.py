@@ -27,6 +27,7 @@ def test_a_long_list_is_imported_and_compared_without_being_held(
     lines = (f"Atelier {at};Niort;{at} {long};{long} {at}" for at in range(LINES))
     (tmp_path / "a.csv").write_text("\n".join(("Société;Ville;Remarque;Histoire", *lines, "")), encoding="utf-8")
     source = found(app).imports.read_source(tmp_path / "a.csv")
+    app.store._settler.stop()  # a file at rest is read whole, by another thread
     app.imports.prepare(source)  # what is loaded once is no part of it
     for status in ("new", "unchanged"):
         tracemalloc.start()

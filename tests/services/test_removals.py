@@ -12,8 +12,8 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.base.errors import Refusal
 from secretariat.meetings.rules import MeetingState
+from secretariat.meetings.service import MeetingInUse
 from secretariat.store.base import Base
-from secretariat.store.faults import StillUsed
 from secretariat.store.store import Store
 from tests.helpers.tables import assert_undoable
 
@@ -55,7 +55,7 @@ def test_a_point_goes_with_its_vote_and_a_meeting_with_all_of_them(demonstration
     assert [(each.id, each.number) for each in app.voting.resolutions(meeting)] == [
         (each.id, each.number - 1) for each in others
     ]
-    with pytest.raises(StillUsed):
+    with pytest.raises(MeetingInUse):
         app.meetings.remove_meeting(meeting)
     for proxy in app.proxies.desk(meeting).rows:
         app.proxies.remove(proxy.id)

@@ -88,6 +88,10 @@ def test_two_hundred_of_five_thousand_are_found_in_five_keys(people: tuple[Elect
         gone.add(wanted.party_id)
 
 
+def test_a_name_is_found_with_its_ampersand() -> None:
+    assert Finder([elector(1, "Abeille & Fils")]).find("Abeille & Fils")
+
+
 def test_words_in_any_order_cut_short_without_accents() -> None:
     finder = Finder([elector(1, "Léa Guérin"), elector(2, "Léa Tebo"), elector(3, "Hugo Delmas")])
     for text in ("guerin", "lea gue", "gué lé", "lgue", "guel", "LG"):

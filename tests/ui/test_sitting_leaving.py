@@ -8,6 +8,7 @@ from secretariat.meetings.sitting.commands import CheckOut
 from secretariat.meetings.sitting.rules import Mode
 from secretariat.meetings.voting.commands import MarkVoted, RecordNamedVotes
 from secretariat.meetings.voting.rules.words import Choice, ResolutionState, VoteMethod
+from secretariat.meetings.voting.service.votes import TooManyVotes
 from tests.services.board_sample import at
 from tests.services.voting_sample import Room, called, set_rule
 from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
@@ -33,11 +34,14 @@ def test_who_voted_and_left_stays_in_the_count(held: Held, how: str) -> None:  #
         room.vote(12, 5)
     if how == "ticked":
         voting.mark_voted(MarkVoted(resolution_id=room.resolution, party_ids=tuple(people)))
-    leave(held, 5, people[-1])
+    for minute, party_id in enumerate(people[8:], start=5):  # and the quorum goes with them
+        leave(held, minute, party_id)
     assert held.page.vote.entry is not None
     outlook = held.page.vote.entry.outlook()
     assert (outlook.present, outlook.obstacle) == (17, "")
+    assert held.page.vote.proclaim.isEnabled()
     assert voting.proclaim(room.resolution).votes_present == 17
+    assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
     assert held.states()[0] is ResolutionState.ADOPTED
 
 
@@ -73,9 +77,15 @@ def test_counts_that_are_typed_after_a_latecomer_check_nobody_in(held: Held) -> 
     held.type("c1")
     assert held.page.live is not None
     assert len(held.page.live.moment.present) == 9
-    held.page.presence.door.arrival.clear()
-    held.page.actions_of.check_in(list(held.people.values())[9], Mode.ROOM)
-    held.settle()
-    held.type("c2")
-    assert held.page.vote.entry is not None
-    assert (len(held.page.live.moment.present), held.page.vote.entry.value(Choice.AGAINST)) == (10, 2)
+
+
+def test_hands_of_who_left_before_the_count_are_too_many(held: Held) -> None:  # noqa: F811
+    open_sitting(held)
+    voting = held.app.voting
+    room = Room(app=held.app, meeting=held.meeting, people=held.people,
+                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    voting.open_vote(room.resolution)
+    leave(held, 5, list(held.people.values())[16])
+    room.vote(17)
+    with pytest.raises(TooManyVotes):
+        voting.proclaim(room.resolution)

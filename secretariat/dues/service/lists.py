@@ -107,16 +107,16 @@ class ListedDues:
         commands = [
             RecordPayment(
                 party_id=party_id,
-                paid_on=day or self._today,
+                paid_on=min(day, self._today),
                 amount=part,
                 method=said.method,
-                cheque_number=said.cheque_number,
+                cheque_number=cheque,
                 note=_("From the list “{file}”", file=file_name),
                 allocation={due.id: part},
             )
             for (party_id, year), said in wanted.items()
             if (due := dues.get((party_id, year))) is not None
-            for day, part in _instalments(said, due)
+            for day, cheque, part in _instalments(said, due)
         ]
         if commands:
             self.recorded = len(insert_payments(unit, commands, self._today))
@@ -245,26 +245,27 @@ class ListedDues:
 
 
 def _together(earlier: Said | None, said: Said) -> Said:
-    """What two lines say of one member is said once, unless they give two amounts with their days."""
+    """What two lines say of one member is said once, unless they give two amounts with their days or cheques."""
     if earlier is None:
         return said
-    if not (earlier.amount and said.amount and earlier.paid_on and said.paid_on):
+    if not (earlier.amount and said.amount and all(each.paid_on or each.cheque_number for each in (earlier, said))):
         return earlier
-    parts = earlier.parts or frozenset([(earlier.paid_on, earlier.amount)])
-    if (part := (said.paid_on, said.amount)) in parts:
+    parts = earlier.parts or frozenset([(earlier.paid_on or date.max, earlier.cheque_number, earlier.amount)])
+    if (part := (said.paid_on or date.max, said.cheque_number, said.amount)) in parts:
         return earlier
-    return replace(said, amount=earlier.amount + said.amount, paid_on=max(part, *parts)[0], parts=parts | {part})
+    return replace(said, amount=earlier.amount + said.amount, parts=parts | {part})
 
 
-def _instalments(said: Said, due: Any) -> Iterator[tuple[date | None, Decimal]]:
-    """What is to be recorded, each part on its own day; what was recorded before are the earliest."""
+def _instalments(said: Said, due: Any) -> Iterator[tuple[date, str, Decimal]]:
+    """What is to be recorded, each part with its day (the last of all without one) and its cheque;
+    what was recorded before are the earliest."""
     left = _part(said, due)
-    by_day: dict[date | None, Decimal] = {}
-    for paid_on, amount in sorted(said.parts, reverse=True):
-        by_day[paid_on] = by_day.get(paid_on, ZERO) + amount
-    for day, amount in (by_day or {said.paid_on: left}).items():
+    by_day: dict[tuple[date, str], Decimal] = {}
+    for day, cheque, amount in sorted(said.parts, reverse=True):
+        by_day[day, cheque] = by_day.get((day, cheque), ZERO) + amount
+    for (day, cheque), amount in (by_day or {(said.paid_on or date.max, said.cheque_number): left}).items():
         if (part := min(amount, left)) > 0:
-            yield day, part
+            yield day, cheque, part
             left -= part
 
 

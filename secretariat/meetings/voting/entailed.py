@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from sqlalchemy import select
 
 from secretariat.base.i18n import _
 from secretariat.meetings.records import AgendaItem
-from secretariat.meetings.voting.records import Resolution
-from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.rules import Ballot
+from secretariat.meetings.voting.records import Election, Resolution
+from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.store.units import WriteUnit
 
 _FOLLOWING = {AgendaItem.title.key: Resolution.title.key, AgendaItem.details.key: Resolution.text.key}
@@ -18,15 +19,30 @@ _FOLLOWING = {AgendaItem.title.key: Resolution.title.key, AgendaItem.details.key
 def votes_entailed(unit: WriteUnit) -> Iterator[str]:
     """A resolution that said what its point said goes on doing so; one with words of its own is told."""
     for item_id, (before, after) in unit.changed(AgendaItem, *_FOLLOWING).items():
-        waiting = (Resolution.agenda_item_id == item_id) & (Resolution.state == ResolutionState.PENDING)
-        for resolution in unit.session.scalars(select(Resolution).where(waiting)).all() if before else ():
+        for election in unit.session.scalars(select(Election).where(Election.agenda_item_id == item_id)):
+            if election.title == before.get("title") and not election.is_closed:
+                election.title = after["title"]
+        for resolution in _waiting(unit, item_id) if before else ():
             told = {theirs: (before[ours], after[ours]) for ours, theirs in _FOLLOWING.items() if ours in after}
             same = {name: new for name, (old, new) in told.items() if getattr(resolution, name) == old}
             for name, new in same.items():
                 setattr(resolution, name, new)
-            if len(same) < len(told):
+            if len(same) < len(told) or resolution.text not in ("", unit.get(AgendaItem, item_id).details):
                 yield _(
                     "Resolution {number} has its own words, which are those put to the vote: change it too.",
                     number=resolution.number,
                 )
-        unit.session.flush()
+    for item_id, (before, after) in unit.changed(AgendaItem, AgendaItem.ballot.key).items():
+        for resolution in _waiting(unit, item_id) if before else ():
+            if after["ballot"] == Ballot.NONE:
+                yield _("Resolution {number} is still to be voted: remove it too.", number=resolution.number)
+            elif after["ballot"] == Ballot.SECRET:
+                resolution.method = VoteMethod.SECRET
+            elif resolution.method is VoteMethod.SECRET:
+                resolution.method = VoteMethod.SHOW_OF_HANDS
+    unit.session.flush()
+
+
+def _waiting(unit: WriteUnit, item_id: int) -> Sequence[Resolution]:
+    is_pending = Resolution.state == ResolutionState.PENDING
+    return unit.session.scalars(select(Resolution).where(Resolution.agenda_item_id == item_id, is_pending)).all()

@@ -100,6 +100,8 @@ class VoteSheet:
     tally: Tally
     voted_votes: int
     cast: frozenset[int] = frozenset()
+    has_ended: bool = False
+    """Whether it is still open, and stands as it did at ``at``, before voters who are counted left."""
     difference: int
     decision: Decision | None
     casting: Choice | None

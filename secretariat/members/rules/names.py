@@ -42,6 +42,7 @@ LEGAL_FORMS = frozenset((
 _FIRMS_TEXT = """
     agence amicale ateliers boucherie boulangerie brasserie cabinet cie club college comite communaute cooperative earl
     ecole entreprise etablissements federation fondation gaec garage groupe hopital hotel imprimerie institut librairie
+    ambulances amis assurances automobiles banque carrosserie coiffure credit fleurs immobilier optique taxi
     lycee mairie menuiserie pharmacie restaurant syndicat transports universite
 """
 _FIRMS = (LEGAL_FORMS - {"sa"}) | frozenset(_FIRMS_TEXT.split())

@@ -80,7 +80,8 @@ def holds(key: str, values: Sequence[str]) -> bool:
             return not _mostly(values, _EMAIL)
         return _is_text(values) and not _mostly(values, _EMAIL) and not _are_civilities(values)
     if shape is shapes.STATE:  # « Radié » among words that are not known is no category
-        return any(map(shape, values)) and not any(map(is_kind_of_member, values))
+        renews = any(fold(value).startswith("nouve") for value in values)  # then « Ancien » is still a member
+        return any(map(shape, values)) and not renews and not any(map(is_kind_of_member, values))
     return sum(1 for value in values if shape(value)) * 2 > len(values)
 
 

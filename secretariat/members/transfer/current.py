@@ -38,7 +38,8 @@ from secretariat.members.rules import (
     Role,
     State,
 )
-from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, PARTY_FACTS, telling
+from secretariat.members.rules.facts import ADDRESS_FACTS, PARTY_FACTS
+from secretariat.members.rules.names import FullName
 from secretariat.members.transfer.fields import BY_KEY, meaning
 from secretariat.store.journal import journal_change, journal_entry, unpack
 
@@ -141,7 +142,7 @@ def corrected(session: Session) -> Corrections:
 
 
 def _typed_first(session: Session) -> Iterator[tuple[int, str, Any]]:
-    """Where members who were made in the form are reached, and their headcount, as far as no list changed it since."""
+    """The addresses, numbers and headcount of members who were made in the form, as far as no list changed it since."""
     entry, change = journal_entry.c, journal_change.c
     joined = journal_change.join(journal_entry, entry.id == change.entry_id)
     made = select(change.first_id).select_from(joined).where(entry.message == ADDED_BY_HAND, entry.kind == "do")
@@ -150,7 +151,8 @@ def _typed_first(session: Session) -> Iterator[tuple[int, str, Any]]:
     parties = made.where(of_party)
     changed = {(id_, name) for id_, after in session.execute(later.where(change.first_id.in_(parties)))
                for name in unpack(after) or ()}  # fmt: skip
-    names = [key for key in (*telling(ANSWERS), *ADDRESS_FACTS) if key != "country" and key in PARTY_FACTS]
+    checked = (key for key in PARTY_FACTS if key in BY_KEY and BY_KEY[key].shape and key not in FullName._fields)
+    names = [key for key in dict.fromkeys((*checked, *ADDRESS_FACTS)) if key != "country" and key in PARTY_FACTS]
     columns = select(Party.id, *(getattr(Party, name) for name in names))
     for id_, *values in session.execute(columns.where(Party.id.in_(parties))):
         told = zip(names, values, strict=True)

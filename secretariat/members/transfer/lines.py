@@ -15,7 +15,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
-from secretariat.base.text import fold, squeeze
+from secretariat.base.text import bare, fold, squeeze
 from secretariat.interchange.tables import Row, Table
 from secretariat.members.rules import State
 from secretariat.members.rules.names import lists_family_first
@@ -91,6 +91,8 @@ class LineReader:
         titles = [(at, table.headers[at]) for at, key in enumerate(mapping.keys) if key in ("category", KEPT_AS_EXTRA)]
         self._standings = [at for at, title in titles if state_under(title, "oui")]
         self._standings += [at for at, title in titles if folded(title) in STANDINGS]
+        if any("retrait" in folded(title) for title in table.headers):  # then « Actif » says who works
+            self._standings = [at for at in self._standings if folded(table.headers[at]) != "actif"]
 
     def read(self, progress: Progress | None = None) -> Iterator[Draft]:
         """Each line in turn. Raises ``Cancelled``."""
@@ -100,11 +102,11 @@ class LineReader:
             if progress is not None:
                 progress.update(start, len(rows), _("Reading the lines"))
             block = list(rows[start : start + REPORT_EVERY])
+            if self._firm is not None:
+                block = list(self._under_firms(block, above))
             if not _NOT_MEANT.isdisjoint(chain.from_iterable(row.cells for row in block)):
                 for at, row in enumerate(block):
                     block[at] = Row(row.line, self._as_above(row.cells, block[at - 1].cells if at else above))
-            if self._firm is not None:
-                block = list(self._under_firms(block, above))
             above = block[-1].cells
             drafts = self._block(block) if self._is_straight else (self._line(line, cells) for line, cells in block)
             for draft, (line, cells) in zip(drafts, block, strict=True):
@@ -121,12 +123,14 @@ class LineReader:
                 yield draft
 
     def _under_firms(self, rows: Sequence[Row], above: tuple[str, ...]) -> Iterator[Row]:
-        """A firm is written once: who has a function below it, and neither number nor place, is of it too."""
+        """A firm is written once: who has a function below it, and neither number nor place nor an e-mail
+        elsewhere, is of it too."""
         at, keys = self._firm or 0, self._mapping.keys
         for line, cells in rows:
             told = {key for key, cell in zip(keys, cells, strict=True) if cell}
             is_employed = {"last_name", "function"} <= told and not told & _OF_ITS_OWN
-            is_below = is_employed and above and above[at] and not cells[at]
+            is_below = is_employed and above and above[at] not in ("", *_NOT_MEANT) and not cells[at]
+            is_below = is_below and _domains(cells) <= _domains(above) | {bare(above[at])}
             above = (*cells[:at], above[at], *cells[at + 1 :]) if is_below else cells
             yield Row(line, above)
 
@@ -310,6 +314,11 @@ class LineReader:
             year = str((day - date(1899, 12, 30)).days)
             raise WrongDate(N_("“{text}” is a year, not a date: type for example 05/11/2026."), text=year)
         return day
+
+
+def _domains(cells: Sequence[str]) -> set[str]:
+    """Where the e-mails of a line are: « acier » of « eva@acier.fr »."""
+    return {bare(cell.rpartition("@")[2].rpartition(".")[0]) for cell in cells if "@" in cell}
 
 
 def _is_on_its_own(values: dict[str, Any]) -> bool:

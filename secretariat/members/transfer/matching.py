@@ -225,10 +225,10 @@ def _is_recalled(draft: Draft, name: str, row: Known, other: str) -> bool:
         return False
     if town and row.city and not postcode and not _town(row.city).startswith(_town(town)):
         return False
+    short, whole = sorted((name.split(), other.split()), key=lambda words: len("".join(words)))
     is_like = fuzz.ratio(name, other) >= _SIMILAR_FROM
     if row.kind is PartyKind.PERSON:  # where the place is told, relatives live there
-        return not (postcode or town) and (is_like or _begins(name.split(), other.split()))
-    short, whole = sorted((name.split(), other.split()), key=lambda words: len("".join(words)))
+        return not (postcode or town) and (is_like or _begins(short, whole))
     return is_like or (len(short) > 1 and _begins(short, whole))
 
 

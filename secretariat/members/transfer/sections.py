@@ -18,7 +18,8 @@ from secretariat.members.transfer.mapping import Mapping
 from secretariat.members.transfer.words import state_remarked
 
 # What lists count, and the words around it: a line of nothing else holds a sum. Other lines only part a list.
-_COUNTED = r"(?:adherente?s?|membres?|entreprises?|societes?|structures?|personnes?|lignes?|contacts?|cotisants?)"
+_COUNTED = (r"(?:adherente?s?|membres?|entreprises?|societes?|structures?|personnes?|lignes?|contacts?|cotisants?"
+            r"|cotisations|hommes|femmes)")  # fmt: skip
 _TOTAL = re.compile(
     rf"(?:(?:sous[ -]?|grand )?tota(?:l|ux)|sommes?|(?:\d+|(?:nombre|nbre|nb)(?: total)?(?: des?| d')?) ?{_COUNTED})"
     rf"(?:[ :=.,'()-]+(?:{_COUNTED}|\d+|general|d|des?|la|les?|l|listes?|actifs?|actives?|inscrits?|inscrites?))*"
@@ -28,7 +29,10 @@ _TOTAL = re.compile(
 )
 _FOOT = re.compile(r"legende\b|fait a .*\d|(?:mise?|mettre) a jour\b|(?:edite|imprime|arrete)e? (?:le|au) "
                    r"|.+ page [\d/]+$")  # fmt: skip
+_OF_FORMER = re.compile(r"(?:les )?(?:anciens (?:membres|adherents)|radies|decedes|demissionnaires)[\d /-]*")
+_SUM = re.compile(r"(?:tota(?:l|ux)|moyenne|recettes?)\b.*")
 _OF_ITSELF = telling(REGISTER, PLACE)
+_REACHED_AT = ("postcode", *telling(REGISTER, ANSWERS))
 _TELLS_WHO = ("contacts", *telling(REGISTER, ANSWERS, PLACE))
 _LONGEST_TITLE = 40
 
@@ -58,7 +62,7 @@ class Sections:
         self._lone: Draft | None = None  # the line before, when one word stood alone on it
         self._is_below = False  # what stands alone under a total is a remark
         # A sheet of former members is a section of them.
-        said = (words for words in (table.sheet, table.title) if state_remarked(words))
+        said = (words for words in (table.sheet, table.title) if _OF_FORMER.fullmatch(fold(words)))
         self._title, self._other_list = next(said, ""), 0
 
     def place(self, draft: Draft, cells: Sequence[str]) -> None:
@@ -79,7 +83,7 @@ class Sections:
             )
         elif draft.line in self._members:
             pass
-        elif _FOOT.match(fold(next(filter(None, cells), ""))):
+        elif not is_total and _is_remark(draft, [cell for cell in cells if cell]):
             draft.reasons, draft.warnings = (_("This line is a remark, not a member."),), ()
             draft.done, draft.may_be_member = _("Title or total"), bool(draft.name)
         elif draft.name and (is_total or self._is_title(draft)):
@@ -142,6 +146,15 @@ class Sections:
         self._other_list, self._title = 0 if is_same else draft.line, ""
         draft.reasons, draft.warnings = (_("This line holds headers, not a member."),), ()
         draft.done = _("Title or total")
+
+
+def _is_remark(draft: Draft, cells: Sequence[str]) -> bool:
+    """« Fait à Lyon le… », « Total encaissé » beside a figure: unless somebody is reached there."""
+    if not cells or any(map(draft.values.get, _REACHED_AT)):
+        return False
+    first, *others = cells
+    has_figures = bool(others) and not any(char.isalpha() for cell in others for char in cell)
+    return bool(_FOOT.match(fold(first)) or (has_figures and _SUM.fullmatch(fold(first))))
 
 
 def _is_of_the_line_above(draft: Draft) -> bool:

@@ -31,6 +31,7 @@ _REMARKED = (
     (re.compile(r"^prospect"), State.PROSPECT),
 )
 _ENDED_ON = re.compile(r"(?:decede|radie|exclu|demissionnaire|parti)\S{0,3}(?: le)?")
+_GONE = re.compile(r"decede|radie|exclue?\b|demission")
 STANDINGS = ("statut", "etat", "situation", "actif")
 """The folded titles under which cells may say that somebody is gone, among other things."""
 
@@ -131,8 +132,8 @@ def state_under(title: str, cell: str) -> State | None:
     """The state that a cell speaks of under « Statut », under « Actif », or under « Décédé le »."""
     called, said = fold(title), fold(cell)
     is_no = said in ("non", "n", "0", "faux", "no")
-    if called in STANDINGS:
-        return State.RESIGNED if is_no and called == "actif" else state_remarked(cell)
+    if called in STANDINGS:  # « Ancien » beside « Nouveau » renews, and « Inactif » has no job
+        return State.RESIGNED if is_no and called == "actif" else state_remarked(cell) if _GONE.match(said) else None
     return state_remarked(title) if said and not is_no and _ENDED_ON.fullmatch(called) else None
 
 

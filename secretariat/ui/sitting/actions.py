@@ -50,9 +50,6 @@ class SittingActions(VoteActions):
                 entailed = words.arrival_entails(before, live.moment, answer.party_id)
                 detail = f"{detail}. {entailed}" if entailed else detail
                 page.presence.door.say("ok", answer.person or answer.name, detail, undoes=page.heard)
-                point, field = page.point(), page.presence.door.arrival.field
-                if point is not None and point.is_running and field.hasFocus() and not field.text():
-                    page.take_focus()  # the counts go on; the next name or card finds the door by itself
 
         def refused(refusal: Refusal) -> None:
             page.presence.door.say("warn", str(refusal))

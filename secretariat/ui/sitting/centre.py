@@ -103,7 +103,7 @@ class Centre(QStackedWidget):
         for part in (self.vote, self.election):
             part.voters.codes = live.sheet.codes
         if read.vote is not None:
-            is_done = read.vote.resolution.closed_at is not None
+            is_done = read.vote.resolution.closed_at is not None or read.vote.has_ended
             moment = live.sheet.moment(read.vote.at) if is_done else live.moment
             self.vote.show_sheet(
                 read.vote, moment, count=len(read.resolutions), following=following, is_paused=live.is_paused,

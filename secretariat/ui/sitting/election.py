@@ -338,7 +338,8 @@ class ElectionView(QWidget):
             or _("{votes} cast; absolute majority: {needed}. {present} present.", votes=votes_text(max(expressed, 0)),
                  needed=max(expressed, 0) // 2 + 1, present=votes_text(live.moment.votes))
         )  # fmt: skip
-        is_lost = not live.moment.quorum.is_reached and not election.is_closed
+        have_left = round_ is not None and self.ballots.number > live.moment.votes  # while the tellers counted
+        is_lost = not (live.moment.quorum.is_reached or election.is_closed or have_left)
         outcome = self._preview.outcome if self._preview is not None else None
         self.lot.setVisible(round_ is not None and outcome is not None and outcome.tie is not None)
         is_between = bool(election.round_rows) and round_ is None and not election.is_closed

@@ -114,7 +114,7 @@ class Finder:
         if code is not None:
             exact = self.by_code(code) if code.standing is CodeStanding.GENUINE else None
             return (exact,) if exact is not None and (keep is None or keep(exact.party_id)) else ()
-        typed = search_words(text)
+        typed = tuple(word for word in search_words(text) if any(map(str.isalnum, word)))  # « & » is no word
         if not typed:
             return ()
         ranks: dict[int, int] = {}

@@ -345,7 +345,7 @@ class SittingPage(Page, TakesScans):
         elif point is not None and point.election is not None:
             self.election.take_focus()
         else:
-            self.talk.next.setFocus()
+            (self if self.talk.next.isHidden() else self.talk.next).setFocus()
 
     # Keys
 

@@ -124,6 +124,8 @@ class VoteView(QWidget):
 
     def follow(self, moment: Moment, *, is_paused: bool) -> None:
         """Somebody came or left: the votes present follow."""
+        if self.entry is not None and self.entry.sheet.has_ended:
+            moment = self._moment or moment
         self._moment, self._is_paused = moment, is_paused
         if self.entry is not None and self.entry.sheet.resolution.state in _NOT_DONE:
             self.entry.follow(moment)
@@ -332,7 +334,8 @@ class VoteView(QWidget):
             resolution, outlook, quorum, following=self._next, is_paused=self._is_paused,
             has_reason=bool(self.explanation.text().strip()),
         )  # fmt: skip
-        self.strip.set_result(said.tone, said.text, said.detail)
+        ended = _("Voters have left since: the vote stands as it did before.") if entry.sheet.has_ended else ""
+        self.strip.set_result(said.tone, said.text, f"{said.detail} {ended}".strip())
         self.proclaim.setText(said.verb)
         self.proclaim.setEnabled(said.may_act)
 

@@ -34,7 +34,7 @@ from secretariat.meetings.voting.rules.colleges import decide_by_college
 from secretariat.meetings.voting.rules.electorate import ADVANCE, Electorate, electorate_of
 from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures, college_decision, decision_of
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally, decide, fraction_of
-from secretariat.meetings.voting.rules.words import Choice, CountedAs, VoteMethod
+from secretariat.meetings.voting.rules.words import Choice, CountedAs
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
 
@@ -187,11 +187,7 @@ def counts(session: Session, resolution_id: int) -> tuple[Counted, ...]:
 def electorate(
     session: Session, meeting: Meeting, moment: Moment, *, resolution_id: int | None = None, round_id: int | None = None
 ) -> Electorate:
-    """The voters of one vote at a moment: who steps aside is out, who voted has voted.
-
-    Where nobody ticks who puts a ballot into the box, whoever was there when it opened may have done so; the same of
-    hands, when more were counted than are there now.
-    """
+    """The voters of one vote at a moment: who steps aside is out, who voted has voted."""
     marks = ballot_marks(session, resolution_id=resolution_id, round_id=round_id)
     cast = {party_id: mark.counted_as for party_id, mark in marks.items()}
     recused: frozenset[int] = frozenset()
@@ -200,24 +196,7 @@ def electorate(
         cast |= {party_id: vote.counted_as for party_id, vote in named.items()}
         recused = frozenset(row.party_id for row in recusal_rows(session, resolution_id))
     prevails = meeting_reads.statutes_of(session, meeting).advance_vote_prevails
-    now = electorate_of(moment, recused, cast, prevails)
-    is_unnamed = all(way in ADVANCE for way in cast.values())
-    since = _voting_since(session, resolution_id, round_id, now.votes) if is_unnamed else None
-    if since is None or since >= moment.at:
-        return now
-    then = sitting_reads.sitting_sheet(session, meeting, now=since, today=meeting.held_on).moment(since)
-    ways = electorate_of(then, recused, cast, prevails).ways
-    return electorate_of(moment, recused, cast | {each: ways[each] for each in ways.keys() - now.ways}, prevails)
-
-
-def _voting_since(session: Session, resolution_id: int | None, round_id: int | None, present: int) -> datetime | None:
-    """When votes began to be cast, where some of them may be of people who left."""
-    if resolution_id is None:
-        return session.get_one(ElectionRound, round_id).opened_at
-    resolution = session.get_one(Resolution, resolution_id)
-    has_box = resolution.method in (VoteMethod.SECRET, VoteMethod.PAPER)
-    may_have_left = has_box or sum(each.tally.total for each in counts(session, resolution_id)) > present
-    return resolution.opened_at if may_have_left else None
+    return electorate_of(moment, recused, cast, prevails)
 
 
 def college_weights(session: Session, meeting: Meeting) -> dict[str, Fraction]:

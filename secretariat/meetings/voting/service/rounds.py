@@ -16,6 +16,7 @@ from secretariat.meetings.rules import MeetingState, Part
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.reads import elections as election_reads
+from secretariat.meetings.voting.reads.instants import round_ended_at
 from secretariat.meetings.voting.reads.sheets import voter_rows
 from secretariat.meetings.voting.records import Candidate, CandidateVotes, Election, ElectionRound
 from secretariat.meetings.voting.rows import VoterRow
@@ -94,7 +95,9 @@ class RoundActions(VotingPart):
         with self._store.read() as unit:
             round_ = unit.get(ElectionRound, round_id)
             meeting = unit.get(Meeting, unit.get(Election, round_.election_id).meeting_id)
-            moment = self._moment(unit, meeting, Part.ORDINARY, self._store.clock.now())
+            now, today = self._store.clock.now(), self._today(unit)
+            at = round_ended_at(unit.session, meeting, round_, round_.ballot_count, now, today)
+            moment = self._moment(unit, meeting, Part.ORDINARY, at)
             voters = reads.electorate(unit.session, meeting, moment, round_id=round_id)
             marks = reads.ballot_marks(unit.session, round_id=round_id)
             return voter_rows(voters, {}, marks, is_sealed=True)
@@ -111,7 +114,7 @@ class RoundActions(VotingPart):
         with self._store.write("") as unit:
             meeting, election, round_ = self._open_round(unit, round_id)
             unit.label(N_("Round {number} of “{title}” closed"), number=round_.number, title=election.title)
-            when = at or unit.now
+            when = at or round_ended_at(unit.session, meeting, round_, round_.ballot_count, unit.now, self._today(unit))
             if when < round_.opened_at:
                 raise WrongInstant(N_("This minute is before the vote was opened: correct it."))
             moment = self._moment_with_quorum(unit, meeting, Part.ORDINARY, when)
@@ -217,6 +220,7 @@ class RoundActions(VotingPart):
         runners = heads_of_lists(contenders) if election.kind is ElectionKind.LIST else contenders
         if not set(count.votes) <= {each.id for each in runners}:
             raise CountsDisagree(N_("Votes are counted for somebody who does not stand in this round: correct them."))
+        at = round_ended_at(unit.session, meeting, round_, count.ballot_count, at, self._today(unit))
         present = self._round_voters(unit, meeting, round_, at).votes
         check_count(count, election.kind, seats_left(election.seats, candidates), votes_present=present)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 
 from secretariat.association.rules import ASSEMBLIES
@@ -12,6 +13,7 @@ from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.rules import QuorumNow
 from secretariat.meetings.voting import reads
+from secretariat.meetings.voting.reads.instants import vote_ended_at
 from secretariat.meetings.voting.reads.sheets import excess_of, missing_of, over_marked, vote_sheet
 from secretariat.meetings.voting.records import Recusal, Resolution
 from secretariat.meetings.voting.rows import VoteSheet
@@ -63,8 +65,10 @@ class VoteActions(VotingPart):
         with self._store.read() as unit:
             resolution = unit.get(Resolution, resolution_id)
             meeting = unit.get(Meeting, resolution.meeting_id)
-            at = resolution.closed_at or self._store.clock.now()
-            return vote_sheet(unit.session, meeting, resolution, at=at, today=self._today(unit), casting=casting)
+            now, today = self._store.clock.now(), self._today(unit)
+            at = resolution.closed_at or vote_ended_at(unit.session, meeting, resolution, now, today)
+            sheet = vote_sheet(unit.session, meeting, resolution, at=at, today=today, casting=casting)
+            return replace(sheet, has_ended=resolution.closed_at is None and at < now)
 
     def open_vote(self, resolution_id: int, at: datetime | None = None) -> None:
         """Open the vote on a resolution; refused outside the sitting, without a quorum, and for what AG-10 forbids."""
@@ -133,7 +137,7 @@ class VoteActions(VotingPart):
         """
         with self._store.write("") as unit:
             meeting, resolution = self._resolution(unit, resolution_id, *_OPEN, version=version)
-            when = at or unit.now
+            when = at or vote_ended_at(unit.session, meeting, resolution, unit.now, self._today(unit))
             if resolution.opened_at is not None and when < resolution.opened_at:
                 raise WrongInstant(N_("This minute is before the vote was opened: correct it."))
             moment = self._moment_with_quorum(unit, meeting, resolution.part, when)

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from functools import partial
 
 from secretariat.base.dates import Tense, parse_date
 from secretariat.base.errors import Refusal
@@ -18,12 +19,12 @@ from secretariat.base.money import Currency, parse_amount
 from secretariat.base.text import fold
 from secretariat.dues.rows import CampaignRow
 from secretariat.dues.rules import ZERO, PaymentMethod
+from secretariat.dues.transfer.years import DAYS, YEARS, span, with_years, year_of, years_of
 from secretariat.interchange.layout import folded_words
 from secretariat.interchange.tables import Table
 from secretariat.members.transfer.cells import day_first, has_month_first
 from secretariat.members.transfer.content import SAMPLE
 from secretariat.members.transfer.fields import KEPT_AS_EXTRA
-from secretariat.members.transfer.words import is_of_debtors
 
 # Words of money received, then those of dues: an amount below them is what is paid, or only what is asked.
 _RECEIVED_TEXT = """
@@ -39,7 +40,9 @@ _PLAIN_TEXT = """
     total type xpf cfp fcfp
 """
 _PERIOD = frozenset(("annee", "exercice", "saison"))
-_YES_TEXT = "1 a_jour acquitte acquittee fait o ok oui paid paye payee payes regle reglee true valide vrai x y yes ✓ ✔"
+_YES_TEXT = """
+    1 a_jour acquitte acquittee fait o ok oui paid paye payee payes regle reglee solde true valide vrai x y yes ✓ ✔
+"""
 _NO_TEXT = """
     - 0 a_payer a_regler a_relancer annule annulee echoue en_attente en_retard faux false impaye impayee n no non
     non_paye non_payee non_regle non_reglee pas_paye refuse refusee rejete rembourse remboursee
@@ -56,22 +59,18 @@ _METHODS = {
     "liquide": PaymentMethod.CASH, "virement": PaymentMethod.TRANSFER, "vir": PaymentMethod.TRANSFER,
     "virement bancaire": PaymentMethod.TRANSFER, "prelevement": PaymentMethod.DEBIT, "prlv": PaymentMethod.DEBIT,
 }  # fmt: skip
-_YEARS = re.compile(r"\b(20\d\d)(?:\s*[-/–]\s*(?:20)?(\d\d)\b)?")
-_SEASON = re.compile(r"\b([12]\d) ?[-/–] ?([12]\d)\b")
-_SHORT_YEAR = re.compile(r"(?<=[^\W\d]{3}[ .])([23]\d)$")
-_DAYS = re.compile(
-    r"\d\d?[/.]\d\d?[/.]\d{2,4}|\d{4}-\d\d-\d\d"
-    r"|(?:janv|f[ée]v|mars|avr|mai|juin|juil|ao[ûu]t|sept|oct|nov|d[ée]c)\S* \d{4}",
-    re.IGNORECASE,
-)
 _YES_OR_NO = re.compile(r"\b(?:oui|o) ?/ ?(?:non|n)\b", re.IGNORECASE)
 _HOW = frozenset(("mode", "moyen", "par", "type"))
 _HOW_AND_WHEN = re.compile(r"(\D+?)\.?,? (?:le |du )?(\d\d?[/.]\d\d?(?:[/.]\d{2,4})?)")
 _CHEQUE = re.compile(r"(?:ch[eè]que|chq|ch)\.? ?(?:n ?[°o] ?)?(\d{5,8})", re.IGNORECASE)
+_LONGEST_AMOUNT = 5  # figures: more are the number of a cheque
 _DAY_AND_MONTH = re.compile(r"\d\d?/\d\d")
 _SUBJECTS = ("objet", "libelle", "motif", "designation")
-_RANK = re.compile(r"\d(?:er|e|eme|nd)?|montant")
-_LESS = frozenset(("promo", "reduction", "remise"))
+_RANK = re.compile(r"\d(?:er|e|eme|nd)?")
+_NUMBERED = frozenset(("de", "du", "montant", "n", "no", "num", "numero"))
+_LESS = frozenset(("promo", "reduction"))
+_ELSE = frozenset(("don", "dons", "option", "repas", "tombola"))
+_OWED = re.compile(r"impaye|\b(?:non|pas|pas encore) (?:paye|regle)|\ba (?:payer|regler)|rejete|\bdoit\b|paiera")
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
 _THOUSANDS = re.compile(r"(?<=\d)\.(?=\d{3}(?!\d))")  # no money has three decimals
 _ZEROS = re.compile(r"(?<=[.,]\d\d)00+$")  # « 30.00000000 », as databases write it
@@ -93,8 +92,8 @@ class Said:
     paid_on: date | None = None
     method: PaymentMethod = PaymentMethod.UNKNOWN
     cheque_number: str = ""
-    parts: frozenset[tuple[date, Decimal]] = frozenset()
-    """When which part of the money came, where several lines were added up."""
+    parts: frozenset[tuple[date, str, Decimal]] = frozenset()
+    """When and by which cheque which part of the money came, where several lines were added up."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,6 +111,8 @@ class _Column:
     is_left: bool = False
     is_part: bool = False
     is_less: bool = False
+    is_means: bool = False
+    """Whether it tells how money came, which proves that it did only where no other column does."""
     has_zeros: bool = False
     """Whether it writes that nothing is left: an empty cell does not say so."""
 
@@ -136,13 +137,13 @@ class DuesColumns:
         kept = (cells[at] for cells in lines for at, key in enumerate(keys) if key in (KEPT_AS_EXTRA, "ordered_on"))
         self._has_month_first = has_month_first(kept)
         columns: list[tuple[str, _Column]] = []
-        for at, header in enumerate(map(_with_years, table.headers)):
+        for at, header in enumerate(map(with_years, table.headers)):
             cells = [each[at] for each in lines if each[at]]
             column = self._column(at, header, keys[at], cells)
             if column is None and cells and columns and keys[at] == KEPT_AS_EXTRA:
                 column = self._beside(at, header, cells, is_next=columns[-1][1].at == at - 1)
             columns += [(header, column)] if column else []
-        for year, (_header, column) in zip(_years_of([header for header, _column in columns]), columns, strict=True):
+        for year, (_header, column) in zip(years_of([header for header, _column in columns]), columns, strict=True):
             self.groups.setdefault(year, []).append(column)
         self.groups = {year: found for year, found in self.groups.items() if any(each.tells for each in found)}
         self.titles = [table.headers[each.at] for found in self.groups.values() for each in found if each.tells]
@@ -150,36 +151,31 @@ class DuesColumns:
         subjects = (at for at, header in enumerate(table.headers) if fold(header) in _SUBJECTS)
         # What each line of a journal was paid for: dues, a meal, a gift.
         self._subject = next((at for at in subjects if any(_is_of_dues(cells[at]) for cells in lines)), None)
-        self._rates = [at for at, header in enumerate(table.headers) if fold(header) in ("tarif", "formule")
-                       and any(_is_of_dues(cells[at]) for cells in lines)]  # fmt: skip
+        self._rates = [at for at, header in enumerate(table.headers) if fold(header) in ("tarif", "formule")]
         self._remarks = [at for at, key in enumerate(keys) if key == "notes"]
-        titled = (_YEARS.search(_DAYS.sub("", text)) for text in (table.title, table.sheet))
+        titled = (YEARS.search(DAYS.sub("", text)) for text in (table.title, table.sheet))
         self._titled = next((found[0] for found in titled if found), "")  # « Adhérents 2025 » above the list
 
     def read(self, cells: Sequence[str]) -> Iterator[Said]:
         """What one line says of each year."""
         for titled, columns in self.groups.items():
             read = [(column, column.read(cells[column.at])) for column in columns if cells[column.at]]
-            # Nobody knows whether an amount is the one before a reduction or after it.
-            less = [_("reduction: {amount}", amount=cells[each.at]) for each, value in read if each.is_less and value]
-            subject = cells[self._subject] if self._subject is not None else ""
-            less += [subject] if subject and not _is_of_dues(subject) else []
-            named_in = (subject, *(cells[at] for at in self._rates))
-            year = next((found[0] for text in named_in if (found := _YEARS.search(text))), titled)
-            if not any(column.is_proof for column in columns):  # an amount alone may be what is asked
-                less += [cells[at] for at in self._remarks if is_of_debtors(cells[at])]
+            # How somebody pays proves nothing where another column says whether, when or how much.
+            proofs = [column for column in columns if column.is_proof]
+            proofs = [column for column in proofs if not column.is_means] or proofs
+            year, less = self._doubts(cells, read, titled, proofs)
             read = [(column, value) for column, value in read if not column.is_less]
             unread = [column for column, value in read if value is None and (column.tells or column.read == self._when)]
             unclear = less + [cells[column.at] for column in unread]
             read = [(column, each) for column, value in read for each in (value if type(value) is tuple else (value,))]
             told = [(column, value) for column, value in read if value is not None and not column.is_left]
+            told = [(column, value) for column, value in told if column in proofs or not _is_sum(column, value)]
             if not told and not unclear:
                 continue
             values = [value for _column, value in told]
-            # How somebody usually pays proves nothing where another column says whether, or when.
-            proofs = [column for column in columns if column.is_proof]
-            proofs = [column for column in proofs if column.read is not _method_of] or proofs
             proven = [value for column, value in told if column in proofs]
+            if not proven:
+                unclear += [cells[column.at] for column, _value in told if column.is_means]
             parts = [value for column, value in told if column.is_part and isinstance(value, Decimal)]
             received = [sum(parts, ZERO)] if parts else [value for value in proven if isinstance(value, Decimal)]
             amount = max(received or (value for value in values if isinstance(value, Decimal)), default=None)
@@ -206,13 +202,29 @@ class DuesColumns:
                 cheque_number=next((str(value) for value in values if isinstance(value, _Cheque)), ""),
             )
 
+    def _doubts(
+        self, cells: Sequence[str], read: Sequence[tuple[_Column, object]], year: str, proofs: Sequence[_Column]
+    ) -> tuple[str, list[str]]:
+        """The year that a line says its money is for, and what on it says that this is no payment of dues."""
+        subject = cells[self._subject] if self._subject is not None else ""
+        found = [subject] if subject and not _is_of_dues(subject) else []
+        rates = [cells[at] for at in self._rates]
+        found += [rate for rate in rates if _ELSE.intersection(folded_words(rate)) and not _is_of_dues(rate)]
+        if not any(isinstance(value, Decimal) for column, value in read if column in proofs):
+            # Nobody knows whether a price is the one before a reduction or after it.
+            found += [_("reduction: {amount}", amount=cells[each.at]) for each, less in read if each.is_less and less]
+        if not proofs:  # an amount alone may be what is asked
+            found += [cells[at] for at in self._remarks if _OWED.search(fold(cells[at]))]
+        named = (YEARS.search(text) for text in (subject, *filter(_is_of_dues, rates)))
+        return next((each[0] for each in named if each), year), found
+
     def _year(self, written: str, paid_on: date | None) -> int:
         """The year that was called and is meant: as it is written, else that of the payment, else the running one."""
         campaigns = self._campaigns
-        if named := _YEARS.search(written):
+        if named := YEARS.search(written):
             first, last = int(named[1]), int(named[2] or 0)
             if last:
-                return next((each.year for each in campaigns if _span(each) == (first, last)), 0)
+                return next((each.year for each in campaigns if span(each) == (first, last)), 0)
             return next((each.year for each in campaigns if each.year == first), 0)
         if paid_on:
             return next((each.year for each in campaigns if each.starts_on <= paid_on <= each.ends_on), 0)
@@ -225,34 +237,40 @@ class DuesColumns:
         if key == "ordered_on":
             return _Column(at=at, read=self._day)
         said = folded_words(_YES_OR_NO.sub("", header))
-        words = {word for word in said if not word.isdecimal()}
+        words = {word for word in said if not (word.isdecimal() or _RANK.fullmatch(word))}
         is_denied = "non" in words and bool(words & _RECEIVED)
         if (words & _LEFT or is_denied) and words <= _LEFT | _RECEIVED | _ASKED | _PLAIN | {"non", "payer", "regler"}:
-            return _Column(at=at, read=self._left, is_left=True, has_zeros=not all(map(self._left, cells)))
-        means = [word for word in said if not _RANK.fullmatch(word)]  # « 1er chèque », « Espèces »
-        if len(means) == 1 and _method_of(means[0]) and all(type(self._paid(cell)) is Decimal for cell in cells):
-            return _Column(at=at, read=self._paid, is_proof=True, tells=True, is_part=True)
+            left = partial(self._left, is_settled="solde" in words)
+            return _Column(at=at, read=left, is_left=True, has_zeros=not all(map(left, cells)))
+        if len(means := words - _NUMBERED) == 1 and (method := _METHODS.get(means.pop().removesuffix("s"))):
+            under = partial(self._under, method)  # « 1er chèque », « Espèces », « N° chèque »
+            return _Column(at=at, read=under, is_proof=True, is_part=True, is_means=True)
         if not words <= _RECEIVED | _ASKED | _PLAIN or said[-1:] == ("du",):
             return None
         has_come = words & _ASKED and words & {"recu", "recue"}
         is_received = bool(words & _RECEIVED or {"a", "jour"} <= words or has_come)
-        is_of_dues = bool(words & _ASKED - _PRICES or _YEARS.fullmatch(header.strip()))
+        is_of_dues = bool(words & _ASKED - _PRICES or YEARS.fullmatch(header.strip()))
         if not (is_received or is_of_dues or words & (_PRICES | _PERIOD)):
             return None
-        for read in (_year_of, _method_of, self._when, self._paid):
+        if is_received and words & _HOW - {"par"} and any(map(_method_of, cells)):
+            return _Column(at=at, read=_means, is_proof=True, is_means=True)
+        if is_received and "date" in words:
+            return _Column(at=at, read=self._when, is_proof=True, tells=any(map(self._when, cells)))
+        for read in (year_of, _method_of, self._when, self._paid):
             read_ones = [value for cell in cells if (value := read(cell)) is not None]
             if len(read_ones) * 2 <= len(cells):
                 continue
-            if read is _year_of:
+            if read is year_of:
                 return _Column(at=at, read=read, is_proof=is_received or is_of_dues, tells=is_received or is_of_dues)
             if read == self._when and not (is_received or is_of_dues):
                 return None
             is_flag = sum(isinstance(value, bool) for value in read_ones) * 2 > len(read_ones)
             is_proof = is_received or is_flag or read != self._paid
             tells = read is not _method_of and (is_received or is_of_dues or self._is_of_orders)
-            is_part = read == self._paid and is_received and any(len(word) == 1 and word.isdecimal() for word in said)
-            reader = self._paid_or_when if read == self._paid else read
-            return _Column(at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part)
+            is_part = read == self._paid and is_received and any(map(_RANK.fullmatch, said))
+            reader = self._part if is_part else self._paid_or_when if read == self._paid else read
+            return _Column(at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part,
+                           is_means=read is _method_of)  # fmt: skip
         if is_of_dues and not is_received and any(type(self._paid_or_when(cell)) in (Decimal, tuple) for cell in cells):
             return _Column(at=at, read=self._paid_or_when, tells=True)  # a few amounts among remarks
         if not is_received or words & _HOW:
@@ -262,12 +280,14 @@ class DuesColumns:
         return _Column(at=at, read=self._paid_or_when, is_proof=True, tells=tells)
 
     def _beside(self, at: int, header: str, cells: Sequence[str], *, is_next: bool) -> _Column | None:
-        """« Mode », « Date » or « Remise » behind a column of dues: they say more of a payment, and prove none."""
+        """« Mode », « Date » or « Réduction » behind a column of dues: they say more of a payment."""
         words = set(folded_words(header))
         if words & _LESS and words <= _LESS | _PRICES | _PLAIN | {"code"}:
             return _Column(at=at, read=self._paid, is_less=True) if any(map(self._paid, cells)) else None
         if words & _HOW and words <= _PLAIN | _RECEIVED and any(map(_method_of, cells)):
-            return _Column(at=at, read=_method_of)
+            return _Column(at=at, read=_means, is_proof=True, is_means=True)
+        if "acompte" in words and words <= _PLAIN | _PRICES | {"acompte"} and "date" not in words:
+            return _Column(at=at, read=self._part, is_proof=True, tells=True, is_part=True, is_means=True)
         return _Column(at=at, read=self._when) if is_next and words in ({"date"}, {"le"}) else None
 
     def _when(self, cell: str) -> date | None:
@@ -281,12 +301,23 @@ class DuesColumns:
         if both and (how := _method_of(both[1]) or self._paid(both[1]) is True):
             day = self._day(both[2], is_whole=False)
             return day and (how, day)
-        return self._day(cell) or _method_of(cell) if found is None else found
+        return self._day(cell) or _method_of(cell) or _paid_how(cell) if found is None else found
 
-    def _left(self, cell: str) -> Decimal | bool:
-        """What remains to be paid; true when something does and nobody knows how much."""
+    def _part(self, cell: str) -> object:
+        """One of several instalments: a dash is one that did not come."""
+        return ZERO if (found := self._paid_or_when(cell)) is False else found
+
+    def _under(self, method: PaymentMethod, cell: str) -> object:
+        """Under the title of a means of payment stands how much came by it, a tick, or the number of a cheque."""
+        if cell.isdecimal() and len(cell) > _LONGEST_AMOUNT:
+            return method, _Cheque(cell if method is PaymentMethod.CHEQUE else "")
         found = self._paid(cell)
-        return True if found is None else found
+        return ZERO if found in (False, ZERO) else (method, found) if isinstance(found, Decimal) else method
+
+    def _left(self, cell: str, *, is_settled: bool) -> Decimal | bool:
+        """What remains to be paid; true when something does and nobody knows how much. « Soldé : oui » leaves none."""
+        found = self._paid(cell)
+        return ZERO if is_settled and found is True else found is None or found
 
     def _day(self, cell: str, *, is_whole: bool = True) -> date | None:
         """The day on which a payment came; « mars 2026 » is the first of March."""
@@ -308,47 +339,28 @@ class DuesColumns:
         return amount if amount >= 0 else None
 
 
+def _is_sum(column: _Column, value: object) -> bool:
+    return column.is_means and isinstance(value, Decimal)
+
+
+def _means(cell: str) -> object:
+    """How a column of means says that something was paid, in whatever words: « 3 chèques », « Pass’Sport »."""
+    if fold(cell).replace(" ", "_") in _NO or _OWED.search(fold(cell)):
+        return False
+    named = {method for word in folded_words(cell) if (method := _METHODS.get(word.removesuffix("s")))}
+    is_plain = len(named) == 1 and not {"vacances", "sport"}.intersection(folded_words(cell))
+    return _method_of(cell) or (named.pop() if is_plain else PaymentMethod.UNKNOWN)
+
+
+def _paid_how(cell: str) -> tuple[bool, object] | None:
+    """« payé par chèque », « oui (espèces) »."""
+    first, *others = folded_words(cell) or ("",)
+    method = _method_of(" ".join(word for word in others if word not in ("en", "par")))
+    return (True, method) if first in _YES and isinstance(method, PaymentMethod) else None
+
+
 def _is_of_dues(subject: str) -> bool:
     return bool((_ASKED - _PRICES).intersection(folded_words(subject)))
-
-
-def _span(campaign: CampaignRow) -> tuple[int, int]:
-    """« 2025-26 »."""
-    return campaign.starts_on.year, campaign.ends_on.year % 100
-
-
-def _year_of(cell: str) -> str | None:
-    whole = _with_years(cell) if _SEASON.fullmatch(cell) else cell
-    return whole if _YEARS.fullmatch(whole) else None
-
-
-def _with_years(text: str) -> str:
-    """« Cotis 2025 » for « Cotis 25 », « 2025/26 » for « 25/26 »."""
-    if _YEARS.search(text) or _DAYS.search(text):
-        return text
-    season = _SEASON.search(text)
-    if season and int(season[2]) == int(season[1]) + 1:
-        return f"{text[: season.start()]}20{text[season.start() :]}"
-    return _SHORT_YEAR.sub(r"20\1", text)
-
-
-def _years_of(headers: Sequence[str]) -> list[str]:
-    """The year that each column of dues speaks of: its own, else that of the one before it.
-
-    In « Payé | Cotisation 2025 | Payé | Cotisation 2026 » it is the one behind; « Cotisation » behind
-    « Cotisation 2025 » is of another year.
-    """
-    named = [found[0] if (found := _YEARS.search(header)) else "" for header in headers]
-    plain = [folded_words(_YEARS.sub("", header)) for header in headers]
-    is_behind = bool(named) and not named[0] and bool(named[-1])
-    years, year, titled = [], "" if is_behind else next(filter(None, named), ""), None
-    for at in reversed(range(len(named))) if is_behind else range(len(named)):
-        if named[at]:
-            year, titled = named[at], plain[at]
-        elif plain[at] == titled:
-            year = ""
-        years.append(year)
-    return years[::-1] if is_behind else years
 
 
 def _method_of(cell: str) -> PaymentMethod | tuple[PaymentMethod, _Cheque] | None:

@@ -1,0 +1,61 @@
+"""When a vote ended: people leave as soon as they have voted, and long before the tellers are done."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import date, datetime, timedelta
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.meetings.records import Meeting
+from secretariat.meetings.rules import Part
+from secretariat.meetings.sitting.records import Movement
+from secretariat.meetings.sitting.rules import MovementKind
+from secretariat.meetings.voting import reads
+from secretariat.meetings.voting.records import ElectionRound, Resolution, VoteCount
+from secretariat.meetings.voting.rules.electorate import ADVANCE, electorate_of
+from secretariat.meetings.voting.rules.words import VoteMethod
+from secretariat.store.journal import made_at
+
+_BEFORE = timedelta(microseconds=1)
+
+
+def vote_ended_at(session: Session, meeting: Meeting, resolution: Resolution, now: datetime, today: date) -> datetime:
+    """Now, unless more votes are counted than are there: then just before their voters left.
+
+    Hands are counted as they are raised: who left before the first count raised none.
+    """
+    rows = [each for each in reads.count_records(session, resolution.id) if each.counted_as not in ADVANCE]
+    since = resolution.opened_at
+    if since is None or not rows or not _departures(session, meeting, since, now):
+        return now
+    if resolution.method is VoteMethod.SHOW_OF_HANDS:
+        since = min(made_at(session, VoteCount.__tablename__, [each.id for each in rows]).values(), default=now)
+    here = sum(each.tally.total for each in reads.counts(session, resolution.id) if each.counted_as not in ADVANCE)
+    recused = [each.party_id for each in reads.recusal_rows(session, resolution.id)]
+    return _with_voters(session, meeting, resolution.part, (since, now), today, here, recused)
+
+
+def round_ended_at(
+    session: Session, meeting: Meeting, round_: ElectionRound, ballots: int, now: datetime, today: date
+) -> datetime:
+    """The same of a round with so many ballots in the box."""
+    return _with_voters(session, meeting, Part.ORDINARY, (round_.opened_at, now), today, ballots)
+
+
+def _with_voters(
+    session: Session, meeting: Meeting, part: Part, span: tuple[datetime, datetime], today: date, votes: int,
+    recused: Collection[int] = (),
+) -> datetime:  # fmt: skip
+    """The last instant of a span at which so many votes were there; its end where there is none."""
+    since, now = span
+    departures = _departures(session, meeting, since, now)
+    instants = (now, *(max(at - _BEFORE, since) for at in departures)) if departures else ()
+    moments = (reads.moment_of_part(session, meeting, part, at, today) for at in instants)
+    return next((each.at for each in moments if electorate_of(each, recused).votes >= votes), now)
+
+
+def _departures(session: Session, meeting: Meeting, since: datetime, now: datetime) -> list[datetime]:
+    left = select(Movement.at).where(Movement.meeting_id == meeting.id, Movement.kind == MovementKind.LEFT)
+    return list(session.scalars(left.where(Movement.at > since, Movement.at <= now).order_by(Movement.at.desc())))
