@@ -286,7 +286,7 @@ def test_instalments_keep_their_days(app: Application, tmp_path: Path) -> None:
 
 def test_the_same_amount_on_another_day_may_be_one_more_payment_and_is_told(app: Application, tmp_path: Path) -> None:
     called(app)
-    for day, told in (("13/01", 0), ("13/01", 0), ("14/02", 1)):
+    for day, told in (("13/01", 0), ("13/01", 0), ("14/02", 1), ("14/03", 1)):
         report = imported(app, listed(tmp_path, "Montant payé;Payé le", f"100;{day}/2027", names=NAMES[:1]))
         assert report.warnings == told
 

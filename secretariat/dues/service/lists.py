@@ -197,7 +197,7 @@ class ListedDues:
         warnings += [
             _("The list does not say that {year} is paid, yet a payment is recorded here.", year=str(each.year))
             for each in called
-            if not (each.is_paid or each.unclear) and (here := self._dues.get((party_id, each.year))) and here.received
+            if not each.is_paid and (here := self._dues.get((party_id, each.year))) and here.received
         ]
         for told in (each for each in called if each.is_paid):
             earlier = known.get((first, told.year))
@@ -224,8 +224,9 @@ class ListedDues:
                 warnings.append(_("{label}: the payment was cancelled here, it is not recorded again.", label=label))
             elif told.paid_on and due.received < due.amount and (party_id, told.paid_on) not in self._days:
                 warnings.append(
-                    _("{label}: as much is recorded on another day. If this is one more, type it.", label=label)
-                )
+                    _("{label}: as much is recorded, but not on {day}. If this is one more payment, type it.",
+                      label=label, day=short_date(told.paid_on))
+                )  # fmt: skip
             elif owed := [str(year) for year in self._campaigns if self._owes(party_id, year, told.amount)]:
                 warnings.append(
                     _("{label} is paid here already: nothing is recorded. As much is owed for {years}.", label=label,

@@ -37,7 +37,7 @@ _LEFT_TEXT = "impaye impayee impayes restant reste solde"
 _PLAIN_TEXT = """
     a adherent adherents annee annuelle annuelles asso association au d date dates de dernier derniere des du e effectue
     en est etat eur euro euros exercice f j jour l la le membre mode moyen o oui par recu recue saison statut status
-    total type xpf cfp fcfp
+    total ttc type xpf cfp fcfp
 """
 _PERIOD = frozenset(("annee", "exercice", "saison"))
 _YES_TEXT = """
@@ -64,11 +64,12 @@ _HOW = frozenset(("mode", "moyen", "par", "type"))
 _HOW_AND_WHEN = re.compile(r"(\D+?)\.?,? (?:le |du )?(\d\d?[/.]\d\d?(?:[/.]\d{2,4})?)")
 _CHEQUE = re.compile(r"(?:ch[eè]que|chq|ch)\.? ?(?:n ?[°o] ?)?(\d{5,8})", re.IGNORECASE)
 _LONGEST_AMOUNT = 5  # figures: more are the number of a cheque
-_DAY_AND_MONTH = re.compile(r"\d\d?/\d\d")
+_DAY_AND_MONTH = re.compile(r"\d\d?/\d\d?")
 _SUBJECTS = ("objet", "libelle", "motif", "designation")
 _RANK = re.compile(r"\d(?:er|e|eme|nd)?")
 _NUMBERED = frozenset(("de", "du", "montant", "n", "no", "num", "numero"))
 _LESS = frozenset(("promo", "reduction"))
+_BORN = re.compile(r"\bnee?s? ")
 _ELSE = frozenset(("don", "dons", "option", "repas", "tombola"))
 _OWED = re.compile(r"impaye|\b(?:non|pas|pas encore) (?:paye|regle)|\ba (?:payer|regler)|rejete|\bdoit\b|paiera")
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
@@ -179,6 +180,9 @@ class DuesColumns:
             parts = [value for column, value in told if column.is_part and isinstance(value, Decimal)]
             received = [sum(parts, ZERO)] if parts else [value for value in proven if isinstance(value, Decimal)]
             amount = max(received or (value for value in values if isinstance(value, Decimal)), default=None)
+            asked = [value for column, value in told if not column.is_proof and isinstance(value, Decimal)]
+            if amount and asked and all(column.is_means for column in proofs):
+                amount = min(amount, max(asked))  # the cheque paid a gift or a shirt too
             days = [value for value in values if isinstance(value, date)]
             is_said = bool(proven) if proofs else any(column.tells for column, _value in told)
             is_said &= bool(proven) or all(cells[column.at] for column in columns if column.has_zeros)
@@ -215,7 +219,7 @@ class DuesColumns:
             found += [_("reduction: {amount}", amount=cells[each.at]) for each, less in read if each.is_less and less]
         if not proofs:  # an amount alone may be what is asked
             found += [cells[at] for at in self._remarks if _OWED.search(fold(cells[at]))]
-        named = (YEARS.search(text) for text in (subject, *filter(_is_of_dues, rates)))
+        named = (YEARS.search(text) for text in (subject, *filter(_is_of_dues, rates)) if not _BORN.search(fold(text)))
         return next((each[0] for each in named if each), year), found
 
     def _year(self, written: str, paid_on: date | None) -> int:
@@ -269,6 +273,7 @@ class DuesColumns:
             tells = read is not _method_of and (is_received or is_of_dues or self._is_of_orders)
             is_part = read == self._paid and is_received and any(map(_RANK.fullmatch, said))
             reader = self._part if is_part else self._paid_or_when if read == self._paid else read
+            reader = _means if read is _method_of else reader
             return _Column(at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part,
                            is_means=read is _method_of)  # fmt: skip
         if is_of_dues and not is_received and any(type(self._paid_or_when(cell)) in (Decimal, tuple) for cell in cells):
@@ -360,7 +365,7 @@ def _paid_how(cell: str) -> tuple[bool, object] | None:
 
 
 def _is_of_dues(subject: str) -> bool:
-    return bool((_ASKED - _PRICES).intersection(folded_words(subject)))
+    return bool((_ASKED - _PRICES | {"renouvellement"}).intersection(folded_words(subject)))
 
 
 def _method_of(cell: str) -> PaymentMethod | tuple[PaymentMethod, _Cheque] | None:

@@ -214,6 +214,8 @@ class Work:
         lines = ((at, table.rows[at].cells, self._members.get(first, 0), first) for at, first in firsts.items()
                  if not is_of_debtors(self._drafts[at].section))  # fmt: skip
         found = dict(self._dues.compare(lines))
+        for index, settled in found.items() if self._mapping.records_dues is not False else ():
+            self._drafts[index].warnings += settled.warnings
         if not self._mapping.records_dues:
             return {}
         for index, settled in found.items():
@@ -221,8 +223,6 @@ class Work:
                 kept = values.get(KEPT_AS_EXTRA, {})
                 titles = (self._mapping.kept_title(table, at) for at in settled.columns)
                 self._spent[index] = {title: kept.pop(title) for title in titles if title in kept}
-            for warning in settled.warnings:
-                self._drafts[index].tell(warning)
         return found
 
     def _compare(self, unit: ReadUnit) -> Iterator[tuple[int, Change]]:
