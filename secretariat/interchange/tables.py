@@ -31,6 +31,7 @@ IS_STATEMENT = N_("“{file}” is a bank statement, not a list: its place is �
 """Said wherever a list is expected."""
 
 _BLOCK = 2_000
+_WIDEST = 2_000  # columns: each is judged among all the others
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _OLE_ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 _OLE_WORD = "WordDocument".encode("utf-16-le")
@@ -259,6 +260,10 @@ def _arranged(
         top = _gathered(rows[layout.group_index].cells, top)
     headers = tuple(" ".join(cell.split()) for cell in top)
     width = _width(headers, body)
+    if width > _WIDEST:
+        raise UnreadableFile(
+            N_("This list has {count} columns: delete those that lie far from its table, then save it."), count=width
+        )
     warnings: list[str] = []
     if layout.header_index is None:
         headers = tuple(_("Column {number}", number=number) for number in range(1, width + 1))

@@ -313,3 +313,9 @@ def test_two_lines_of_headers_at_the_top_have_nothing_above_them() -> None:
     table = read_table(text.encode())
     assert (table.preamble_count, table.headers[0], table.headers[3]) == (0, "Société : Nom", "Contact : Prénom")
     assert read_table(f"Liste des adhérents\n{text}".encode()).preamble_count == 1
+
+
+def test_a_line_of_thousands_of_cells_is_refused_before_each_is_judged() -> None:
+    """A damaged web page made an import think for minutes."""
+    with pytest.raises(UnreadableFile, match="5003"):
+        read_table(("Nom;Ville\nAlpha;Pau" + ";" * 5_001 + "x\n").encode())

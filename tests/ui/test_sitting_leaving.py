@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from pytestqt.qtbot import QtBot
 
 from secretariat.meetings.sitting.commands import CheckOut
 from secretariat.meetings.sitting.rules import Mode
@@ -77,6 +78,20 @@ def test_counts_that_are_typed_after_a_latecomer_check_nobody_in(held: Held) -> 
     held.type("c1")
     assert held.page.live is not None
     assert len(held.page.live.moment.present) == 9
+
+
+def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qtbot: QtBot) -> None:  # noqa: F811
+    open_sitting(held, 12)
+    people, voting = list(held.people.values()), held.app.voting
+    room = Room(app=held.app, meeting=held.meeting, people=held.people,
+                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    voting.open_vote(room.resolution)
+    room.vote(12)
+    leave(held, 5, people[11])
+    for party_id in people[12:14]:
+        held.page.actions_of.check_in(party_id, Mode.ROOM)
+        held.settle()
+    qtbot.waitUntil(held.page.vote.explanation.isVisible)
 
 
 def test_hands_of_who_left_before_the_count_are_too_many(held: Held) -> None:  # noqa: F811

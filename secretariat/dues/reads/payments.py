@@ -24,7 +24,7 @@ from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import ENDED
 from secretariat.store.types import Cents
 
-_MOST_BANKS = 12
+_MOST_BANKS, _RECENT = 12, 2_000  # of so many payments
 _PAYMENT_COLUMNS = (
     Payment.id, Payment.version, Payment.party_id, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
     Payment.cheque_number, Payment.bank, Payment.reference, Payment.note, Payment.cancelled_on, Payment.cancel_reason,
@@ -179,10 +179,11 @@ def payment_draft(session: Session, party_id: int) -> PaymentDraft:
 
 
 def bank_names(session: Session) -> tuple[str, ...]:
-    """The banks of earlier cheques, the most frequent first."""
+    """The banks of the last cheques, the most frequent first."""
+    latest = select(func.max(Payment.id)).scalar_subquery()
     query = (
         select(Payment.bank)
-        .where(Payment.bank != "")
+        .where(Payment.bank != "", Payment.id > latest - _RECENT)
         .group_by(Payment.bank)
         .order_by(func.count(Payment.id).desc(), Payment.bank)
         .limit(_MOST_BANKS)

@@ -222,7 +222,8 @@ class SittingPage(Page, TakesScans):
         self._show_room()
         point = self.point()
         has_list = self.vote.voters.isVisible() or (point is not None and point.election is not None)
-        if has_list or (point is not None and point.resolution and point.resolution.part is Part.EXTRAORDINARY):
+        has_ended = self.vote.entry is not None and self.vote.entry.sheet.has_ended  # who comes may open it again
+        if has_list or has_ended or (point and point.resolution and point.resolution.part is Part.EXTRAORDINARY):
             self.load_soon()
 
     def hear(self, changes: Changes) -> None:
