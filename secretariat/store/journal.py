@@ -177,6 +177,15 @@ def entry_images(session: Session, entry_id: int) -> list[Image]:
 
 def made_at(session: Session, table: str, ids: Collection[int]) -> dict[int, datetime]:
     """When each of these rows came into its table, by id: for one that was put back, when it was."""
+    return _last(session, table, ids, "insert", "block")
+
+
+def changed_at(session: Session, table: str, row_id: int) -> datetime | None:
+    """When a row, or what hangs on it, was last changed; ``None`` for one that never was."""
+    return _last(session, table, [row_id], "update").get(row_id)
+
+
+def _last(session: Session, table: str, ids: Collection[int], *operations: str) -> dict[int, datetime]:
     entry, change = journal_entry, journal_change
     found: dict[int, datetime] = {}
     for row_id in ids:
@@ -187,7 +196,7 @@ def made_at(session: Session, table: str, ids: Collection[int]) -> dict[int, dat
                 change.c.table_name == table,
                 change.c.first_id <= row_id,
                 change.c.last_id >= row_id,
-                change.c.operation.in_(("insert", "block")),
+                change.c.operation.in_(operations),
             )
         )
         if at is not None:

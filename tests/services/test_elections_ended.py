@@ -14,7 +14,7 @@ from secretariat.bodies.records import Mandate
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.service.base import MeetingEnded
 from secretariat.meetings.service.sealing import MeetingSealed
-from secretariat.meetings.sitting.commands import CheckOut
+from secretariat.meetings.sitting.commands import CheckIn, CheckOut
 from secretariat.meetings.voting.records import Candidate, Election
 from secretariat.meetings.voting.service.base import WrongStep
 from secretariat.meetings.voting.service.ending import SeatRefused
@@ -311,4 +311,22 @@ def test_a_round_is_closed_although_its_voters_left_while_the_tellers_counted(
         app.sitting.check_out(CheckOut(meeting_id=room.meeting, party_id=party_id))
     count(room, round_, {hugo: 17})
     assert len(app.voting.round_voters(round_)) == app.voting.close_round(round_).votes_present == 17
+    assert "pas pris part" not in told(room)
+
+
+def test_a_latecomer_does_not_stand_in_for_an_elector_who_left(app: Application, clock: FixedClock) -> None:
+    room = board_in_session(app, clock)
+    people = list(room.people.values())
+    app.sitting.check_out(CheckOut(meeting_id=room.meeting, party_id=people[16]))
+    clock.instant += timedelta(minutes=1)
+    election = add_election(room)
+    (hugo,) = stand(room, election, "Hugo")
+    round_ = app.voting.open_round(election)
+    count(room, round_, {hugo: 16}, ballots=16)
+    clock.instant += timedelta(minutes=1)
+    app.sitting.check_in(CheckIn(meeting_id=room.meeting, party_id=people[16]))
+    for party_id in people[5:8]:
+        clock.instant += timedelta(minutes=1)
+        app.sitting.check_out(CheckOut(meeting_id=room.meeting, party_id=party_id))
+    assert app.voting.close_round(round_).votes_present == 16
     assert "pas pris part" not in told(room)

@@ -20,7 +20,7 @@ from secretariat.events.commands import CreateEvent, EditEvent, PostponeEvent, R
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.voting.commands import SaveResolution
+from secretariat.meetings.voting.commands import SaveElection, SaveResolution
 from secretariat.members.commands import ChangeState
 from secretariat.members.rules import State
 from secretariat.store.changes import Changes
@@ -188,3 +188,17 @@ def test_a_resolution_follows_its_point_unless_it_has_words_of_its_own(app: Appl
     )
     app.meetings.save_agenda_item(replace(point, title="Budget voté", details="120 000 €."))
     assert "modifiez-la aussi" in heard[-1].entailed[0]
+
+
+def test_an_election_that_does_not_follow_its_point_is_told(app: Application) -> None:
+    meeting = prepare(app).meeting_id
+    point = SaveAgendaItem(meeting_id=meeting, title="Élections", ballot=Ballot.SECRET)
+    point = replace(point, item_id=app.meetings.save_agenda_item(point))
+    body = app.bodies.save_body(SaveBody(kind=BodyKind.BOARD, name="Conseil d’administration"))
+    app.voting.save_election(
+        SaveElection(meeting_id=meeting, body_id=body, seats=2, title="Conseil", agenda_item_id=point.item_id)
+    )
+    heard: list[Changes] = []
+    app.changes.subscribe(heard.append)
+    app.meetings.save_agenda_item(replace(point, title="Élection du bureau", ballot=Ballot.NONE))
+    assert ["garde son titre" in each or "reste à tenir" in each for each in heard[-1].entailed] == [True, True]

@@ -80,14 +80,32 @@ def test_counts_that_are_typed_after_a_latecomer_check_nobody_in(held: Held) -> 
     assert len(held.page.live.moment.present) == 9
 
 
-def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qtbot: QtBot) -> None:  # noqa: F811
+@pytest.mark.parametrize("latecomers", [1, 2])
+def test_a_latecomer_does_not_stand_in_for_a_voter_who_left(held: Held, latecomers: int) -> None:  # noqa: F811
+    """The minutes said of the voter that he had taken no part."""
     open_sitting(held, 12)
     people, voting = list(held.people.values()), held.app.voting
     room = Room(app=held.app, meeting=held.meeting, people=held.people,
                 resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
     voting.open_vote(room.resolution)
-    room.vote(12)
+    room.vote(7, 5)
     leave(held, 5, people[11])
+    held.clock.instant = at(15, 6)
+    for party_id in people[12 : 12 + latecomers]:
+        held.page.actions_of.check_in(party_id, Mode.ROOM)
+        held.settle()
+    assert voting.proclaim(room.resolution).votes_present == 12
+    assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
+
+
+def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qtbot: QtBot) -> None:  # noqa: F811
+    open_sitting(held, 12)
+    people, voting = list(held.people.values()), held.app.voting
+    room = Room(app=held.app, meeting=held.meeting, people=held.people,
+                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    called(room, VoteMethod.SECRET)
+    leave(held, 5, people[11])
+    room.vote(12)  # the box is opened after he left: nobody can tell whose the twelve ballots are
     for party_id in people[12:14]:
         held.page.actions_of.check_in(party_id, Mode.ROOM)
         held.settle()

@@ -19,9 +19,11 @@ _FOLLOWING = {AgendaItem.title.key: Resolution.title.key, AgendaItem.details.key
 def votes_entailed(unit: WriteUnit) -> Iterator[str]:
     """A resolution that said what its point said goes on doing so; one with words of its own is told."""
     for item_id, (before, after) in unit.changed(AgendaItem, *_FOLLOWING).items():
-        for election in unit.session.scalars(select(Election).where(Election.agenda_item_id == item_id)):
-            if election.title == before.get("title") and not election.is_closed:
+        for election in _to_hold(unit, item_id) if "title" in before else ():
+            if election.title == before["title"]:
                 election.title = after["title"]
+            elif election.title != after["title"]:
+                yield _("The election “{title}” keeps its title: change it too.", title=election.title)
         for resolution in _waiting(unit, item_id) if before else ():
             told = {theirs: (before[ours], after[ours]) for ours, theirs in _FOLLOWING.items() if ours in after}
             same = {name: new for name, (old, new) in told.items() if getattr(resolution, name) == old}
@@ -33,6 +35,8 @@ def votes_entailed(unit: WriteUnit) -> Iterator[str]:
                     number=resolution.number,
                 )
     for item_id, (before, after) in unit.changed(AgendaItem, AgendaItem.ballot.key).items():
+        for election in _to_hold(unit, item_id) if before and after["ballot"] == Ballot.NONE else ():
+            yield _("The election “{title}” is still to be held: remove it too.", title=election.title)
         for resolution in _waiting(unit, item_id) if before else ():
             if after["ballot"] == Ballot.NONE:
                 yield _("Resolution {number} is still to be voted: remove it too.", number=resolution.number)
@@ -46,3 +50,8 @@ def votes_entailed(unit: WriteUnit) -> Iterator[str]:
 def _waiting(unit: WriteUnit, item_id: int) -> Sequence[Resolution]:
     is_pending = Resolution.state == ResolutionState.PENDING
     return unit.session.scalars(select(Resolution).where(Resolution.agenda_item_id == item_id, is_pending)).all()
+
+
+def _to_hold(unit: WriteUnit, item_id: int) -> list[Election]:
+    elections = unit.session.scalars(select(Election).where(Election.agenda_item_id == item_id))
+    return [each for each in elections if not each.is_closed]
