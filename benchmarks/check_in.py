@@ -74,12 +74,13 @@ def keys_of(finder: Finder, wanted: Elector, there: frozenset[int]) -> str:
     """The shortest sequence of a user who knows the name and reads the answers; « \\n » is Enter, else a digit."""
     from secretariat.base.text import fold
     from secretariat.ui.sitting.finder import SHOWN
+    from secretariat.ui.sitting.picker import COUNTING
 
     first, last = (fold(part) for part in wanted.name.split(" ", 1))
     ways = (last, last[:3] + first, last[:2] + first, first[:2] + last, first[:1] + last, wanted.number)
     best = wanted.number + "\n"
     for typed in ways:
-        for length in range(1, 8):
+        for length in range(2 if typed[:1] in COUNTING else 1, 8):  # no digit is shown behind a letter that counts
             found = finder.find(typed[:length], last=there)
             answers = [each.party_id for each in found[:SHOWN]]
             if wanted.party_id in answers:

@@ -22,7 +22,7 @@ from secretariat.ui.sitting.finder import SHOWN, Finder
 from secretariat.ui.sitting.people import ENTER, PeopleList, PersonLine
 from secretariat.ui.widgets.basics import column, label
 
-_COUNTING = tuple("pcabn")
+COUNTING = tuple("pcabn")
 
 
 class PersonField(QLineEdit):
@@ -146,7 +146,7 @@ class PersonPicker(QWidget):
     @property
     def _is_keyed(self) -> bool:
         """Whether a digit picks an answer: never behind a letter that counts, for « C 2 » is two votes against."""
-        return self.has_keys and self.field.text().strip().lower() not in _COUNTING
+        return self.has_keys and self.field.text().strip().lower() not in COUNTING
 
     def _takes(self, digit: int) -> bool:
         text = self.field.text()
