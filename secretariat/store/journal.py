@@ -180,9 +180,9 @@ def made_at(session: Session, table: str, ids: Collection[int]) -> dict[int, dat
     return _last(session, table, ids, "insert", "block")
 
 
-def changed_at(session: Session, table: str, row_id: int) -> datetime | None:
-    """When a row, or what hangs on it, was last changed; ``None`` for one that never was."""
-    return _last(session, table, [row_id], "update").get(row_id)
+def written_at(session: Session, table: str, ids: Collection[int]) -> datetime | None:
+    """When one of these rows was last made or changed; ``None`` where the journal tells of none."""
+    return max(_last(session, table, ids, "insert", "block", "update").values(), default=None)
 
 
 def _last(session: Session, table: str, ids: Collection[int], *operations: str) -> dict[int, datetime]:

@@ -98,6 +98,22 @@ def test_a_latecomer_does_not_stand_in_for_a_voter_who_left(held: Held, latecome
     assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
 
 
+def test_a_recusal_recorded_afterwards_does_not_move_the_end_of_a_vote(held: Held) -> None:  # noqa: F811
+    open_sitting(held, 12)
+    people, voting = list(held.people.values()), held.app.voting
+    room = Room(app=held.app, meeting=held.meeting, people=held.people,
+                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    voting.open_vote(room.resolution)
+    room.vote(7, 4)
+    leave(held, 5, people[11])
+    held.clock.instant = at(15, 6)
+    held.page.actions_of.check_in(people[12], Mode.ROOM)
+    held.settle()
+    voting.recuse(room.resolution, people[3])
+    voting.proclaim(room.resolution)
+    assert voting.resolutions(held.meeting)[0].closed_at < at(15, 5)
+
+
 def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qtbot: QtBot) -> None:  # noqa: F811
     open_sitting(held, 12)
     people, voting = list(held.people.values()), held.app.voting

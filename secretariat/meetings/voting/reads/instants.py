@@ -16,7 +16,7 @@ from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.records import ElectionRound, Resolution, VoteCount
 from secretariat.meetings.voting.rules.electorate import ADVANCE, electorate_of
 from secretariat.meetings.voting.rules.words import VoteMethod
-from secretariat.store.journal import changed_at, made_at
+from secretariat.store.journal import made_at, written_at
 
 _BEFORE = timedelta(microseconds=1)
 
@@ -30,35 +30,39 @@ def vote_ended_at(session: Session, meeting: Meeting, resolution: Resolution, no
     since = resolution.opened_at
     if since is None or not rows or not _departures(session, meeting, since, now):
         return now
+    typed = VoteCount.__tablename__, [each.id for each in rows]
     if resolution.method is VoteMethod.SHOW_OF_HANDS:
-        since = min(made_at(session, VoteCount.__tablename__, [each.id for each in rows]).values(), default=now)
+        since = min(made_at(session, *typed).values(), default=now)
     here = sum(each.tally.total for each in reads.counts(session, resolution.id) if each.counted_as not in ADVANCE)
     recused = [each.party_id for each in reads.recusal_rows(session, resolution.id)]
-    return _with_voters(session, meeting, resolution, (since, now), today, here, recused)
+    return _with_voters(session, meeting, resolution.part, (since, now), today, here, typed, recused)
 
 
 def round_ended_at(
     session: Session, meeting: Meeting, round_: ElectionRound, ballots: int, now: datetime, today: date
 ) -> datetime:
     """The same of a round with so many ballots in the box."""
-    return _with_voters(session, meeting, round_, (round_.opened_at, now), today, ballots)
+    typed = ElectionRound.__tablename__, [round_.id]
+    return _with_voters(session, meeting, Part.ORDINARY, (round_.opened_at, now), today, ballots, typed)
 
 
 def _with_voters(
-    session: Session, meeting: Meeting, vote: Resolution | ElectionRound, span: tuple[datetime, datetime], today: date,
-    votes: int, recused: Collection[int] = (),
+    session: Session, meeting: Meeting, part: Part, span: tuple[datetime, datetime], today: date, votes: int,
+    typed: tuple[str, list[int]], recused: Collection[int] = (),
 ) -> datetime:  # fmt: skip
-    """The instant of a span at which the voters of so many votes were there; its end where there is none."""
+    """The instant of a span at which the voters of so many votes were there; its end where there is none.
+
+    ``typed`` are the table and the ids of the rows that hold the count.
+    """
     since, now = span
     departures = _departures(session, meeting, since, now)
     if not departures:
         return now
-    part = vote.part if isinstance(vote, Resolution) else Part.ORDINARY
 
     def present(at: datetime) -> int:
         return electorate_of(reads.moment_of_part(session, meeting, part, at, today), recused).votes
 
-    counted = changed_at(session, vote.__tablename__, vote.id)
+    counted = written_at(session, *typed)
     if counted is not None and since <= counted < departures[0] and present(counted) == votes:
         return counted  # everybody had voted: who came later does not stand in for who left
     return next((at for at in (now, *(max(at - _BEFORE, since) for at in departures)) if present(at) >= votes), now)
