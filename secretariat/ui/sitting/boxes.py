@@ -30,7 +30,7 @@ KEYS = {
     Qt.Key.Key_B: Choice.BLANK,
     Qt.Key.Key_N: Choice.NULL,
 }
-_CAPS = {choice: key.name.removeprefix("Key_") for key, choice in KEYS.items()}
+CAPS = {choice: key.name.removeprefix("Key_") for key, choice in KEYS.items()}
 
 
 class Swatch(QWidget):
@@ -71,7 +71,7 @@ class VoteBox(QFrame):
         for each in (self.less, self.more):
             each.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         word = label(_(CHOICE_LABELS[choice]), "sub")
-        self.setLayout(column(row(Swatch(TOKENS[choice]), word, None, KeyCap(_CAPS[choice]), spacing=8),
+        self.setLayout(column(row(Swatch(TOKENS[choice]), word, None, KeyCap(CAPS[choice]), spacing=8),
                               row(self.figure, None, self.less, self.more, spacing=6), self.detail, spacing=0,
                               margins=(14, 8, 12, 10)))
         self.set_value(0, "")

@@ -18,11 +18,12 @@ from secretariat.meetings.sitting.rules import Elector
 from secretariat.ui import theme
 from secretariat.ui.icons import icon
 from secretariat.ui.scans import read_codes
+from secretariat.ui.sitting.boxes import CAPS
 from secretariat.ui.sitting.finder import SHOWN, Finder
 from secretariat.ui.sitting.people import ENTER, PeopleList, PersonLine
 from secretariat.ui.widgets.basics import column, label
 
-COUNTING = tuple("pcabn")
+COUNTING = tuple(map(str.lower, CAPS.values()))
 
 
 class PersonField(QLineEdit):
