@@ -13,7 +13,7 @@ from sqlalchemy import Table, event, insert, inspect, text, update
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.orm import Mapper, Session, object_session
 
-from secretariat.base.errors import NotFound
+from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.i18n import N_
 from secretariat.store.base import Record
 from secretariat.store.bulk import Columns, columns_of, filled, insert_columns, runs
@@ -119,13 +119,13 @@ class WriteUnit(ReadUnit):
             setattr(row, name, value)
         return self.add(row)
 
-    def delete(self, row: Record) -> None:
-        """Remove a row. Raises ``StillUsed`` while another one points to it."""
+    def delete(self, row: Record, *, while_used: Refusal | None = None) -> None:
+        """Remove a row. Raises ``while_used``, or ``StillUsed``, while another one points to it."""
         self.session.delete(row)
         try:
             self.session.flush()
         except IntegrityError as error:
-            raise StillUsed(_POINTED_TO) from error
+            raise while_used or StillUsed(_POINTED_TO) from error
 
     def touch(self, row: Record) -> None:
         """Count a change of what hangs on the row (its payments, its lines) as a change of the row itself.

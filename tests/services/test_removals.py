@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -14,6 +13,7 @@ from secretariat.base.errors import Refusal
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.service import MeetingInUse
 from secretariat.store.base import Base
+from secretariat.store.faults import StillUsed
 from secretariat.store.store import Store
 from tests.helpers.tables import assert_undoable
 
@@ -26,7 +26,7 @@ def _opened(demonstration: Path, folder: Path) -> Application:
 
 
 def test_every_removal_of_the_demonstration_is_done_or_refused(demonstration: Path, tmp_path: Path) -> None:
-    app, walked = _opened(demonstration, tmp_path), 0
+    app, walked, vague = _opened(demonstration, tmp_path), 0, set[str]()
     for service in (getattr(app, name) for name in _SERVICES):
         for name in (each for each in dir(service._service) if each.startswith(("remove_", "delete_"))):
             kind = name.partition("_")[2]
@@ -37,9 +37,13 @@ def test_every_removal_of_the_demonstration_is_done_or_refused(demonstration: Pa
                 ids = sorted({id_ for table in tables for id_ in unit.session.scalars(select(table.c.id))})
             for id_ in dict.fromkeys((*ids[:_TRIED], *ids[-_TRIED:])):
                 walked += 1
-                with suppress(Refusal):
+                try:
                     getattr(service, name)(id_)
+                except Refusal as refusal:
+                    if isinstance(refusal, StillUsed):  # which does not say what to remove first
+                        vague.add(name)
     assert walked > 100
+    assert not vague
     assert app.store.integrity() == "ok"
     app.close()
 

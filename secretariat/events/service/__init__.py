@@ -23,7 +23,6 @@ from secretariat.events.records import Event, Registration
 from secretariat.events.rows import Bearer, EventDefaults, EventRow, EventSheet, PersonChoice, Promoted, YearCounts
 from secretariat.events.rules import EventState, ImpossibleTime, instant
 from secretariat.events.service.desk import RegistrationDesk, promote_waiting
-from secretariat.store.faults import StillUsed
 from secretariat.store.units import WriteUnit
 
 
@@ -150,13 +149,8 @@ class EventsService(RegistrationDesk):
                 raise EventHasRegistrations(
                     N_("“{title}” has registrations and is not deleted: cancel it instead."), title=event.title
                 )
-            title = event.title
-            try:
-                unit.delete(event)
-            except StillUsed as error:
-                raise EventInUse(
-                    N_("Time was given to “{title}”: it is kept for the record. Cancel it instead."), title=title
-                ) from error
+            used = N_("Time was given to “{title}”: it is kept for the record. Cancel it instead.")
+            unit.delete(event, while_used=EventInUse(used, title=event.title))
 
     def add_events_in_bulk(self, events: Sequence[BulkEvent]) -> list[int]:
         """Take over many events with their registrations as one step; their ids in order."""

@@ -27,7 +27,6 @@ from secretariat.meetings.service.convocations import ConvocationActions, conven
 from secretariat.meetings.service.minutes import MinutesActions
 from secretariat.meetings.service.roll import RollActions
 from secretariat.meetings.service.sealing import refuse_signed
-from secretariat.store.faults import StillUsed
 from secretariat.store.units import WriteUnit
 
 _BODY_OF = {
@@ -137,13 +136,8 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
                 *reads.document_records(unit.session, meeting_id),
             ):
                 unit.delete(row)
-            title = meeting.title
-            try:
-                unit.delete(meeting)
-            except StillUsed as error:
-                raise MeetingInUse(
-                    N_("“{title}” has proxies or decisions: remove them first, or cancel the meeting."), title=title
-                ) from error
+            used = N_("“{title}” has proxies or decisions: remove them first, or cancel the meeting.")
+            unit.delete(meeting, while_used=MeetingInUse(used, title=meeting.title))
 
     def convene(self, meeting_id: int, version: int | None = None, on: date | None = None) -> None:
         """Record that members were convened by other means (today): the meeting keeps its own rules."""
