@@ -270,6 +270,19 @@ def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_p
     assert "bientôt" in report.lines[2].warnings[0]
 
 
+def test_a_list_in_which_no_payment_is_understood_says_so(app: Application, tmp_path: Path) -> None:
+    called(app)
+    report = imported(app, listed(tmp_path, "Cotisation 2027;Payé", "600;relancé", "300;à voir", "1200;non"))
+    assert any(note.startswith("Aucun paiement n’a pu être lu") for note in report.notes)
+
+
+def test_a_cheque_that_came_back_gets_one_remark(app: Application, tmp_path: Path) -> None:
+    called(app)
+    imported(app, listed(tmp_path, "Payé", "oui", "oui", "non"))
+    (remark,) = imported(app, listed(tmp_path, "Payé", "oui (chèque rejeté)", "oui", "non")).lines[0].warnings
+    assert "un paiement est enregistré ici" in remark
+
+
 def test_the_next_list_leaves_no_stale_word_and_tells_who_is_paid_here_only(app: Application, tmp_path: Path) -> None:
     members = called(app)
     imported(app, listed(tmp_path, "Payé", "oui", "non", ""))

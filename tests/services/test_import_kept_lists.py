@@ -265,6 +265,8 @@ def test_titles_speak_of_the_lines_below_them_and_totals_of_nobody(office: Offic
     )  # fmt: skip
     assert names(office.app) == ["Hugo Garcia", "Inès Garcia", "Denis Moreau"]
     assert all(line.done for line in report.lines if line.reasons)
+    assert "ADULTES" in report.lines[0].reasons[1]
+    assert "section" in report.lines[0].reasons[1]
     hugo = office["Hugo Garcia"]
     assert (hugo.street, hugo.city, hugo.extra["Section"]) == ("7 rue Bara", "Niort", "ADULTES")
     assert hugo.membership is not None

@@ -70,6 +70,10 @@ class ListedDues:
                 if settled.payments:
                     self._payers.add(first)
                 yield index, settled
+        read = [said for called in self._said.values() for said in called]
+        if read and not any(said.is_paid for said in read):
+            told = _("No payment could be read in {columns}: what is written there stays on the records.")
+            self.notes.add(told.format(columns=self._titles))
 
     def question(self) -> str:
         """What is asked before anything is recorded; empty when there is nothing to record."""
@@ -81,7 +85,7 @@ class ListedDues:
             len(self._payers),
             years=enumeration([str(year) for year in sorted(self._years)]),
         )
-        columns = enumeration([f"«\u00a0{title}\u00a0»" for title in self._columns.titles])
+        columns = self._titles
         told = [_("Read in {columns}.", columns=columns)]
         if self._total is not None:
             total = money(self._total, self._currency)
@@ -170,6 +174,10 @@ class ListedDues:
             )
         return is_called
 
+    @property
+    def _titles(self) -> str:
+        return enumeration([f"«\u00a0{title}\u00a0»" for title in self._columns.titles])
+
     @cached_property
     def _days(self) -> set[tuple[int | None, date]]:
         """Who paid something on which day."""
@@ -184,10 +192,11 @@ class ListedDues:
     ) -> Settled:
         """``known`` is what earlier lines said, by the ``first`` line of their member and by year."""
         payments = []
+        paid_here = {each.year for each in called if (here := self._dues.get((party_id, each.year))) and here.received}
         warnings = [
             _("“{text}” does not say that dues were paid: no payment is recorded.", text=each.unclear)
             for each in called
-            if each.unclear and not each.is_paid
+            if each.unclear and not each.is_paid and each.year not in paid_here
         ]
         warnings += [
             _("“{text}” is not a past day: the payment is dated today.", text=each.unclear)
@@ -197,7 +206,7 @@ class ListedDues:
         warnings += [
             _("The list does not say that {year} is paid, yet a payment is recorded here.", year=str(each.year))
             for each in called
-            if not each.is_paid and (here := self._dues.get((party_id, each.year))) and here.received
+            if not each.is_paid and each.year in paid_here
         ]
         for told in (each for each in called if each.is_paid):
             earlier = known.get((first, told.year))

@@ -122,6 +122,7 @@ class Sections:
         is_surname = draft.kind is PartyKind.PERSON and words.istitle() and words.isalpha() and words[-1] not in "sx"
         if is_title and not is_surname and len(words) <= _LONGEST_TITLE and words[0].isalnum():
             self._title = words.rstrip(" :")
+            draft.reasons += (_("Those below it get “{title}” as their section.", title=self._title),)
 
     def _put_under_title(self, draft: Draft) -> None:
         draft.section = self._title
