@@ -10,7 +10,6 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Iterator
-from functools import cache
 from pathlib import Path
 
 import psycopg
@@ -62,19 +61,6 @@ def running(found: Path) -> Iterator[str]:
             server.wait()
     finally:
         shutil.rmtree(folder, ignore_errors=True)
-
-
-def copy_database(server: psycopg.Connection, source: str, target: str) -> None:
-    """Put a copy of the database ``source``, which nobody uses, in the place of ``target``."""
-    by_files = "STRATEGY FILE_COPY" if server.info.server_version >= 15_00_00 else ""  # the only way before
-    server.execute(f"DROP DATABASE IF EXISTS {target} WITH (FORCE)")
-    server.execute(f"CREATE DATABASE {target} TEMPLATE {source} {by_files}")
-
-
-@cache
-def administration(folder: str) -> psycopg.Connection:
-    """The one connection that makes and drops the databases of the server whose socket is in ``folder``."""
-    return psycopg.connect(host=folder, user="postgres", dbname="postgres", autocommit=True)
 
 
 def _wait_for(address: str, server: subprocess.Popen[bytes], log: Path) -> None:

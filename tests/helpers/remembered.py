@@ -3,28 +3,24 @@
 from __future__ import annotations
 
 import copy
-import itertools
 import os
 import sqlite3
 from collections.abc import Callable
-from contextlib import closing, suppress
+from contextlib import closing
 from functools import wraps
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
 
 import pytest
-from psycopg import OperationalError
 from sqlalchemy import Engine, inspect
 
 from secretariat.base.clock import FixedClock
 from secretariat.store import migrate
-from tests.helpers.postgresql import administration, copy_database
+from tests.helpers.lent_database import NAME, lent_database
 
 P = ParamSpec("P")
 R = TypeVar("R")
 Put = Callable[[Engine], None]
-
-_names = itertools.count(1)
 
 
 def remembered(prepare: Callable[P, R]) -> Callable[P, R]:
@@ -38,7 +34,8 @@ def remembered(prepare: Callable[P, R]) -> Callable[P, R]:
     def put_in_place(*arguments: P.args, **named: P.kwargs) -> R:
         app: Any = arguments[0]
         store, clock = app.store, app.store.clock
-        if store.has_written or not isinstance(clock, FixedClock):
+        is_own_server = store.is_server and store.engine.url.database != NAME
+        if store.has_written or is_own_server or not isinstance(clock, FixedClock):
             return prepare(*arguments, **named)
         others = [each for each in arguments[1:] if each is not clock]
         key = (store.is_server, clock.instant, store.actor, store.seat, repr(others), repr(named))
@@ -49,8 +46,7 @@ def remembered(prepare: Callable[P, R]) -> Callable[P, R]:
         else:
             returned = prepare(*arguments, **named)
             state = {name: value for name, value in vars(store).items() if isinstance(value, bool | int | set)}
-            with suppress(OperationalError):  # a server copies only what nobody uses: a second seat may
-                kept[key] = keep(store.engine), copy.deepcopy(state), clock.instant, copy.deepcopy(returned)
+            kept[key] = keep(store.engine), copy.deepcopy(state), clock.instant, copy.deepcopy(returned)
         return copy.deepcopy(returned)
 
     return put_in_place
@@ -96,9 +92,9 @@ def keep(engine: Engine) -> Put:
         memory = sqlite3.connect(":memory:", check_same_thread=False)
         _copy_file(_driver(engine), memory)
         return lambda other: _copy_file(memory, _driver(other))
-    name = f"kept{next(_names)}"
-    _copy_database(engine, str(engine.url.database), name)
-    return lambda other: _copy_database(other, name, str(other.url.database))
+    lent = lent_database(str(engine.url.query["host"]))
+    contents = lent.contents()
+    return lambda _other: lent.fill(contents)
 
 
 def _driver(engine: Engine) -> sqlite3.Connection:
@@ -113,8 +109,3 @@ def _driver(engine: Engine) -> sqlite3.Connection:
 
 def _copy_file(source: sqlite3.Connection, target: sqlite3.Connection) -> None:
     source.backup(target)
-
-
-def _copy_database(engine: Engine, source: str, target: str) -> None:
-    engine.dispose()
-    copy_database(administration(str(engine.url.query["host"])), source, target)

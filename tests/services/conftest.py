@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import itertools
 import shutil
 from collections.abc import Iterator
 from datetime import datetime
@@ -14,10 +13,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.store.store import Store
-from tests.helpers.postgresql import administration, copy_database
+from tests.helpers.lent_database import NAME, lent_database
 
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
-_names = itertools.count(1)
 
 
 @pytest.fixture(scope="session")
@@ -37,10 +35,9 @@ def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
         yield str(file)
         return
     pattern: str = request.getfixturevalue("server")
-    name, server = f"t{next(_names)}", administration(pattern.partition("host=")[2])
-    copy_database(server, "empty", name)
-    yield pattern.format(name=name)
-    server.execute(f"DROP DATABASE {name} WITH (FORCE)")
+    lent = lent_database(pattern.partition("host=")[2])
+    yield pattern.format(name=NAME)
+    lent.clear()
 
 
 @pytest.fixture
@@ -54,4 +51,4 @@ def app(target: str, clock: FixedClock) -> Iterator[Application]:
     """An open, empty association database."""
     application = Application(Store.open(target, clock=clock, actor="Camille Morel", seat="seat-1"))
     yield application
-    application.close()
+    application.let_go()  # the copy that closing makes has its own tests
