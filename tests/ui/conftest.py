@@ -161,3 +161,4 @@ def _note_statement(_connection: object, _cursor: object, statement: str, *_rest
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "expects_warnings: this test makes the program log warnings on purpose")
+    config.addinivalue_line("markers", "leaves_home: the first page is built only if this test goes there")

@@ -17,6 +17,7 @@ from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.values import MoneyEdit
 from tests.ui.windows import settle
 
+pytestmark = pytest.mark.leaves_home
 FORMS = ("member", "payment", "event", "meeting", "association", "seat")
 
 

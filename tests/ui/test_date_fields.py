@@ -25,6 +25,7 @@ from secretariat.ui.widgets.form import Form
 from tests.ui.test_every_form import WAYS
 from tests.ui.test_forms_in_hand import open_form, put_away
 
+pytestmark = pytest.mark.leaves_home
 _SOURCES = Path(secretariat.__file__).parent
 DECEMBER = date(2026, 12, 18)
 DATES = {field.key.rpartition(".")[2]: field.tense for field in FIELDS if field.tense is not None}

@@ -28,6 +28,8 @@ from secretariat.ui.printing import PrintPreview
 from tests.ui.hands import Hands
 from tests.ui.some_text import read_text
 
+pytestmark = pytest.mark.leaves_home
+
 
 @pytest.fixture
 def desk(opened: MainWindow, hands: Hands) -> WritingPage:

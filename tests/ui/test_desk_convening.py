@@ -33,6 +33,7 @@ from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.page_parts import hearing, new_file
 from tests.ui.windows import home
 
+pytestmark = pytest.mark.leaves_home
 __all__ = ["home"]
 
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))

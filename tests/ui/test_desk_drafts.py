@@ -16,6 +16,8 @@ from secretariat.ui.main_window import MainWindow
 from tests.ui.hands import Hands
 from tests.ui.test_mail_page import write_to
 
+pytestmark = pytest.mark.leaves_home
+
 
 class Office:
     """A window without an account, and two members who read e-mails."""

@@ -40,7 +40,7 @@ from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agend
 from tests.ui.hands import Hands
 from tests.ui.windows import settle
 
-pytestmark = pytest.mark.usefixtures("keyboard_kept")
+pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
 Open = Callable[[MainWindow], int]
 
 

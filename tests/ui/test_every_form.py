@@ -68,7 +68,7 @@ from tests.ui.hands import Hands
 from tests.ui.test_mail_page import SENDER, write_to
 from tests.ui.windows import settle
 
-pytestmark = pytest.mark.usefixtures("keyboard_kept")
+pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
 
 def company(window: MainWindow) -> MemberRow:
     page = members(window)

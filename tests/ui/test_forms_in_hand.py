@@ -18,6 +18,8 @@ from tests.ui.hands import Hands
 from tests.ui.test_every_form import WAYS
 from tests.ui.windows import settle
 
+pytestmark = pytest.mark.leaves_home
+
 
 def open_form(window: MainWindow, tab: str, open_it: Way) -> Form:
     window.show_tab(tab.partition(",")[0])

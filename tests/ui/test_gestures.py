@@ -18,6 +18,8 @@ from secretariat.ui.main_window import MainWindow
 from tests.ui.hands import Hands
 from tests.ui.windows import settle
 
+pytestmark = pytest.mark.leaves_home
+
 
 @pytest.fixture
 def campaign(opened: MainWindow, hands: Hands) -> CampaignView:

@@ -40,6 +40,7 @@ def _made(kind: type[Place], opened: MainWindow) -> Place:
 
 
 @pytest.mark.parametrize("kind", PLACES, ids=lambda kind: kind.__name__)
+@pytest.mark.leaves_home
 def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: Hands, kind: type[Place]) -> None:
     """WINDOW-05: the late decisions, not the next meeting; and each other way from a page to another."""
     place = _made(kind, opened)
@@ -86,6 +87,7 @@ def test_the_late_decisions_are_shown_with_their_filter(opened: MainWindow, hand
 
 
 @pytest.mark.parametrize("step", [each for each in MeetingStep if each is not MeetingStep.PREPARE])
+@pytest.mark.leaves_home
 def test_a_link_to_a_meeting_that_is_gone_acts_on_no_other(opened: MainWindow, hands: Hands, step: MeetingStep) -> None:
     """« Convoquer » on a line of this morning must not convene the meeting that happens to be shown."""
     opened.go_to(OneMeeting())
@@ -102,6 +104,7 @@ def test_a_link_to_a_meeting_that_is_gone_acts_on_no_other(opened: MainWindow, h
 @pytest.mark.parametrize(
     "place", [places.OneMember(999_999), places.DuesOf(999_999), places.NewPayment(999_999), places.OneEvent(999_999)]
 )
+@pytest.mark.leaves_home
 def test_a_link_to_a_record_that_is_gone_ends_somewhere(opened: MainWindow, hands: Hands, place: Place) -> None:
     """A list that is read again and again in search of it would never come to rest."""
     opened.go_to(place)

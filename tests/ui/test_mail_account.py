@@ -28,6 +28,7 @@ from tests.ui.screens import an_app
 from tests.ui.test_mail_page import EMAIL, Desk, write_to
 from tests.ui.windows import until
 
+pytestmark = pytest.mark.leaves_home
 Serve = Callable[..., MailServer]
 
 

@@ -31,6 +31,7 @@ from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_withi
 from tests.ui.screens import an_app
 from tests.ui.windows import preview_shown
 
+pytestmark = pytest.mark.leaves_home
 SENDER = "secretariat@asso.example"
 
 

@@ -6,6 +6,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from secretariat.application import Application
 from secretariat.base.settings import Settings
 from secretariat.members.commands import SaveOwnField
@@ -20,6 +22,7 @@ from tests.ui.hands import Hands
 from tests.ui.members_sample import app, open_page, page, settle  # noqa: F401
 from tests.ui.windows import settle as settle_window
 
+pytestmark = pytest.mark.leaves_home
 FIELDS = {
     "Parcours": (ExtraKind.TEXT, "Reprise", "Reprise"),
     "Surface": (ExtraKind.NUMBER, "1250,5", 1250.5),

@@ -20,6 +20,7 @@ from secretariat.ui.theme import Theme
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.windows import preview_shown, settle
 
+pytestmark = pytest.mark.leaves_home
 # What the title bar and a task bar leave of 1366×768, of 1280×720 and of 1920×1080 at 150 % (in logical pixels, the
 # lower of the two), and the screen of 1366×768 at 150 %.
 LOOKS = [((1366, 688), "light"), ((1280, 640), "light"), ((911, 512), "light"), ((911, 512), "dark")]

@@ -45,6 +45,8 @@ from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.windows import settle, until
 
+pytestmark = pytest.mark.leaves_home
+
 
 @pytest.fixture
 def settings(opened: MainWindow) -> Iterator[SettingsDialog]:

@@ -33,6 +33,7 @@ from tests.ui.screens import SCREENS, an_app, assembly, show
 from tests.ui.test_mail_page import write_to
 from tests.ui.windows import make_test_window, settle
 
+pytestmark = pytest.mark.leaves_home
 # What anybody may do meanwhile: each touches other tables.
 
 

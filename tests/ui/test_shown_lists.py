@@ -24,6 +24,8 @@ from tests.ui.forms import close_dialogs
 from tests.ui.screens import SCREENS, show
 from tests.ui.windows import preview_shown, settle
 
+pytestmark = pytest.mark.leaves_home
+
 
 def _tables(screen: QWidget) -> list[RowsView]:
     return [each for each in screen.findChildren(RowsView) if each.isVisible() and each.shown_columns()]

@@ -20,6 +20,7 @@ from secretariat.members.commands import SaveCollege
 from secretariat.ui.app import make_window
 from secretariat.ui.home.page import Gathering
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.page import Page
 from secretariat.ui.printing import PrintPreview
 from tests.helpers.remembered import made_once
 
@@ -56,9 +57,12 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 @pytest.fixture
-def window(home: Path, qtbot: QtBot) -> Iterator[MainWindow]:
-    """The window on its welcome page, 1366×768."""
-    made = make_test_window(Settings(actor="Camille Morel", theme="light"))
+def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator[MainWindow]:
+    """The window on its welcome page, 1366×768; as in the program, that page is not built when a file is to open."""
+    with pytest.MonkeyPatch.context() as patch:
+        if "opened" in request.fixturenames:
+            patch.setattr(MainWindow, "show_welcome", _show_no_page)
+        made = make_test_window(Settings(actor="Camille Morel", theme="light"))
     yield made
     made.context.ask = lambda *_question, **_words: True  # nobody is there to answer
     made.close()
@@ -67,15 +71,22 @@ def window(home: Path, qtbot: QtBot) -> Iterator[MainWindow]:
 
 
 @pytest.fixture
-def opened(window: MainWindow, demonstration: Path, home: Path, qtbot: QtBot) -> MainWindow:
-    """The window on the demonstration, its first page read."""
+def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.FixtureRequest) -> MainWindow:
+    """The window on the demonstration, its first page read, unless the test is marked ``leaves_home``."""
     file = home / "demo.secretariat"
     shutil.copy(demonstration, file)
-    with _first_page_remembered(demonstration):
+    with _first_page_remembered(demonstration), pytest.MonkeyPatch.context() as patch:
+        if request.node.get_closest_marker("leaves_home"):
+            patch.setattr(MainWindow, "show_tab", _show_no_page)
         window.open_target(str(file))
         settle(window)
     assert window.context.app is not None
     return window
+
+
+def _show_no_page(window: MainWindow, _tab: str = "") -> None:
+    page = window._pages["none"] = Page()
+    window.stack.setCurrentIndex(window.stack.addWidget(page))
 
 
 _first_pages: dict[object, tuple[TodaySheet, set[str]]] = {}
