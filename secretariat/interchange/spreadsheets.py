@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import traceback
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime, time
 from decimal import Decimal
@@ -98,6 +99,8 @@ def _write_xlsx(
             book.close()
         except XlsxFileError as error:
             reason = error.args[0] if error.args else None
+            if isinstance(reason, OSError):  # the library leaves its archive open there: it goes before the stream does
+                traceback.clear_frames(reason.__traceback__)
             raise reason if isinstance(reason, OSError) else OSError(str(error)) from error
 
 
