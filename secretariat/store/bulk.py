@@ -11,12 +11,13 @@ from sqlalchemy import Date, Dialect, Table, insert
 from sqlalchemy.orm import Session
 from sqlalchemy.sql.schema import Column, ScalarElementColumnDefault
 
-from secretariat.base.text import on_one_line
+from secretariat.base.text import bare, on_one_line
 from secretariat.store.journal import plain
-from secretariat.store.types import is_one_line
+from secretariat.store.types import BareName, is_one_line
 
 _PLAIN = frozenset((str, int, bool, type(None)))
-_TOGETHER = 150  # rows in one statement: SQLite takes them a third faster than one by one
+_TOGETHER = (500, 50, 1)  # rows in one statement: SQLite takes many a third faster than one by one
+_MOST_BOUND = 32_766  # values in one statement
 
 Columns = list[list[Any]]
 
@@ -55,13 +56,10 @@ def plain_rows(columns: Columns) -> list[tuple[Any, ...]]:
 
 def insert_columns(session: Session, table: Table, columns: Columns) -> None:
     """Insert rows given by column; texts of one line are put on one, as those of single rows are."""
-    columns = [
-        list(map(on_one_line, values)) if is_one_line(column.type) and _has_breaks(values) else values
-        for column, values in zip(table.columns, columns, strict=True)
-    ]
     connection = session.connection()
     names = [column.name for column in table.columns]
     if connection.dialect.name != "sqlite":
+        columns = [_lined(*each) for each in zip(table.columns, columns, strict=True)]
         session.execute(insert(table), [dict(zip(names, row, strict=True)) for row in zip(*columns, strict=True)])
         return
     # Long lists go straight to the driver, and what all rows share is said once.
@@ -70,14 +68,14 @@ def insert_columns(session: Session, table: Table, columns: Columns) -> None:
     bound: Columns = []
     for column, values in zip(table.columns, columns, strict=True):
         process = _processor(column, connection.dialect)
-        if not column.primary_key and values[-1] == values[0] and values.count(values[0]) == len(values):
-            value = values[0] if process is None else process(values[:1])[0]
+        if not column.primary_key and values[-1] == values[0] and values == values[:1] * len(values):
+            (value,) = process(_lined(column, values[:1]))
             if (literal := _literal(value)) is not None:
                 places.append(literal)
                 continue
             bound.append([value] * len(values))
         else:
-            bound.append(values if process is None else process(values))
+            bound.append(process(_lined(column, values)))
         places.append("?")
     head = f"INSERT INTO {quote(table.name)} ({', '.join(map(quote, names))}) VALUES "
     row = f"({', '.join(places)})"
@@ -85,10 +83,12 @@ def insert_columns(session: Session, table: Table, columns: Columns) -> None:
     flat: list[Any] = [None] * (len(bound[0]) * width)
     for at, values in enumerate(bound):
         flat[at::width] = values
-    together = len(flat) - len(flat) % (_TOGETHER * width)
-    for rows, first, end in ((_TOGETHER, 0, together), (1, together, len(flat))):
-        if batches := [tuple(flat[start : start + rows * width]) for start in range(first, end, rows * width)]:
+    done = 0
+    for rows in (each for each in _TOGETHER if each * width <= _MOST_BOUND):
+        step = rows * width
+        if batches := [tuple(flat[start : start + step]) for start in range(done, len(flat) - step + 1, step)]:
             connection.exec_driver_sql(head + ", ".join([row] * rows), batches)
+            done += len(batches) * step
 
 
 def runs(ids: Sequence[int], longest: int) -> Iterable[tuple[int, int]]:
@@ -102,16 +102,19 @@ def runs(ids: Sequence[int], longest: int) -> Iterable[tuple[int, int]]:
         start = end
 
 
-def _has_breaks(values: list[Any]) -> bool:
-    return any(values) and "\n" in "".join(filter(None, values))
+def _lined(column: Column[Any], values: list[Any]) -> list[Any]:
+    has_breaks = is_one_line(column.type) and "\n" in "".join(filter(None, values))
+    return list(map(on_one_line, values)) if has_breaks else values
 
 
-def _processor(column: Column[Any], dialect: Dialect) -> Callable[[list[Any]], list[Any]] | None:
-    """What SQLAlchemy makes of the values; days are written the same way, only faster."""
+def _processor(column: Column[Any], dialect: Dialect) -> Callable[[list[Any]], list[Any]]:
+    """What SQLAlchemy makes of the values; days and bare names are written the same way, only faster."""
     if isinstance(column.type, Date):
         return _days
+    if isinstance(column.type, BareName) and not column.nullable:
+        return _bare_names
     process = column.type.dialect_impl(dialect).bind_processor(dialect)
-    return None if process is None else partial(_each, process)
+    return list if process is None else partial(_each, process)
 
 
 @lru_cache(maxsize=16_384)
@@ -122,6 +125,11 @@ def _spelled(day: date | None) -> str | None:
 
 def _days(values: list[date | None]) -> list[str | None]:
     return list(map(_spelled, values))
+
+
+def _bare_names(values: list[str]) -> list[str]:
+    joined = "".join(values)
+    return values if joined.isascii() and bare(joined) == joined else list(map(bare, values))
 
 
 def _literal(value: Any) -> str | None:

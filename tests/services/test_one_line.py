@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.association.records import Association
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.events.records import Event
+from secretariat.members.records import College
 from secretariat.store.base import Base, Record
 from secretariat.store.types import is_one_line
 from tests.documents.papers import flat, texts
@@ -62,3 +63,12 @@ def test_rows_added_in_bulk_follow_the_same_rule(app: Application) -> None:
             ("A B", "a\nb"),
             ("C", "a\nb"),
         }
+
+
+@pytest.mark.parametrize("count", [49, 50, 500, 1_101])
+def test_rows_that_go_in_together_all_arrive_in_their_order(app: Application, count: int) -> None:
+    with app.store.write("Colleges") as unit:
+        unit.insert_rows(College, [{"name": f"n°\n{rank}", "weight": "1\n/2"} for rank in range(count)])
+    with app.store.read() as unit:
+        found = [tuple(row) for row in unit.session.query(College.name, College.weight).order_by(College.id)]
+    assert found == [(f"n° {rank}", "1 /2") for rank in range(count)]

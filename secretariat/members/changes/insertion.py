@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import MISSING, fields
 from datetime import date
+from functools import cache
 from itertools import compress
 from typing import Any
 
@@ -165,21 +166,19 @@ def _party_columns(columns: Columns) -> Columns:
     if has_persons:
         names = [party_name(*each) for each in zip(kinds, names, firsts, lasts, strict=True)]
     folded = columns.get("folded_name") or [fold(name) for name in names]
-    places = list(zip(columns["postcode"], columns["city"], columns["country"], strict=True))
-    division_of = {place: division(*place) for place in set(places)}
-    computed = [division_of[place] for place in places]
+    computed = list(map(cache(division), columns["postcode"], columns["city"], columns["country"]))
     given = columns["departement"]
     if has_persons:
         sort_keys = [party_sort_key(*each) for each in zip(kinds, names, firsts, lasts, strict=True)]
     else:
-        sort_keys = [sort_folded(*each) for each in zip(names, folded, strict=True)]
+        sort_keys = list(map(sort_folded, names, folded))
     return found | {
         "name": names,
         "sort_key": sort_keys,
         "folded_name": columns.get("match_key") or folded,
         "departement": [typed or place for typed, place in zip(given, computed, strict=True)],
         "is_departement_manual": [bool(typed) and typed != place for typed, place in zip(given, computed, strict=True)],
-        "extra": [dict(each) for each in columns["extra"]],
+        "extra": list(map(dict, columns["extra"])),
     }
 
 
@@ -225,17 +224,21 @@ def _insert_memberships(unit: WriteUnit, ours: list[int], columns: Columns, toda
             "state_since": since,
         },
     )
-    entered: list[tuple[int, State, date, str]] = []
-    for id_, state, has_ended, day, first, admitted_by in zip(
-        ids, states, ended, since, joined, columns["admitted_by"], strict=True
-    ):
-        if has_ended and first:
-            entered.append((id_, State.ACTIVE, first, admitted_by))
-        entered.append((id_, state, day, "" if has_ended else admitted_by))
-    memberships, stages, days, deciders = map(list, zip(*entered, strict=True))
-    ids = unit.allot_ids(MembershipState, len(entered))
-    by_column = {"id": ids, "membership_id": memberships, "state": stages, "since": days, "decided_by": deciders}
-    unit.insert_by_column(MembershipState, by_column)
+    deciders = columns["admitted_by"]
+    # Those who have left were active before.
+    before = [at for at in compress(range(len(ids)), ended) if joined[at]]
+    unit.insert_by_column(
+        MembershipState,
+        {
+            "id": unit.allot_ids(MembershipState, len(before) + len(ids)),
+            "membership_id": [ids[at] for at in before] + ids,
+            "state": [State.ACTIVE] * len(before) + states,
+            "since": [joined[at] for at in before] + since,
+            "decided_by": [deciders[at] for at in before] + [
+                "" if has_ended else who for has_ended, who in zip(ended, deciders, strict=True)
+            ],
+        },
+    )
 
 
 def _insert_domains(unit: WriteUnit, ours: Sequence[int], domains: Sequence[tuple[str, ...]]) -> None:
