@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from collections.abc import Iterator, Sequence
 from functools import cache, lru_cache
 from typing import Any
 
@@ -88,9 +89,18 @@ def fold(text: str) -> str:
     """
     if text.isascii():
         return " ".join(text.lower().split())
+    text = text.replace("’", "'").replace("œ", "oe").replace("Œ", "oe")  # what French has beyond Latin-1
     latin = text.encode("latin-1", "ignore").translate(_latin_folding())  # several times faster
     is_latin = len(latin) == len(text) and latin.isascii()
     return " ".join((latin.decode() if is_latin else text.translate(_folding)).split())
+
+
+def name_keys(names: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """What :func:`fold` and :func:`bare` give for each name of a column; all at once takes a third of the time."""
+    folded = fold("\0".join(names)).replace(" \0", "\0").replace("\0 ", "\0")
+    if folded.count("\0") != len(names) - 1:
+        return ((fold(name), bare(name)) for name in names)
+    return zip(folded.split("\0"), bare_folded(folded).split("\0"), strict=True)
 
 
 def bare(text: str) -> str:
@@ -180,7 +190,7 @@ def sort_folded(name: str, folded: str) -> str:
     """What :func:`sort_name` gives, for a name whose folding is known."""
     first, last = folded.partition(" ")[0], folded.rpartition(" ")[2]
     ends_plainly = first.isalnum() and last.isalnum() and first not in _LEGAL_FORMS and last not in _LEGAL_FORMS
-    if ends_plainly and (_WITHIN_WORDS.fullmatch(name) or _keeps_words(name, folded)):
+    if ends_plainly and (name.isascii() or _WITHIN_WORDS.fullmatch(name) or _keeps_words(name, folded)):
         return folded
     return fold(" ".join(_without_legal_form(name)))
 

@@ -7,6 +7,7 @@ import io
 import re
 from collections.abc import Callable, Iterator
 from functools import partial
+from itertools import repeat
 from operator import methodcaller
 
 from secretariat.base.collector import collector_paused
@@ -92,15 +93,16 @@ def _rows(text: str, delimiter: str, first_line: int) -> Iterator[Row]:
         for line, cells in cut(text, delimiter, first_line)
         if any(kept := tuple(map(strip, cells)))
     )
-    if text.count('"') % 2:
+    if cut is _quoted and text.count('"') % 2:
         rows = _closed(rows)
-    if '="' in text:
+    if cut is _quoted and '="' in text:
         rows = (Row(row.line, tuple(map(_formula_text, row.cells))) for row in rows)
-    if any(f"'{sign}" in text for sign in "=+-@"):
+    has_apostrophes = "'" in text
+    if has_apostrophes and any(f"'{sign}" in text for sign in "=+-@"):
         rows = (Row(row.line, tuple(map(unprotect, row.cells))) for row in rows)
-    if text.lstrip().startswith("'") and f"'{delimiter}'" in text.partition("\n")[0]:
+    if has_apostrophes and text.lstrip().startswith("'") and f"'{delimiter}'" in text.partition("\n")[0]:
         rows = (Row(row.line, tuple(map(_between_apostrophes, row.cells))) for row in rows)
-    if "NULL" in text or _KEPT_AS_TEXT.search(text):
+    if "NULL" in text or (has_apostrophes and _KEPT_AS_TEXT.search(text)):
         rows = (Row(row.line, tuple(map(_as_meant, row.cells))) for row in rows)
     return rows
 
@@ -125,7 +127,7 @@ def _closed(rows: Iterator[Row]) -> Iterator[Row]:
 
 def _unquoted(text: str, delimiter: str, first_line: int) -> Iterator[tuple[int, list[str]]]:
     """The lines of a text without quotation marks: each is a row."""
-    return enumerate((line.split(delimiter) for line in text.split("\n")), start=first_line)
+    return enumerate(map(str.split, text.split("\n"), repeat(delimiter)), start=first_line)
 
 
 def _quoted(text: str, delimiter: str, first_line: int) -> Iterator[tuple[int, list[str]]]:

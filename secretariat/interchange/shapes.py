@@ -26,9 +26,10 @@ class Row(NamedTuple):
 
 def packed(rows: Sequence[Row]) -> tuple[list[int], str | list[str]]:
     """Rows of one width for another process: their lines, and all cells as one text unless one holds the separator."""
-    cells = [*chain.from_iterable(row.cells for row in rows)]
-    joined = _BETWEEN.join(cells)
-    return [row.line for row in rows], joined if joined.count(_BETWEEN) == len(cells) - 1 else cells
+    lines, cells = zip(*rows, strict=True)
+    joined = _BETWEEN.join(map(_BETWEEN.join, cells))
+    is_whole = joined.count(_BETWEEN) == sum(map(len, cells)) - 1
+    return list(lines), joined if is_whole else [*chain.from_iterable(cells)]
 
 
 def unpacked(lines: Sequence[int], cells: str | list[str]) -> Iterator[Row]:

@@ -15,6 +15,7 @@ from secretariat.base.text import (
     fold,
     initials,
     is_found,
+    name_keys,
     search_key,
     search_words,
     sort_name,
@@ -177,3 +178,8 @@ def test_a_bare_name_is_bare_for_good(text: str) -> None:
 
 def test_et_finds_the_sign_that_stands_for_it() -> None:
     assert is_found("aubier et fils", search_key("Aubier & Fils"))
+
+
+@given(st.lists(st.text() | st.text(" \0\u00a0’é-.aA¨")))
+def test_a_column_of_names_gets_the_keys_that_each_would_get(names: list[str]) -> None:
+    assert list(name_keys(names)) == [(fold(name), bare(name)) for name in names]

@@ -26,7 +26,7 @@ from secretariat.members.rules.names import (
     is_of_person,
     split_full_name,
 )
-from secretariat.members.transfer.drafts import Draft
+from secretariat.members.transfer.drafts import NO_NAMES, Draft
 from secretariat.members.transfer.fields import BY_KEY
 from secretariat.members.transfer.places import FRENCH, is_spelled, settle
 from secretariat.members.transfer.shapes import BUILDING, STREET
@@ -96,7 +96,9 @@ def reaches_contacts(keys: Iterable[str]) -> bool:
 
 
 def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> None:
-    """Turn the values of a draft into fields of a new member; the draft's name and keys follow."""
+    """Turn the values of a draft into fields of a new member; its name follows, the keys of which are left to
+    :func:`~.drafts.call_all`.
+    """
     values = draft.values
     if shape.has_order and values.pop("order_status", ""):
         draft.refuse(_("The order is cancelled, refunded or not paid yet. If its payment was recorded, cancel it."))
@@ -138,9 +140,7 @@ def assemble(draft: Draft, territory: Territory, today: date, shape: Shape) -> N
     if draft.kept:
         kept = "\n".join(draft.kept)
         values["notes"] = f"{values['notes']}\n{kept}" if values.get("notes") else kept
-    if draft.name not in ("", "0"):  # a formula that was never calculated is 0
-        draft.call(draft.name)
-    elif not draft.reasons:
+    if draft.name in NO_NAMES and not draft.reasons:
         draft.refuse(_("This line has no name: fill in the name of the organisation or of the person."))
         draft.may_be_member = bool(values.get("contacts"))
 

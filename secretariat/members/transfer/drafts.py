@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from copy import copy
 from operator import getitem
@@ -11,13 +11,15 @@ from typing import Any
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.base.spool import Spool
-from secretariat.base.text import bare_folded, fold
+from secretariat.base.text import bare_folded, fold, name_keys
 from secretariat.members.rules import STATE_LABELS, PartyKind, State, said_of
 from secretariat.members.rules.facts import PERSON_FACTS
 from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
 
 BULK = ("notes", KEPT_AS_EXTRA)
 """The values that may be of any length, and by which nobody is recognised."""
+
+NO_NAMES = ("", "0")  # a formula that was never calculated is 0
 
 
 class Draft:
@@ -125,3 +127,10 @@ class Draft:
         yield self.values
         if self._aside is not None:
             self.set_aside(self._aside[0])
+
+
+def call_all(drafts: Sequence[Draft]) -> None:
+    """Give the lines that have a name what they are recognised by."""
+    named = [draft for draft in drafts if draft.name not in NO_NAMES]
+    for draft, keys in zip(named, name_keys([draft.name for draft in named]), strict=True):
+        draft.folded_name, draft.match_key = keys

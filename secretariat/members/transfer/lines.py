@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Container, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
-from itertools import chain
+from itertools import chain, repeat, starmap
 from typing import Any, Literal
 
 from secretariat.association.rules import Territory
@@ -23,7 +23,7 @@ from secretariat.members.transfer import shapes
 from secretariat.members.transfer.assembly import WHOLE_NAMES, Shape, assemble
 from secretariat.members.transfer.cells import KEPT, Reader, day_first, email, has_month_first, read_column
 from secretariat.members.transfer.content import SAMPLE, are_mixed
-from secretariat.members.transfer.drafts import BULK, Draft
+from secretariat.members.transfer.drafts import BULK, Draft, call_all
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA, Field, Several, meaning
 from secretariat.members.transfer.headers import by_header, folded, year_of
 from secretariat.members.transfer.mapping import Mapping, column_title
@@ -108,7 +108,8 @@ class LineReader:
                 for at, row in enumerate(block):
                     block[at] = Row(row.line, self._as_above(row.cells, block[at - 1].cells if at else above))
             above = block[-1].cells
-            drafts = self._block(block) if self._is_straight else (self._line(line, cells) for line, cells in block)
+            drafts = list(self._block(block) if self._is_straight else starmap(self._line, block))
+            call_all(drafts)
             for draft, (line, cells) in zip(drafts, block, strict=True):
                 if not draft.name and line in self._members:
                     draft.become_person()
@@ -171,12 +172,12 @@ class LineReader:
             return
         is_full = all(all(values) or ("" not in values and None not in values) for values in columns)
         territory, today, shape = self._territory, self._today, self._shape
-        for at, ((line, cells), values) in enumerate(zip(rows, zip(*columns, strict=True), strict=True)):
+        lines = map(dict, map(zip, repeat(keys), zip(*columns, strict=True)))
+        for at, ((line, cells), values) in enumerate(zip(rows, lines, strict=True)):
             if at in odd:
                 yield self._line(line, cells)
                 continue
-            pairs = zip(keys, values, strict=True)
-            draft = Draft(line, dict(pairs) if is_full else {k: v for k, v in pairs if v is not None and v != ""})
+            draft = Draft(line, values if is_full else {k: v for k, v in values.items() if v is not None and v != ""})
             assemble(draft, territory, today, shape)
             yield draft
 

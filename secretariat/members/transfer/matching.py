@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import combinations, product
+from itertools import chain, combinations, compress, product
 from operator import itemgetter
 from typing import Any
 
@@ -54,22 +54,24 @@ def match(
 
 def _find_shared(drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[Known], found: Matches) -> None:
     """A SIRET, a RIDET, an e-mail or a telephone that somebody else has already: no second member on one SIRET."""
-    lines = [drafts[index].values for index in open_]
-    for key, reason in (
-        ("siret", _("Same SIRET as “{name}”.")),
-        ("ridet", _("Same RIDET as “{name}”.")),
-        ("email", _("Same e-mail as “{name}”.")),
-        ("phone", _("Same telephone as “{name}”.")),
-    ):
+    reasons = {
+        "siret": _("Same SIRET as “{name}”."),
+        "ridet": _("Same RIDET as “{name}”."),
+        "email": _("Same e-mail as “{name}”."),
+        "phone": _("Same telephone as “{name}”."),
+    }
+    # Each line is fetched from memory once, not once for each of them.
+    told = [*chain.from_iterable([map(drafts[index].values.get, reasons) for index in open_])]
+    for place, (key, reason) in enumerate(reasons.items()):
         theirs = {getattr(row, key): row for row in known if getattr(row, key)}
-        values = [line.get(key) for line in lines]
-        distinct = set(filter(None, values))
-        if len(distinct) == len(values) - values.count(None) and distinct.isdisjoint(theirs):
-            continue
-        shared = {value for value, times in Counter(values).items() if value and (times > 1 or value in theirs)}
+        values = told[place :: len(reasons)]
+        times = Counter(filter(None, values))
+        shared = theirs.keys() & times.keys()
+        shared.update(value for value, count in (times.items() if len(times) < times.total() else ()) if count > 1)
         ours: dict[Any, int] = {}
-        for index, value in zip(open_, values, strict=True):
-            if value not in shared or index in found.doubts:
+        is_shared = map(shared.__contains__, values if shared else ())
+        for index, value in compress(zip(open_, values, strict=True), is_shared):
+            if index in found.doubts:
                 continue
             draft = drafts[index]
             row = theirs.get(value)
@@ -117,16 +119,21 @@ def _find_similar(
     Neighbours in the order of the alphabet are compared, of either name order.
     """
     blocks: dict[tuple[str, bytes], list[tuple[str, int]]] = defaultdict(list)
-    for index in open_:
-        if index not in found.doubts:
-            draft = drafts[index]
-            name = draft.folded_name
-            town = draft.values.get("postcode") or bare(draft.values.get("city", ""))
-            blocks[town, _figures(name)].append((name, index))
-    for place, row in enumerate(known):
-        for town in {row.postcode, bare(row.city) or row.postcode}:  # many lists have no postcodes
-            if (key := (town, _figures(row.folded_name))) in blocks:
-                blocks[key].append((fold(row.name), -1 - place))
+    lines = [index for index in open_ if index not in found.doubts]
+    places = [_place(drafts[index]) for index in lines]
+    members = [
+        ((town, _figures(row.folded_name)), place)
+        for place, row in enumerate(known)
+        for town in {row.postcode, bare(row.city) or row.postcode}  # many lists have no postcodes
+    ]
+    times = Counter(places)
+    times.update(key for key, _rank in members if key in times)
+    for index, key in zip(lines, places, strict=True) if len(times) < times.total() else ():
+        if times[key] > 1:
+            blocks[key].append((drafts[index].folded_name, index))
+    for key, place in members:
+        if key in blocks:
+            blocks[key].append((fold(known[place].name), -1 - place))
     several = [block for block in blocks.values() if len(block) > 1]
     progress.update(0, len(several), _("Looking for duplicates"))
     if not several:
@@ -142,6 +149,10 @@ def _find_similar(
                 score = ratio(name, other_name, score_cutoff=_SIMILAR_FROM)
                 if score or (name[:_BEGINNING] == other_name[:_BEGINNING] and is_shortened(name, other_name)):
                     _doubt(drafts, known, found, min(one, other), max(one, other), int(score) or _SIMILAR_FROM)
+
+
+def _place(draft: Draft) -> tuple[str, bytes]:
+    return draft.values.get("postcode") or bare(draft.values.get("city", "")), _figures(draft.folded_name)
 
 
 def _figures(name: str) -> bytes:

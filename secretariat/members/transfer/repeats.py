@@ -102,12 +102,14 @@ def _is_placed(draft: Draft) -> bool:
 def _names(drafts: Sequence[Draft]) -> list[str]:
     """What lines are compared by: « SARL Boulons » is « Boulons » where another line calls it so."""
     names = [draft.match_key for draft in drafts]
-    there = set(names)
-    for index, draft in enumerate(drafts):
-        name = draft.folded_name
-        if name.partition(" ")[0] in LEGAL_FORMS or name.rpartition(" ")[2] in LEGAL_FORMS:
-            short = bare_folded("".join(word for word in name.split(" ") if word not in LEGAL_FORMS))
-            names[index] = short if short in there else names[index]
+    shorter = {
+        index: bare_folded("".join(word for word in name.split(" ") if word not in LEGAL_FORMS))
+        for index, name in enumerate([draft.folded_name for draft in drafts])
+        if name.partition(" ")[0] in LEGAL_FORMS or name.rpartition(" ")[2] in LEGAL_FORMS
+    }
+    there = set(shorter.values()).intersection(names) if shorter else ()
+    for index, short in shorter.items():
+        names[index] = short if short in there else names[index]
     return names
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from itertools import chain
 from operator import itemgetter
 from typing import Any
 
@@ -101,7 +100,7 @@ def create(unit: WriteUnit, drafts: Sequence[Draft], groups: Groups, today: date
 
 def _columns(drafts: Sequence[Draft], groups: Groups) -> dict[str, list[Any]]:
     lines = [draft.values for draft in drafts]
-    found = set(chain.from_iterable(lines))
+    found = set[str]().union(*lines)
     columns: dict[str, list[Any]] = {}
     for name in found & DEFAULTS.keys():
         try:
