@@ -21,6 +21,8 @@ from secretariat.base.progress import Progress
 SECONDS = 120
 """How long one question may take."""
 
+_GRACE = 3  # seconds that the process has for ending by itself
+
 MEMORY = 4_000_000_000
 """Bytes that the process may ask for."""
 
@@ -74,7 +76,7 @@ class Apart:
         assert questions is not None
         assert answers is not None
         self.is_free = False
-        with (progress or Progress()).stopping(self._process.kill):
+        with (progress or Progress()).stopping(self._process.kill), self._ended_after(seconds + _GRACE):
             try:
                 question = {"work": work, "size": len(data), "how": how, "seconds": seconds, "language": language()}
                 questions.write(json.dumps(question).encode() + b"\n")
@@ -91,6 +93,19 @@ class Apart:
             raise Refusal(told[1], **told[2])
         if told[0] != "end":
             raise Perished(told[1])
+
+    @contextmanager
+    def _ended_after(self, seconds: float) -> Iterator[None]:
+        """The process ends itself when its time is over; this is for one that hangs before it listens, or in ending."""
+        from threading import Timer
+
+        timer = Timer(seconds, self._process.kill)
+        timer.daemon = True
+        timer.start()
+        try:
+            yield
+        finally:
+            timer.cancel()
 
 
 def ask(work: str, data: bytes, *, progress: Progress | None = None, **how: Any) -> Iterator[Any]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ctypes
+import faulthandler
 import os
 import sys
 import time
@@ -39,6 +40,11 @@ def vanished(_data: bytes) -> Iterator[Any]:
 
 def greedy(_data: bytes) -> Iterator[Any]:
     yield len(bytearray(8_000_000_000))
+
+
+def undying(data: bytes) -> Iterator[int]:
+    faulthandler.cancel_dump_traceback_later()
+    yield from endless(data)
 
 
 def endless(_data: bytes) -> Iterator[Any]:
@@ -88,6 +94,13 @@ def test_what_breaks_there_is_told_here_without_a_word_of_the_file(work: str) ->
 def test_a_question_without_end_is_ended() -> None:
     with Apart() as process, pytest.raises(Perished):
         list(process.ask(f"{HERE}endless", b"", seconds=1))
+
+
+def test_a_process_that_does_not_end_by_itself_is_ended(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Seen under Wine: one of its threads stayed, and its answer was waited for without end."""
+    monkeypatch.setattr("secretariat.base.apart._GRACE", 0)
+    with Apart() as process, pytest.raises(Perished):
+        list(process.ask(f"{HERE}undying", b"", seconds=1))
 
 
 def test_the_user_stops_a_question() -> None:
