@@ -24,6 +24,7 @@ _TRIMMED = _INVISIBLE + " \t\n\r\v\f\u00a0\u2002\u2003\u2007\u2008\u2009\u200a\u
 _row: Callable[[tuple[int, tuple[str, ...]]], Row] = partial(tuple.__new__, Row)
 _DECLARED = re.compile(r'"?sep=(.)"?\r?\n', re.IGNORECASE)
 _KEPT_AS_TEXT = re.compile(r"'\d{4,}")
+TAKEN_OTHERWISE = re.compile(r"'*NULL|'+\d{4,}")
 _PROTECTED = re.compile(r"'+[=+\-@]")
 
 
@@ -113,7 +114,7 @@ def _between_apostrophes(cell: str) -> str:
 
 def _as_meant(cell: str) -> str:
     # Databases write NULL for nothing, and shops '01000 so that a spreadsheet keeps the zero.
-    return "" if cell == "NULL" else cell[1:] if _KEPT_AS_TEXT.fullmatch(cell) else cell
+    return "" if cell == "NULL" else cell[1:] if TAKEN_OTHERWISE.fullmatch(cell) else cell
 
 
 def _closed(rows: Iterator[Row]) -> Iterator[Row]:

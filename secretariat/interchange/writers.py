@@ -14,6 +14,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
 from secretariat.base.writing import replacing
+from secretariat.interchange.delimited import TAKEN_OTHERWISE
 from secretariat.interchange.spreadsheets import write_ods, write_xlsx
 from secretariat.interchange.workbooks import yes_no
 
@@ -57,8 +58,11 @@ def write_table(
 
 
 def protect(text: str) -> str:
-    """A CSV cell that no spreadsheet takes for a formula: an apostrophe before ``= + - @``, save before numbers."""
-    if _DANGEROUS.match(text) and not _HARMLESS.fullmatch(text):
+    """A CSV cell that no spreadsheet takes for a formula: an apostrophe before ``= + - @``, save before numbers.
+
+    So too before what reading would take for something else: ``NULL``, ``'01000``.
+    """
+    if (_DANGEROUS.match(text) and not _HARMLESS.fullmatch(text)) or TAKEN_OTHERWISE.fullmatch(text):
         return f"'{text}"
     return text
 

@@ -11,7 +11,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
-from hypothesis import HealthCheck, assume, given, settings
+from hypothesis import HealthCheck, assume, example, given, settings
 from hypothesis import strategies as st
 
 from secretariat.base.errors import Cancelled, EnvironmentFault, Refusal
@@ -116,6 +116,7 @@ def lists(draw: st.DrawFn) -> tuple[list[str], list[list[Value]]]:
     max_examples=60, deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture]
 )
 @given(content=lists())
+@example(content=(["Nom"], [["NULL"], ["'NULL"], ["'01000"], ["''01000"]]))
 def test_what_is_written_is_read_back_without_loss(
     extension: str, content: tuple[list[str], list[list[Value]]]
 ) -> None:
