@@ -167,7 +167,8 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
     window.open_target(address)
     settle(window)
     app = an_app(window)
-    for name, change in zip(SCREENS, cycle(ACTIONS), strict=False):
+    # Nothing is written once the mail was shown: it keeps the mailing looked at, a new window shows the latest.
+    for name, change in zip(SCREENS, cycle((_write, *ACTIONS[:-1])), strict=False):
         screen = show(window, name)
         with elsewhere(app) as colleague:
             change(colleague)
