@@ -96,7 +96,7 @@ def fold(text: str) -> str:
 
 
 def name_keys(names: Sequence[str]) -> Iterator[tuple[str, str]]:
-    """What :func:`fold` and :func:`bare` give for each name of a column; all at once takes a third of the time."""
+    """What :func:`fold` and :func:`bare` give for each name of a column, all in one pass."""
     folded = fold("\0".join(names)).replace(" \0", "\0").replace("\0 ", "\0")
     if folded.count("\0") != len(names) - 1:
         return ((fold(name), bare(name)) for name in names)
