@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import time
+import gzip
 
 import pytest
 
@@ -17,6 +17,8 @@ from secretariat.base.geography import (
     departements,
     province,
 )
+from secretariat.base.resources import resource
+from tests.helpers.effort import times_as_long
 
 
 @pytest.mark.parametrize(
@@ -80,11 +82,15 @@ def test_the_communes_of_a_postcode_come_with_the_largest_first() -> None:
     assert communes("79009") == communes("") == ()
 
 
-def test_the_table_loads_within_a_tenth_of_a_second() -> None:
-    geography._communes_lines.cache_clear()
-    started = time.perf_counter()
-    assert communes("75011") == ("Paris",)
-    assert time.perf_counter() - started < 0.1
+def test_the_first_look_up_costs_little_more_than_reading_the_table() -> None:
+    def look_up() -> None:
+        geography._communes_lines.cache_clear()
+        assert communes("75011") == ("Paris",)
+
+    def read() -> None:
+        gzip.decompress(resource("geography", "communes.txt.gz").read_bytes()).decode("utf-8").split("\n")
+
+    assert times_as_long(look_up, read, turns=21) < 2.5
 
 
 def test_a_postcode_gets_its_zero_back() -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import time
+import csv
 from pathlib import Path
 
 import pytest
@@ -10,6 +10,7 @@ import pytest
 from secretariat.base.errors import EnvironmentFault
 from secretariat.interchange.encodings import guess_encoding
 from secretariat.interchange.tables import UnreadableFile, read_table, signature
+from tests.helpers.effort import times_as_long
 
 LINES = (
     "Raison sociale;Prénom;Nom;CP;Ville;Courriel\r\n"
@@ -286,9 +287,11 @@ def test_the_signature_forgets_accents_case_and_punctuation_but_not_order() -> N
 
 def test_a_hundred_thousand_short_rows_are_read_at_once() -> None:
     data = ("Nom;CP;Ville\n" + "Entreprise inventée;16000;Angoulême\n" * 100_000).encode()
-    began = time.process_time()
-    assert len(read_table(data).rows) == 100_000
-    assert time.process_time() - began < 3
+
+    def read() -> None:
+        assert len(read_table(data).rows) == 100_000
+
+    assert times_as_long(read, lambda: list(csv.reader(data.decode().splitlines(), delimiter=";")), turns=3) < 5
 
 
 def test_accents_that_another_program_broke_are_mended_and_it_is_said() -> None:

@@ -220,7 +220,7 @@ def test_two_seats_paying_the_same_due_at_once_do_not_pay_it_twice(app: Applicat
     refused: list[Exception] = []
 
     def pay_all(seat: Application) -> None:
-        together.wait(5)
+        together.wait(60)
         try:
             pay(seat, members["Caillou"], "300.00")
         except (Overpaid, SamePayment) as error:  # whichever is looked at first
@@ -230,7 +230,7 @@ def test_two_seats_paying_the_same_due_at_once_do_not_pay_it_twice(app: Applicat
     for seat in seats:
         seat.start()
     for seat in seats:
-        seat.join(20)
+        seat.join(60)
     other.store.close()
     assert len(refused) == 1
     assert balances(app)["COT-2027-0002"] == (Decimal("300.00"), Decimal("0.00"))

@@ -148,7 +148,7 @@ def test_a_server_that_says_nothing_is_left_after_a_while_or_as_soon_as_somebody
         look = other.submit(app.mail_reader.read, progress)
         assert box.is_asked.wait(30)
         app.mail_reader.end()
-        assert look.result(10).troubles == {}
+        assert look.result(60).troubles == {}
     silence.set()
 
 

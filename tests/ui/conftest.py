@@ -8,10 +8,12 @@ import os
 import sys
 import threading
 from collections.abc import Iterator
+from functools import partialmethod
 
 import pytest
 from PySide6.QtCore import QCoreApplication, QEvent, QStandardPaths
 from PySide6.QtWidgets import QApplication, QDialog, QMainWindow, QMenu, QWidget
+from pytestqt.qtbot import QtBot
 from sqlalchemy import Engine, event
 
 from secretariat.base.collector import keep_collector_still
@@ -26,6 +28,8 @@ _SCREENS = os.path.join("secretariat", "ui") + os.sep
 _WINDOWS = (QDialog, QMainWindow, QMenu)
 # Said by the offscreen platform, which has no window manager.
 _EXPECTED = ("does not support propagateSizeHints", "does not support raise()")
+# What is waited for comes on a slow computer too: the limit is only there for what never comes.
+QtBot.waitUntil = partialmethod(QtBot.waitUntil, timeout=120_000)  # type: ignore[method-assign, assignment]
 
 
 @pytest.fixture(scope="session")

@@ -74,9 +74,9 @@ class Screen:
     def settle(self) -> None:
         """Let every job end and every answer arrive."""
         follow = self.page.campaign._follow
-        self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending(), timeout=10_000)
+        self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending())
         QApplication.processEvents()
-        self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending(), timeout=10_000)
+        self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending())
 
     def shown(self) -> list[str]:
         return [row.name for row in self.page.campaign.list.model.shown_rows()]

@@ -23,7 +23,7 @@ from secretariat.ui.members.page import MembersPage
 from tests.ui.members_sample import type_in
 from tests.ui.windows import another_association, settle
 
-LIMIT_MS = 60_000
+LIMIT_S = 60
 Start = Callable[..., "subprocess.Popen[bytes]"]
 
 
@@ -67,12 +67,12 @@ def test_a_second_start_hands_its_file_to_the_first_and_leaves(
     start: Start, files: tuple[Path, Path], qtbot: QtBot
 ) -> None:
     first = start("open", files[0])
-    qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]), timeout=LIMIT_MS)
-    assert start("open", files[1]).wait(LIMIT_MS / 1000) == 0
-    qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]), timeout=LIMIT_MS)
+    qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]))
+    assert start("open", files[1]).wait(LIMIT_S) == 0
+    qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]))
     assert first.poll() is None
-    assert start("--quit").wait(LIMIT_MS / 1000) == 0
-    assert first.wait(LIMIT_MS / 1000) == 0
+    assert start("--quit").wait(LIMIT_S) == 0
+    assert first.wait(LIMIT_S) == 0
     assert not list(files[1].parent.glob("*-wal"))
 
 
@@ -92,7 +92,7 @@ def test_a_window_that_stays_open_is_told_to_the_installer(
 
 def test_a_lock_left_by_a_process_that_died_holds_nobody_up(start: Start, home: Path, qtbot: QtBot) -> None:
     first = start()
-    qtbot.waitUntil(instance_lock().exists, timeout=LIMIT_MS)
+    qtbot.waitUntil(instance_lock().exists)
     first.kill()
     first.wait()
     assert instance_lock().exists()
@@ -156,7 +156,7 @@ def test_quitting_keeps_what_is_typed_as_a_draft_without_a_question(
     assert isinstance(page, MembersPage)
     type_in(page, "name", "Brasserie du canal", qtbot)
     reachable._quit()
-    qtbot.waitUntil(lambda: not opened.isVisible(), timeout=10_000)
+    qtbot.waitUntil(lambda: not opened.isVisible())
     assert questions == []
     assert any("Brasserie du canal" in file.read_text(encoding="utf-8") for file in drafts_folder().glob("*.json"))
 
@@ -166,19 +166,19 @@ def test_quitting_closes_a_dialog_first(reachable: Instance, opened: MainWindow,
     settle(opened)
     assert QApplication.activeModalWidget() is not None
     reachable._quit()
-    qtbot.waitUntil(lambda: not opened.isVisible(), timeout=10_000)
+    qtbot.waitUntil(lambda: not opened.isVisible())
 
 
 def test_a_window_that_is_closing_lets_the_next_start_take_its_place(
     home: Path, start: Start, files: tuple[Path, Path], qtbot: QtBot
 ) -> None:
     first = start("open", files[0])
-    qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]), timeout=LIMIT_MS)
+    qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]))
     leaving, second = start("--quit"), start("open", files[1])
-    assert leaving.wait(LIMIT_MS / 1000) == 0
-    assert first.wait(LIMIT_MS / 1000) == 0
+    assert leaving.wait(LIMIT_S) == 0
+    assert first.wait(LIMIT_S) == 0
     if second.poll() is None:
-        qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]), timeout=LIMIT_MS)
+        qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]))
 
 
 def test_nobody_waits_for_a_window_that_is_not_there(home: Path) -> None:

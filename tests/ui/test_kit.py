@@ -91,7 +91,7 @@ def test_stopping_ends_a_job_as_cancelled_and_not_as_failed(runner: JobRunner) -
             threading.Event().wait(0.001)
 
     job = runner.submit(work, lane="files", on_cancelled=listener.tell, on_failed=failed.tell)
-    started.wait(5)
+    started.wait(60)
     job.cancel()
     assert runner.wait_idle(5000)
     assert listener.told == [()]

@@ -9,7 +9,6 @@ from collections import Counter
 from dataclasses import replace
 from datetime import time
 from pathlib import Path
-from time import perf_counter
 from typing import Any
 
 import pytest
@@ -23,6 +22,7 @@ from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind, Territory
 from secretariat.base.i18n import _
 from secretariat.base.settings import Settings
+from secretariat.base.text import fold
 from secretariat.directory.places import Members
 from secretariat.directory.rules import STATUS_LABELS, Status
 from secretariat.meetings.commands import SaveMeeting
@@ -36,6 +36,7 @@ from secretariat.ui.members.filters import FORMER, LATE, UP_TO_DATE, count_state
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.members.toolbar import MembersToolbar
 from secretariat.ui.theme import Theme
+from tests.helpers.effort import times_as_long
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.members_sample import app, open_page, page, settle  # noqa: F401
 from tests.ui.windows import preview_shown
@@ -395,13 +396,12 @@ def test_an_empty_association_offers_to_import_or_to_add(
 def test_typing_stays_quick(page: MembersPage) -> None:
     base = page.model.rows
     page.model.replace([replace(base[at % len(base)], id=at + 1) for at in range(20_000)])
-    times = []
-    for text in ("a", "ar", "arg", "argi", "argil"):
-        start = perf_counter()
-        page.toolbar.search.setText(text)
-        times.append(perf_counter() - start)
-    # Twice the promise of 25 ms: the machine of the tests is shared.
-    assert sorted(times)[len(times) // 2] < 0.05
+    typed = iter(("a", "ar", "arg", "argi", "argil"))
+
+    def fold_again() -> list[str]:
+        return [fold(f"{row.name} {row.city} {row.email}") for row in page.model.rows]
+
+    assert times_as_long(lambda: page.toolbar.search.setText(next(typed)), fold_again) < 1.5
 
 
 def test_the_search_names_the_register_of_the_place(qapp: QApplication) -> None:

@@ -116,8 +116,8 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
             progress.update(0, 0)
 
     opened.context.runner.submit(work, title="Copie")
-    assert began.wait(5)
-    qtbot.waitUntil(jobs.isVisible, timeout=5000)
+    assert began.wait(60)
+    qtbot.waitUntil(jobs.isVisible)
     assert jobs.window() is dialog
     assert not any(key.isVisible() for key in jobs.findChildren(KeyCap))  # here it leaves the dialog
     stop = next(each for each in jobs.findChildren(QPushButton) if each.isVisible())

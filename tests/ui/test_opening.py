@@ -289,7 +289,7 @@ def test_a_copy_of_the_file_one_works_in_is_only_looked_at(opened: MainWindow, h
     words = "Travailler désormais dans cette copie"
     (take,) = (each for each in look.findChildren(QPushButton) if each.text() == words)
     take.click()
-    qtbot.waitUntil(lambda: not opened.looks, timeout=10_000)
+    qtbot.waitUntil(lambda: not opened.looks)
     settle(opened)
     assert opened.settings.last_file == opened.context.app.store.target == str(copy)  # type: ignore[union-attr]
 
@@ -376,7 +376,7 @@ def test_nothing_is_opened_under_the_banner_of_a_copy(opened: MainWindow, home: 
     (look,) = opened.looks
     settle(look)
     look.open_target(str(original))
-    qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not before, timeout=20_000)
+    qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not before)
     settle(opened)
 
 
@@ -398,7 +398,7 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
     (look,) = opened.looks
     settle(look)
     next(each for each in look.findChildren(QPushButton) if "Travailler" in each.text()).click()
-    qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not None, timeout=20_000)
+    qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not None)
     settle(opened)
     assert (opened.context.opened.store.file, str(file) in notices[-1].text) == (file, True)
     by_command = bootstrap.open_association(backup.path, opened.settings)

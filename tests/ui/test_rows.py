@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import random
-import time
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from statistics import median
 
 import pytest
 from PySide6.QtCore import QItemSelectionModel, QPoint, Qt
@@ -19,6 +17,7 @@ from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.columns import Column, tick_column
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
+from tests.helpers.effort import times_as_long
 from tests.ui.looking import assert_accessible
 
 
@@ -258,14 +257,16 @@ def test_a_keystroke_is_painted_fast_over_many_rows(view: RowsView, qapp: QAppli
     model = view.rows_model()
     model.replace(rows)
     qapp.processEvents()
-    times = []
-    for text in ("a", "ab", "abc", "ab", "a", "", "v", "va", "vau", "vaud"):
-        start = time.perf_counter()
-        model.set_search(text)
+    typed = ["a", "ab", "abc", "ab", "a", "", "v", "va", "vau", "vaud"]
+
+    def strike() -> None:
+        model.set_search(typed.pop(0))
         view.viewport().repaint()
-        times.append(time.perf_counter() - start)
-        qapp.processEvents()
-    assert median(times) < 0.05
+
+    def fold_again() -> list[str]:
+        return [fold(f"{row.name} {row.town}") for row in rows]
+
+    assert times_as_long(strike, fold_again, turns=len(typed)) < 0.5
 
 
 def test_lines_are_those_of_the_rows_shown_now(look: Theme) -> None:

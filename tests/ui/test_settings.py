@@ -540,7 +540,7 @@ def test_a_backup_is_looked_at_in_a_window_that_changes_nothing(
     assert look.context.app.store.is_read_only
     assert look.context.app.directory.counts().members == 40
     look.close()
-    qtbot.waitUntil(lambda: not opened.looks, timeout=10_000)
+    qtbot.waitUntil(lambda: not opened.looks)
 
 
 def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(

@@ -120,7 +120,7 @@ def _rest(window: MainWindow, qtbot: QtBot) -> None:
         return not window.context.runner.pending() and not any(each.isActive() for each in pauses)
 
     settle(window)
-    qtbot.waitUntil(is_quiet, timeout=10_000)
+    qtbot.waitUntil(is_quiet)
     settle(window)
 
 
@@ -191,5 +191,5 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
             close_dialogs(each)
         assert seen[0] == seen[1], name
     fresh.close()
-    qtbot.waitUntil(lambda: not fresh.isVisible(), timeout=10_000)
+    qtbot.waitUntil(lambda: not fresh.isVisible())
     fresh.deleteLater()

@@ -37,7 +37,7 @@ def started(home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> Iterat
     yield made
     for window in made:
         window.close()
-        qtbot.waitUntil(lambda window=window: not window.isVisible(), timeout=10_000)  # type: ignore[misc]
+        qtbot.waitUntil(lambda window=window: not window.isVisible())  # type: ignore[misc]
         window.deleteLater()
 
 

@@ -413,7 +413,7 @@ def secretary(home: Path, qtbot: QtBot) -> Iterator[Secretary]:
     settle(window)
     yield Secretary(window, clock, network)
     window.close()
-    qtbot.waitUntil(lambda: not window.isVisible(), timeout=10_000)
+    qtbot.waitUntil(lambda: not window.isVisible())
     window.deleteLater()
 
 

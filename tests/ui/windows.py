@@ -66,7 +66,7 @@ def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator
     yield made
     made.context.ask = lambda *_question, **_words: True  # nobody is there to answer
     made.close()
-    qtbot.waitUntil(lambda: not made.isVisible(), timeout=10_000)
+    qtbot.waitUntil(lambda: not made.isVisible())
     made.deleteLater()
 
 
@@ -134,7 +134,7 @@ def settle(window: MainWindow) -> None:
 def until(window: MainWindow, is_true: Callable[[], bool], qtbot: QtBot) -> None:
     """Wait for something that jobs bring about."""
     settle(window)
-    qtbot.waitUntil(is_true, timeout=10_000)
+    qtbot.waitUntil(is_true)
 
 
 def preview_shown() -> PrintPreview:

@@ -1,0 +1,22 @@
+"""No test passes or fails by how fast the computer is."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[1]
+STOPWATCH = re.compile(r"\b(?:perf_counter|monotonic|process_time|thread_time|time\.time|QElapsedTimer)\(")
+WITH_ONE = {
+    "helpers/effort.py": "compares two works in the same run",
+    "helpers/at_work.py": "lets a program live for a while before it is killed",
+    "whole/kill_sitting.py": "lets a program live for a while before it is killed",
+    "whole/test_kill_restore.py": "learns how long a restoring takes here, to break it off within",
+    "base/test_apart.py": "tells a reader that was stopped from one whose two minutes were over",
+    "services/test_damaged_files.py": "calls a minute on one small file a hang",
+}
+
+
+def test_no_test_reads_a_stopwatch() -> None:
+    found = [path for path in ROOT.rglob("*.py") if STOPWATCH.search(path.read_text("utf-8"))]
+    assert {path.relative_to(ROOT).as_posix() for path in found} == set(WITH_ONE)
