@@ -21,6 +21,22 @@ def leave(held: Held, minute: int, party_id: int, holder_id: int | None = None) 
     held.settle()
 
 
+def replaced_after(held: Held, *votes: int, latecomers: int = 1) -> Room:  # noqa: F811
+    """Twelve sit, and their votes are counted; then one of them leaves at 15:05, and others come a minute later."""
+    open_sitting(held, 12)
+    people, voting = list(held.people.values()), held.app.voting
+    room = Room(app=held.app, meeting=held.meeting, people=held.people,
+                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    voting.open_vote(room.resolution)
+    room.vote(*votes)
+    leave(held, 5, people[11])
+    held.clock.instant = at(15, 6)
+    for party_id in people[12 : 12 + latecomers]:
+        held.page.actions_of.check_in(party_id, Mode.ROOM)
+        held.settle()
+    return room
+
+
 @pytest.mark.parametrize("how", ["by name", "ticked", "nobody ticks", "hands"])
 def test_who_voted_and_left_stays_in_the_count(held: Held, how: str) -> None:  # noqa: F811
     open_sitting(held)
@@ -83,35 +99,25 @@ def test_counts_that_are_typed_after_a_latecomer_check_nobody_in(held: Held) -> 
 @pytest.mark.parametrize("latecomers", [1, 2])
 def test_a_latecomer_does_not_stand_in_for_a_voter_who_left(held: Held, latecomers: int) -> None:  # noqa: F811
     """The minutes said of the voter that he had taken no part."""
-    open_sitting(held, 12)
-    people, voting = list(held.people.values()), held.app.voting
-    room = Room(app=held.app, meeting=held.meeting, people=held.people,
-                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
-    voting.open_vote(room.resolution)
-    room.vote(7, 5)
-    leave(held, 5, people[11])
-    held.clock.instant = at(15, 6)
-    for party_id in people[12 : 12 + latecomers]:
-        held.page.actions_of.check_in(party_id, Mode.ROOM)
-        held.settle()
-    assert voting.proclaim(room.resolution).votes_present == 12
+    room = replaced_after(held, 7, 5, latecomers=latecomers)
+    assert held.app.voting.proclaim(room.resolution).votes_present == 12
     assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
 
 
 def test_a_recusal_recorded_afterwards_does_not_move_the_end_of_a_vote(held: Held) -> None:  # noqa: F811
-    open_sitting(held, 12)
-    people, voting = list(held.people.values()), held.app.voting
-    room = Room(app=held.app, meeting=held.meeting, people=held.people,
-                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
-    voting.open_vote(room.resolution)
-    room.vote(7, 4)
-    leave(held, 5, people[11])
-    held.clock.instant = at(15, 6)
-    held.page.actions_of.check_in(people[12], Mode.ROOM)
-    held.settle()
-    voting.recuse(room.resolution, people[3])
+    room, voting = replaced_after(held, 7, 4), held.app.voting
+    voting.recuse(room.resolution, list(held.people.values())[3])
     voting.proclaim(room.resolution)
     assert voting.resolutions(held.meeting)[0].closed_at < at(15, 5)
+
+
+@pytest.mark.parametrize("first", [(7, 5), (7, 4)])
+def test_a_count_that_is_corrected_does_not_move_the_end_of_a_vote(held: Held, first: tuple[int, int]) -> None:  # noqa: F811
+    room = replaced_after(held, *first)
+    room.vote(8, 4)
+    held.app.voting.proclaim(room.resolution)
+    assert held.app.voting.resolutions(held.meeting)[0].closed_at < at(15, 5)
+    assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
 
 
 def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qtbot: QtBot) -> None:  # noqa: F811

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from datetime import date, datetime, timedelta
 
 from sqlalchemy import select
@@ -24,35 +24,40 @@ _BEFORE = timedelta(microseconds=1)
 def vote_ended_at(session: Session, meeting: Meeting, resolution: Resolution, now: datetime, today: date) -> datetime:
     """Now, unless people whose votes are counted have left since: then before they did.
 
-    Hands are counted as they are raised: who left before the first count raised none.
+    Hands are counted as they are raised: who left before the first count raised none. Who came after it has not
+    voted, though the count be corrected later; only a roll call goes on while it is counted.
     """
     rows = [each for each in reads.count_records(session, resolution.id) if each.counted_as not in ADVANCE]
     since = resolution.opened_at
     if since is None or not rows or not _departures(session, meeting, since, now):
         return now
     typed = VoteCount.__tablename__, [each.id for each in rows]
+    begun = made_at(session, *typed).values()
     if resolution.method is VoteMethod.SHOW_OF_HANDS:
-        since = min(made_at(session, *typed).values(), default=now)
+        since = min(begun, default=now)
+    counted = [written_at(session, *typed)]
+    if resolution.method is not VoteMethod.ROLL_CALL:
+        counted.append(max(begun, default=None))
     here = sum(each.tally.total for each in reads.counts(session, resolution.id) if each.counted_as not in ADVANCE)
     recused = [each.party_id for each in reads.recusal_rows(session, resolution.id)]
-    return _with_voters(session, meeting, resolution.part, (since, now), today, here, typed, recused)
+    return _with_voters(session, meeting, resolution.part, (since, now), today, here, counted, recused)
 
 
 def round_ended_at(
     session: Session, meeting: Meeting, round_: ElectionRound, ballots: int, now: datetime, today: date
 ) -> datetime:
     """The same of a round with so many ballots in the box."""
-    typed = ElectionRound.__tablename__, [round_.id]
-    return _with_voters(session, meeting, Part.ORDINARY, (round_.opened_at, now), today, ballots, typed)
+    counted = [written_at(session, ElectionRound.__tablename__, [round_.id])]
+    return _with_voters(session, meeting, Part.ORDINARY, (round_.opened_at, now), today, ballots, counted)
 
 
 def _with_voters(
     session: Session, meeting: Meeting, part: Part, span: tuple[datetime, datetime], today: date, votes: int,
-    typed: tuple[str, list[int]], recused: Collection[int] = (),
+    counted: Iterable[datetime | None], recused: Collection[int] = (),
 ) -> datetime:  # fmt: skip
     """The instant of a span at which the voters of so many votes were there; its end where there is none.
 
-    ``typed`` are the table and the ids of the rows that hold the count.
+    ``counted`` are the instants at which the count was typed, the likeliest first.
     """
     since, now = span
     departures = _departures(session, meeting, since, now)
@@ -62,9 +67,9 @@ def _with_voters(
     def present(at: datetime) -> int:
         return electorate_of(reads.moment_of_part(session, meeting, part, at, today), recused).votes
 
-    counted = written_at(session, *typed)
-    if counted is not None and since <= counted < departures[0] and present(counted) == votes:
-        return counted  # everybody had voted: who came later does not stand in for who left
+    for instant in counted:
+        if instant is not None and since <= instant < departures[0] and present(instant) == votes:
+            return instant  # everybody had voted: who came later does not stand in for who left
     return next((at for at in (now, *(max(at - _BEFORE, since) for at in departures)) if present(at) >= votes), now)
 
 
