@@ -72,7 +72,7 @@ class ListedDues:
                 yield index, settled
         read = [said for called in self._said.values() for said in called]
         if read and not any(said.is_paid for said in read):
-            told = _("No payment could be read in {columns}: what is written there stays on the records.")
+            told = _("No payment was found in {columns}: what is written there stays on the records.")
             self.notes.add(told.format(columns=self._titles))
 
     def question(self) -> str:
