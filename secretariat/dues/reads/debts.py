@@ -7,7 +7,7 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Subquery, exists, func, select
+from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
@@ -85,8 +85,8 @@ def dues_where(
             Campaign.sent_on,
             ledger.paid,
             ledger.last_paid_on,
-            reminded.c.reminded_on,
-            kept.c.until,
+            reminded,
+            kept,
             stays,
             exists().where(Instalment.due_id == Due.id),
             ledger.is_changed,
@@ -94,8 +94,6 @@ def dues_where(
         .join(Membership, Membership.id == Due.membership_id)
         .join(Party, Party.id == Due.party_id)
         .join(Category, Category.id == Due.category_id)
-        .outerjoin(reminded, reminded.c.party_id == Due.party_id)
-        .outerjoin(kept, kept.c.due_id == Due.id)
         .order_by(*by)
     )
     if is_owed:
@@ -168,21 +166,19 @@ def _changes(session: Session, on: date, which: Sequence[ColumnElement[bool]]) -
 
 
 @built_once
-def _beside_dues() -> tuple[Subquery, Subquery, ColumnElement[bool]]:
-    """When each party was last reminded, until when a due's cheques are kept, whether its debtor is a member."""
+def _beside_dues() -> tuple[ColumnElement[Any], ColumnElement[Any], ColumnElement[bool]]:
+    """When a due's debtor was last reminded, until when its cheques are kept, whether its debtor is a member."""
     reminded = (
-        select(Message.party_id, func.max(Message.sent_on).label("reminded_on"))
+        select(func.max(Message.sent_on))
         .join(Mailing, Mailing.id == Message.mailing_id)
-        .where(Mailing.kind.in_((REMINDER, NOTICE)))
-        .group_by(Message.party_id)
-        .subquery()
+        .where(Message.party_id == Due.party_id, Mailing.kind.in_((REMINDER, NOTICE)))
+        .scalar_subquery()
     )
     kept = (
-        select(Allocation.due_id, func.max(Payment.deposit_from).label("until"))
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .where(is_kept())
-        .group_by(Allocation.due_id)
-        .subquery()
+        select(func.max(Payment.deposit_from))
+        .join(Allocation, Allocation.payment_id == Payment.id)
+        .where(Allocation.due_id == Due.id, is_kept())
+        .scalar_subquery()
     )
     other = alias(Membership, "other")
     stays = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
