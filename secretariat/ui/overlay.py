@@ -164,15 +164,23 @@ def free_place(room: QRect, size: QSize, taken: Sequence[QRect]) -> QRect:
     """The lowest place that touches nothing taken: left, right or between; where there is none, what covers least."""
     lefts = (MARGIN, room.width() - MARGIN - size.width(), (room.width() - size.width()) // 2)
     best, least = QRect(QPoint(MARGIN, room.height() - MARGIN - size.height()), size), -1
+    # On a crowded page all places are tried, five times a second: in plain numbers, what is in each way found once.
+    ways = [(left, _in_the_way(QRect(left, 0, size.width(), room.height()), taken)) for left in lefts]
     for top in range(room.height() - MARGIN - size.height(), MARGIN, -4):
-        for left in lefts:
-            place = QRect(QPoint(left, top), size)
-            covered = sum(over.width() * over.height() for over in map(place.intersected, taken) if not over.isEmpty())
+        end = top + size.height()
+        for left, way in ways:
+            covered = sum(wide * (min(end, to) - max(top, at)) for at, to, wide in way if at < end and to > top)
             if not covered:
-                return place
+                return QRect(QPoint(left, top), size)
             if least < 0 or covered < least:
-                best, least = place, covered
+                best, least = QRect(QPoint(left, top), size), covered
     return best
+
+
+def _in_the_way(strip: QRect, taken: Sequence[QRect]) -> list[tuple[int, int, int]]:
+    """Top, end and width of what lies in an upright strip."""
+    parts = (part for part in map(strip.intersected, taken) if not part.isEmpty())
+    return [(part.top(), part.top() + part.height(), part.width()) for part in parts]
 
 
 def focus_areas(*widgets: QWidget | None) -> list[QWidget]:

@@ -6,7 +6,9 @@ from datetime import UTC, datetime
 from threading import Event
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from hypothesis import given
+from hypothesis import strategies as st
+from PySide6.QtCore import QPoint, QRect, QSize, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
@@ -15,6 +17,7 @@ from secretariat.base.clock import FixedClock
 from secretariat.base.progress import Progress
 from secretariat.members.commands import SaveCollege
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.overlay import MARGIN, free_place
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.widgets.basics import KeyCap
 from tests.ui import test_screens
@@ -146,3 +149,13 @@ def test_after_midnight_the_window_is_that_of_the_new_day(opened: MainWindow, ha
     assert "vendredi 1" in shown()
     assert "janvier 2027" in shown()
     assert "Exercice 2027" in shown()
+
+
+@given(st.lists(st.builds(QRect, *[st.integers(-20, 280)] * 2, *[st.integers(1, 200)] * 2), max_size=12))
+def test_a_notice_takes_the_lowest_place_that_covers_least(taken: list[QRect]) -> None:
+    def hidden(place: QRect) -> int:
+        return sum(part.width() * part.height() for part in map(place.intersected, taken) if not part.isEmpty())
+
+    size, lefts = QSize(100, 40), (MARGIN, 200 - MARGIN, 100)
+    places = [QRect(QPoint(left, top), size) for top in range(160 - MARGIN, MARGIN, -4) for left in lefts]
+    assert free_place(QRect(0, 0, 300, 200), size, taken) == min(places, key=hidden)
