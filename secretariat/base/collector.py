@@ -7,11 +7,13 @@ be widgets: freed in a thread of the database, or while Qt walks all widgets to 
 from __future__ import annotations
 
 import gc
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache
 
 _pauses = 0
+_modules = 0
 
 
 @contextmanager
@@ -36,7 +38,9 @@ def collector_paused() -> Iterator[None]:
 
 def keep_collector_still() -> None:
     """Let the collector run no more by itself: :func:`collect_due` is called from now on, where it is safe."""
+    global _modules
     gc.disable()
+    _modules = len(sys.modules)
 
 
 @cache
@@ -46,8 +50,13 @@ def spare_loaded() -> None:
 
 
 def collect_due() -> int:
-    """Collect the generations whose thresholds are passed; how many objects were freed. Nothing during a pause."""
-    if _pauses:
+    """Collect the generations whose thresholds are passed; how many objects were freed.
+
+    Nothing during a pause, nor while modules are loaded: they all stay, and walking them holds the window at its start.
+    """
+    global _modules
+    before, _modules = _modules, len(sys.modules)
+    if _pauses or _modules > before:
         return 0
     freed = 0
     for generation, (count, threshold) in enumerate(zip(gc.get_count(), gc.get_threshold(), strict=True)):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import sys
 from collections.abc import Iterator
 
 import pytest
@@ -43,6 +44,14 @@ def test_nothing_is_collected_when_little_was_made() -> None:
     keep_collector_still()
     Cycle()
     assert collect_due() == 0
+
+
+def test_nothing_is_collected_until_the_program_has_stopped_loading(monkeypatch: pytest.MonkeyPatch) -> None:
+    keep_collector_still()
+    _leave_cycles()
+    monkeypatch.setitem(sys.modules, "just_loaded", gc)
+    assert collect_due() == 0
+    assert collect_due() >= 5000
 
 
 def test_a_pause_holds_until_its_end() -> None:
