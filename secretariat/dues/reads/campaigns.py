@@ -34,18 +34,19 @@ def figures_of(rows: Iterable[DueRow]) -> CampaignFigures:
     """What the dues of a campaign add up to; cancelled ones count for nothing."""
     called = collected = to_come = late = ZERO
     called_count = settled_count = to_come_count = late_count = partly_count = 0
+    overdue = Standing.LATE  # looked up once
     for row in rows:
         if row.is_cancelled:
             continue
         called += row.called
         collected += row.paid
         called_count += 1
-        partly_count += row.paid > 0 and row.balance > 0
-        if row.standing is Standing.LATE:
+        partly_count += row.paid > ZERO and row.balance > ZERO
+        if row.standing is overdue:
             late += row.overdue
             to_come += row.balance - row.overdue
             late_count += 1
-        elif row.balance > 0:
+        elif row.balance > ZERO:
             to_come += row.balance
             to_come_count += 1
         else:

@@ -13,7 +13,7 @@ from secretariat.ui.dues.payment import Task
 
 def is_promised(row: DueRow) -> bool:
     """Still owed, with a day given for it."""
-    return row.balance > 0 and row.promised_on is not None
+    return row.promised_on is not None and row.balance > 0
 
 
 def campaign_tasks(
@@ -35,7 +35,7 @@ def campaign_tasks(
             icon="alert", tone="bad", title=ngettext("{count} due is late", "{count} dues are late", count),
             detail=f"{late.year} · {detail}", verb=pgettext("task", "See"), call=partial(show_late, late.year),
         ))
-    missed = [row for row in sheet.rows if is_promised(row) and row.promised_on and row.promised_on < sheet.on]
+    missed = [row for row in sheet.rows if row.promised_on and row.promised_on < sheet.on and is_promised(row)]
     if missed:
         tasks.append(Task(
             icon="clock", tone="plum",

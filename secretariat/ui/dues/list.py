@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from PySide6.QtCore import Qt, Signal
@@ -44,6 +45,8 @@ class ListCard(Card):
         super().__init__(margins=(1,), spacing=0, parent=parent)
         self._filters: Mapping[str, Filter] = {key: predicate for key, _word, predicate in filters}
         self._nothing = nothing
+        self._chips_of: dict[int, tuple[Any, tuple[str, ...]]] = {}  # by id: a row, and the chips that it answers to
+        self._in_all = Counter[str]()
         self._pause = pause(self, _PAUSE_MS, self._count)
         self.search = SearchField(hint, widths=(216, 216))
         self.chips = ChipBar(wraps=True)
@@ -68,7 +71,14 @@ class ListCard(Card):
         self.table.selection_count.connect(lambda _count: self._count_soon())
 
     def set_rows(self, rows: Sequence[Any]) -> None:
-        """Show other rows under the same search and filter."""
+        """Show other rows under the same search and filter; those that were there already are not judged again."""
+        known, filters = self._chips_of, self._filters.items()
+        self._chips_of = {
+            each.id: was if (was := known.get(each.id)) and was[0] is each
+            else (each, tuple(key for key, answers in filters if answers(each)))
+            for each in rows
+        }  # fmt: skip
+        self._in_all = self._counted(rows)
         self.model.replace(rows)
         if self._pause.isActive() and len(rows) < _COUNTED_SOON:  # nobody is typing
             self._pause.stop()
@@ -83,7 +93,7 @@ class ListCard(Card):
     def hide_unused(self, keys: Sequence[str]) -> None:
         """Chips that are worth their place only when some row answers to them, whatever is searched."""
         for key in keys:
-            is_used = any(map(self._filters[key], self.model.rows)) or self.chips.current() == key
+            is_used = self._in_all[key] > 0 or self.chips.current() == key
             self.chips.chip(key).setVisible(is_used)
 
     def clear_filters(self) -> None:
@@ -93,7 +103,7 @@ class ListCard(Card):
 
     def left_out_of(self) -> int:
         """How many rows there are in all when the search or a chip leaves some out, else 0."""
-        everything = sum(map(next(iter(self._filters.values())), self.model.rows))
+        everything = self._in_all[next(iter(self._filters))]
         return everything if self.model.shown_count() < everything else 0
 
     def notes(self, *totals: str) -> tuple[str, ...]:
@@ -124,9 +134,16 @@ class ListCard(Card):
             self._count()
 
     def _count(self) -> None:
-        found = self.model.found_rows(ignoring="state")
-        self.chips.set_counts({key: sum(map(predicate, found)) for key, predicate in self._filters.items()})
+        found = self._counted(self.model.found_rows(ignoring="state")) if self.search.text() else self._in_all
+        self.chips.set_counts({key: found[key] for key in self._filters})
         self.shown_changed.emit()
+
+    def _counted(self, rows: Iterable[Any]) -> Counter[str]:
+        """How many of these rows answer to each chip."""
+        counts = Counter[str]()
+        for chips, count in Counter([self._chips_of[each.id][1] for each in rows]).items():
+            counts.update(dict.fromkeys(chips, count))
+        return counts
 
     def _say_empty(self) -> None:
         text = self.search.text().strip()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
@@ -44,7 +44,7 @@ class Task:
     title: str
     detail: str
     verb: str
-    call: Callable[[], Any]
+    call: Callable[[], Any] = field(compare=False)  # the same words lead to the same place
 
 
 class MethodSegment(Segment):
@@ -101,6 +101,7 @@ class PaymentPanel(SidePanel):
         self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
         self.form = self._form()
         self._tasks = QVBoxLayout()
+        self._listed: Sequence[Task] | None = None
         self._build()
         self._connect()
 
@@ -169,8 +170,8 @@ class PaymentPanel(SidePanel):
         self.cheque.clear()
         self.reference.clear()
         self._banks.setStringList(list(draft.banks))
-        for field in self.form.fields.values():
-            field.set_state("")
+        for each in self.form.fields.values():
+            each.set_state("")
         self.strip.set_result("bad", "")
         kept = self._context.drafts.get(_name(draft.party_id))
         if kept is not None:
@@ -196,6 +197,9 @@ class PaymentPanel(SidePanel):
 
     def set_tasks(self, tasks: Sequence[Task]) -> None:
         """Show the treasurer's list; it hides itself when there is nothing to do."""
+        if tasks == self._listed:
+            return
+        self._listed = tasks
         clear(self._tasks)
         for task in tasks:
             self._tasks.addWidget(_task_row(task))
@@ -212,8 +216,8 @@ class PaymentPanel(SidePanel):
         self._touched.clear()
         self.payer.set_value(None)
         self.amount.set_value(None)
-        for field in (self.cheque, self.bank, self.reference):
-            field.clear()
+        for typed in (self.cheque, self.bank, self.reference):
+            typed.clear()
         self.allocation.set_draft(None)
         for each in self.form.fields.values():
             each.set_state("")
