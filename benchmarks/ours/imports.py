@@ -18,6 +18,7 @@ def run(source: str, target: str) -> dict[str, Any]:
     Path(target).unlink(missing_ok=True)
     app = new_association(target, Settings())
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+    app.load()  # as in the window, and as the libraries of the baseline are before its clock starts
     start, before = time.perf_counter(), processor_seconds()
     report = app.imports.import_file(Path(source))
     seconds, processor = time.perf_counter() - start, processor_seconds() - before
