@@ -20,7 +20,7 @@ from secretariat.members.transfer.repeats import Doubt, Matches, conflict, find_
 
 _NEIGHBOURS = 5
 _PUNCTUATION = {ord(sign): None for sign in "."} | {ord(sign): " " for sign in "'-,;:()/&\""}
-_NO_FIGURES = bytes(code for code in range(256) if code not in b"0123456789")
+_NO_FIGURES = bytes(code for code in range(256) if code not in b"0123456789\n")  # folded names are of one line
 _COMMON = 60  # members: a word that more of them bear tells nothing
 _SIMILAR_FROM = 88
 _SAME_PHONE_FROM = 70
@@ -120,7 +120,7 @@ def _find_similar(
     """
     blocks: dict[tuple[str, bytes], list[tuple[str, int]]] = defaultdict(list)
     lines = [index for index in open_ if index not in found.doubts]
-    places = [_place(drafts[index]) for index in lines]
+    places = _places([drafts[index] for index in lines])
     members = [
         ((town, _figures(row.folded_name)), place)
         for place, row in enumerate(known)
@@ -151,8 +151,11 @@ def _find_similar(
                     _doubt(drafts, known, found, min(one, other), max(one, other), int(score) or _SIMILAR_FROM)
 
 
-def _place(draft: Draft) -> tuple[str, bytes]:
-    return draft.values.get("postcode") or bare(draft.values.get("city", "")), _figures(draft.folded_name)
+def _places(drafts: Sequence[Draft]) -> list[tuple[str, bytes]]:
+    """Where each line is, and the figures in its name."""
+    towns = [draft.values.get("postcode") or bare(draft.values.get("city", "")) for draft in drafts]
+    figures = _figures("".join([f"{draft.folded_name}\n" for draft in drafts])).splitlines()
+    return list(zip(towns, figures, strict=True))
 
 
 def _figures(name: str) -> bytes:
