@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -11,7 +12,7 @@ from secretariat.base.fields import made_from
 from secretariat.base.text import search_key
 from secretariat.bodies.records import Body, Mandate
 from secretariat.bodies.rows import BodyRow, MandateRow, PersonChoice
-from secretariat.bodies.rules import PROTOCOL_ORDER, last_day, overlap, sits
+from secretariat.bodies.rules import PROTOCOL_ORDER, in_office, last_day, overlap, sits
 from secretariat.bodies.rules.titles import printed_title
 from secretariat.members.records import Contact, Party
 from secretariat.members.rules import PartyKind
@@ -20,12 +21,12 @@ from secretariat.store.statements import Query, alias, built_once, record_with
 
 def body_rows(session: Session, on: date) -> tuple[BodyRow, ...]:
     """Every body in its order, with how many persons sit on a day."""
-    counts: dict[int, int] = {}
+    of_body: dict[int, list[Any]] = {}
     periods = select(Mandate.body_id, Mandate.starts_on, Mandate.planned_end_on, Mandate.ended_on)
-    for body_id, starts_on, planned_end_on, ended_on in session.execute(periods):
-        counts[body_id] = counts.get(body_id, 0) + sits(on, starts_on, planned_end_on, ended_on)
+    for period in session.execute(periods):
+        of_body.setdefault(period.body_id, []).append(period)
     return tuple(
-        made_from(BodyRow, body, sitting_count=counts.get(body.id, 0))
+        made_from(BodyRow, body, sitting_count=len(in_office(of_body.get(body.id, ()), on)))
         for body in session.scalars(select(Body).order_by(Body.position, Body.id))
     )
 
@@ -55,7 +56,7 @@ def mandate_rows(session: Session, on: date, body_id: int | None = None) -> tupl
 
 def sitting(session: Session, body_id: int, on: date) -> tuple[MandateRow, ...]:
     """Who sits in a body on a day, in the order of protocol."""
-    return tuple(row for row in mandate_rows(session, on, body_id) if row.is_sitting)
+    return tuple(in_office(mandate_rows(session, on, body_id), on))
 
 
 def colliding_mandate(

@@ -13,7 +13,7 @@ from secretariat.base.dates import add_months
 from secretariat.bodies.reads import body_rows, mandate_rows
 from secretariat.bodies.reads.watching import warnings_of
 from secretariat.bodies.rows import BodySheet, MandateRow
-from secretariat.bodies.rules import SEATED, BodyKind
+from secretariat.bodies.rules import SEATED, BodyKind, in_office
 from secretariat.dues.reads import standings
 from secretariat.members.records import Party
 from secretariat.store.statements import alias
@@ -41,7 +41,7 @@ def board_sheets(session: Session, on: date, assembly_on: date | None) -> tuple[
     sheets = []
     for body in bodies:
         mandates = of_body.get(body.id, [])
-        seats = tuple(row for row in mandates if row.is_sitting)
+        seats = tuple(in_office(mandates, on))
         # The assembly elects the board; other bodies renew themselves.
         ending = tuple(row for row in seats if row.last_on is not None and row.last_on <= until)
         sheets.append(

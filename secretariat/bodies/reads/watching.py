@@ -10,7 +10,7 @@ from secretariat.association.rules import Statutes
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_
 from secretariat.bodies.rows import BodyRow, MandateRow, Warned, Watch
-from secretariat.bodies.rules import SEATED, Origin, SignaturePower
+from secretariat.bodies.rules import SEATED, Origin, SignaturePower, in_office
 from secretariat.bodies.rules.terms import Term, successive
 
 # A mandate that ended longer ago without a word is history, not something to look at.
@@ -32,7 +32,7 @@ def warnings_of(
     ``mandates`` are all those of the body, past ones included; ``unpaid`` the parties whose dues are late, ``groups``
     the group (id, name) of each organisation.
     """
-    seats = [each for each in mandates if each.is_sitting]
+    seats = in_office(mandates, on)
     return (
         *_of_body(body, len(seats)),
         *_of_signatures(seats),

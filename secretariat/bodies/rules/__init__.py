@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date
+from typing import Any, TypeVar
 
 from secretariat.base.i18n import N_, Labelled, labels
+
+M = TypeVar("M", bound=Any)
 
 
 class BodyKind(Labelled):
@@ -77,6 +81,20 @@ def sits(on: date, starts_on: date, planned_end_on: date | None, ended_on: date 
     """Whether a mandate runs on a day, both ends included."""
     last = last_day(planned_end_on, ended_on)
     return starts_on <= on and (last is None or on <= last)
+
+
+def in_office(mandates: Iterable[M], on: date, *, before_renewal: bool = False) -> list[M]:
+    """Those of one body's mandates that make it up on a day; each has the three days that :func:`sits` asks for.
+
+    Mandates that end and mandates that begin both run on the day of a renewal, but never sit together: the new ones
+    count, or ``before_renewal`` the former ones. Who leaves on a day on which nobody enters sits until its end.
+    """
+    running = [each for each in mandates if sits(on, each.starts_on, each.planned_end_on, each.ended_on)]
+    leaving = [each for each in running if each.starts_on < on == last_day(each.planned_end_on, each.ended_on)]
+    entering = [each for each in running if each.starts_on == on]
+    if not (leaving and entering):
+        return running
+    return [each for each in running if each not in (entering if before_renewal else leaving)]
 
 
 def overlap(first: tuple[date, date | None], second: tuple[date, date | None]) -> bool:

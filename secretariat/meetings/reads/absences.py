@@ -14,6 +14,7 @@ from secretariat.bodies.reads import body_rows, sitting
 from secretariat.bodies.reads.board import KIND_OF, statutes_of
 from secretariat.bodies.rows import MandateRow
 from secretariat.meetings import reads
+from secretariat.meetings.reads.seats import seats_at
 from secretariat.meetings.records import Attendance, Meeting, Roll, RollLine
 from secretariat.meetings.rows import AbsenceRow
 from secretariat.meetings.rules import MeetingState, Presence, Reason
@@ -27,7 +28,7 @@ def absence_warnings(session: Session, meeting: Meeting) -> tuple[Reason, ...]:
     statutes = reads.statutes_of(session, meeting)
     if statutes.absences_limit is None:
         return ()
-    seats = {seat.person_id: seat for seat in sitting(session, meeting.body_id, meeting.held_on)}
+    seats = {seat.person_id: seat for seat in seats_at(session, meeting)}
     found = _absences(
         session, seats, body_id=meeting.body_id, kind=meeting.kind, before=meeting.held_on,
         limit=statutes.absences_limit, article=statutes.articles.get("absences_limit", ""),

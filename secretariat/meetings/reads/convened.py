@@ -8,9 +8,9 @@ from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.bodies.reads import sitting
 from secretariat.mailing.records import Message
 from secretariat.meetings.reads.convocations import convocations
+from secretariat.meetings.reads.seats import seats_at
 from secretariat.meetings.records import Meeting, Roll, RollLine
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.records import Membership, Party
@@ -32,7 +32,7 @@ def joined_after(day: date) -> Select[int]:
 def recipient_count(session: Session, meeting: Meeting) -> int:
     """How many a meeting convenes, candidates left out; counted without reading them."""
     if meeting.kind not in ASSEMBLIES:
-        return len(sitting(session, meeting.body_id, meeting.held_on))
+        return len(seats_at(session, meeting))
     return session.scalar(select(func.count()).select_from(Membership).where(_is_convened(meeting))) or 0
 
 
@@ -49,7 +49,7 @@ def unconvened(session: Session, meeting: Meeting, today: date) -> tuple[str, ..
         if not is_known:
             return ()
         told = set(session.scalars(made))
-        seats = sitting(session, meeting.body_id, meeting.held_on)
+        seats = seats_at(session, meeting)
         return tuple(seat.person for seat in seats if seat.person_id not in told)
     query = (
         select(Party.name)
@@ -75,5 +75,5 @@ def convened_ids(session: Session, meeting: Meeting) -> frozenset[int]:
     """Whom a meeting convenes, by party: with a person who sits for an organisation, that organisation."""
     if meeting.kind in ASSEMBLIES:
         return frozenset(session.scalars(select(Membership.party_id).where(_is_convened(meeting))))
-    seats = sitting(session, meeting.body_id, meeting.held_on)
+    seats = seats_at(session, meeting)
     return frozenset(each for seat in seats for each in (seat.person_id, seat.organisation_id) if each)

@@ -11,11 +11,11 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES, Statutes
 from secretariat.base.i18n import N_
-from secretariat.bodies.reads import sitting
 from secretariat.dues.reads import standings
 from secretariat.dues.rules import StandingResult
 from secretariat.meetings import reads
 from secretariat.meetings.reads.convened import stays_until
+from secretariat.meetings.reads.seats import seats_at
 from secretariat.meetings.records import Meeting, RollLine
 from secretariat.meetings.rows import RollSheet
 from secretariat.meetings.rules import Reason, RollEntry, Voter, electoral_roll, quorum_figures, reference_day
@@ -175,7 +175,7 @@ def _seats(session: Session, meeting: Meeting) -> tuple[RollEntry, ...]:
             votes=1,
             may_vote=True,
         )
-        for seat in sitting(session, meeting.body_id, meeting.held_on)
+        for seat in seats_at(session, meeting)
     )
 
 

@@ -15,11 +15,11 @@ from secretariat.base.addresses import country_of
 from secretariat.base.fields import made_from
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_
-from secretariat.bodies.reads import sitting
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import Addressee
 from secretariat.meetings.reads.convened import CONVENED_STATES, stays_until
 from secretariat.meetings.reads.convocations import convocations
+from secretariat.meetings.reads.seats import seats_at
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rows import RecipientRow, RollSheet
 from secretariat.meetings.rules import Reason, RollEntry
@@ -95,7 +95,7 @@ def _convened(
     session: Session, meeting: Meeting, roll: RollSheet, with_candidates: bool
 ) -> Iterable[tuple[Party, str, bool, Party | None]]:
     if meeting.kind not in ASSEMBLIES:
-        seats = {seat.person_id: seat.organisation_id for seat in sitting(session, meeting.body_id, meeting.held_on)}
+        seats = {seat.person_id: seat.organisation_id for seat in seats_at(session, meeting)}
         parties = {
             party.id: party
             for party in session.scalars(

@@ -1,0 +1,65 @@
+"""The board often meets on the day of the assembly that renews it: the former one before, the new one afterwards."""
+
+from __future__ import annotations
+
+from datetime import date, time
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
+from secretariat.base.clock import FixedClock
+from secretariat.bodies.commands import EndMandate, SaveMandate
+from secretariat.bodies.rows import Watch
+from secretariat.meetings.commands import SaveMeeting
+from secretariat.meetings.sitting.commands import CheckIn
+from secretariat.members.records import Party
+from secretariat.members.rules import PartyKind
+from tests.services.board_sample import NAMES, at, prepare_board
+
+DAY = date(2027, 6, 17)  # the board meets at 15:00
+NEW = "Rose Vidal"
+
+
+def renewed(app: Application) -> int:
+    """On that day Basile begins another mandate, and Rose takes the seat of Hugo; the id of the board's meeting."""
+    meeting, people = prepare_board(app)
+    with app.store.write("People") as unit:
+        rose = unit.add(Party(kind=PartyKind.PERSON, name=NEW, sort_key="vidal rose", folded_name=NEW)).id
+    former = {each.person_id: each for each in app.bodies.mandates()}
+    for leaving, entering in ((people["Basile"], people["Basile"]), (people["Hugo"], rose)):
+        seat = former[leaving]
+        app.bodies.end_mandate(EndMandate(mandate_id=seat.id, ended_on=DAY))
+        app.bodies.save_mandate(
+            SaveMandate(body_id=seat.body_id, person_id=entering, starts_on=DAY, planned_end_on=date(2029, 6, 1))
+        )
+    return meeting
+
+
+@pytest.mark.parametrize(("assembly_at", "is_new"), [(None, True), (time(10), True), (time(18), False)])
+def test_one_board_meets_on_that_day_not_both(
+    app: Application, clock: FixedClock, assembly_at: time | None, is_new: bool
+) -> None:
+    meeting = renewed(app)
+    clock.instant = at(15, 0)
+    if assembly_at is not None:
+        app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=DAY, starts=assembly_at, room="Siège"))
+    roll = app.meetings.roll(meeting)
+    expected = {*NAMES, NEW} - {"Hugo Delmas" if is_new else NEW}
+    assert sorted(each.name for each in roll.entries) == sorted(expected)
+    assert app.meetings.recipient_count(meeting) == len(expected)
+    app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=roll.entries[0].party_id))
+    assert {each.name for each in app.meetings.roll(meeting).entries} == expected  # as they are kept from now on
+
+
+def test_the_seats_are_not_counted_twice_on_that_day(app: Application) -> None:
+    renewed(app)
+    (board,) = app.bodies.board(DAY)
+    assert len(board.seats) == board.body.sitting_count == board.body.seats
+    assert Watch.ABOVE_SEATS not in {each.watch for each in board.warned}
+
+
+def test_who_leaves_with_nobody_in_his_place_sits_until_the_evening(app: Application) -> None:
+    meeting, _people = prepare_board(app)
+    app.bodies.end_mandate(EndMandate(mandate_id=app.bodies.mandates()[-1].id, ended_on=DAY))
+    assert len(app.meetings.roll(meeting).entries) == len(NAMES)
