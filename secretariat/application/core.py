@@ -140,6 +140,7 @@ class Application:
             _later("meetings.proxies.entailed:meetings_entailed"),
             _later("meetings.voting.entailed:votes_entailed"),
             _later("bodies.entailed:mandates_entailed"),
+            _later("dues.entailed:dues_entailed"),
             _later("members.entailed:members_entailed"),
             _later("mailing.entailed:mailings_entailed"),
         )

@@ -25,6 +25,7 @@ from secretariat.members.commands import ChangeState
 from secretariat.members.rules import State
 from secretariat.store.changes import Changes
 from tests.services.board_sample import prepare_board
+from tests.services.dues_sample import called
 from tests.services.meetings_sample import HELD_ON, Sample, assembly, prepare
 
 DINNER = date(2027, 6, 15)
@@ -202,3 +203,18 @@ def test_an_election_that_does_not_follow_its_point_is_told(app: Application) ->
     app.changes.subscribe(heard.append)
     app.meetings.save_agenda_item(replace(point, title="Élection du bureau", ballot=Ballot.NONE))
     assert ["garde son titre" in each or "reste à tenir" in each for each in heard[-1].entailed] == [True, True]
+
+
+def test_who_is_put_away_still_owes_and_that_is_said(app: Application) -> None:
+    called(app)
+    debtors = {due.name: due.party_id for due in app.dues.campaign_sheet(None).rows}
+    heard: list[Changes] = []
+    app.changes.subscribe(heard.append)
+    app.members.archive_members([debtors["Nacelle"]])
+    app.members.archive_members([debtors["Atelier Brume"], debtors["Caillou & Fils"]])
+    app.members.archive_members([debtors["Nacelle"]], archived=False)
+    assert [" ".join(" ".join(each.entailed).split()) for each in heard] == [
+        "1 cotisation reste due (1 200,00 €) : annulez-la si vous y renoncez.",
+        "2 cotisations restent dues (900,00 €) : annulez-les si vous y renoncez.",
+        "",
+    ]
