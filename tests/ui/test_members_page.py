@@ -257,6 +257,20 @@ def undo(page: MembersPage, qtbot: Any) -> None:
     settle(page, qtbot)
 
 
+def test_delete_acts_on_the_member_whom_the_search_found(page: MembersPage, qtbot: Any) -> None:
+    """The cursor stood on the line and its record beside it, and the key did nothing."""
+    page.view.selectRow(0)
+    found = page.view.shown_rows()[2]
+    page.toolbar.search.take_focus()
+    page.toolbar.search.setText(found.name)
+    qtbot.keyClick(page.toolbar.search, Qt.Key.Key_Down)
+    settle(page, qtbot)
+    assert (page.view.current_row(), page.view.selected_rows()) == (found, ())
+    qtbot.keyClick(page.view, Qt.Key.Key_Delete)
+    settle(page, qtbot)
+    assert found.name not in shown(page)
+
+
 def test_delete_archives_at_once_and_undo_brings_back(page: MembersPage, qtbot: Any) -> None:
     gone = page.view.shown_rows()[2].name
     page.view.selectRow(2)

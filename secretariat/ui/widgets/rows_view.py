@@ -116,7 +116,7 @@ class RowsView(QTableView):
 
     def rows_in_hand(self) -> tuple[Any, ...]:
         """The rows that a menu or a key acts on: the current one, made the only selected one, or all selected ones."""
-        if not self._several and self.current_row() is not None and len(self.selected_rows()) != 1:
+        if self.current_row() and (count := len(self.selected_rows())) != 1 and not (self._several and count):
             self.selectRow(self.currentIndex().row())
         return self.selected_rows()
 
