@@ -21,13 +21,13 @@ def leave(held: Held, minute: int, party_id: int, holder_id: int | None = None) 
     held.settle()
 
 
-def replaced_after(held: Held, *votes: int, latecomers: int = 1) -> Room:  # noqa: F811
+def replaced_after(held: Held, *votes: int, latecomers: int = 1, method: VoteMethod | None = None) -> Room:  # noqa: F811
     """Twelve sit, and their votes are counted; then one of them leaves at 15:05, and others come a minute later."""
     open_sitting(held, 12)
     people, voting = list(held.people.values()), held.app.voting
     room = Room(app=held.app, meeting=held.meeting, people=held.people,
                 resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
-    voting.open_vote(room.resolution)
+    called(room, method or voting.resolutions(held.meeting)[0].method)
     room.vote(*votes)
     leave(held, 5, people[11])
     held.clock.instant = at(15, 6)
@@ -118,6 +118,13 @@ def test_a_count_that_is_corrected_does_not_move_the_end_of_a_vote(held: Held, f
     held.app.voting.proclaim(room.resolution)
     assert held.app.voting.resolutions(held.meeting)[0].closed_at < at(15, 5)
     assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
+
+
+def test_a_latecomer_who_is_ticked_at_the_box_has_voted(held: Held) -> None:  # noqa: F811
+    room, voters = replaced_after(held, 7, 4, method=VoteMethod.SECRET), list(held.people.values())
+    held.app.voting.mark_voted(MarkVoted(resolution_id=room.resolution, party_ids=(*voters[:11], voters[12])))
+    room.vote(8, 4)
+    assert held.app.voting.proclaim(room.resolution).votes_present == 12
 
 
 def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qtbot: QtBot) -> None:  # noqa: F811

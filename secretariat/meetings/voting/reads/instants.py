@@ -25,7 +25,7 @@ def vote_ended_at(session: Session, meeting: Meeting, resolution: Resolution, no
     """Now, unless people whose votes are counted have left since: then before they did.
 
     Hands are counted as they are raised: who left before the first count raised none. Who came after it has not
-    voted, though the count be corrected later; only a roll call goes on while it is counted.
+    voted, though the count be corrected later, unless a roll call or the ticks at the box tell who did.
     """
     rows = [each for each in reads.count_records(session, resolution.id) if each.counted_as not in ADVANCE]
     since = resolution.opened_at
@@ -36,7 +36,7 @@ def vote_ended_at(session: Session, meeting: Meeting, resolution: Resolution, no
     if resolution.method is VoteMethod.SHOW_OF_HANDS:
         since = min(begun, default=now)
     counted = [written_at(session, *typed)]
-    if resolution.method is not VoteMethod.ROLL_CALL:
+    if resolution.method is not VoteMethod.ROLL_CALL and not _is_ticked(session, resolution):
         counted.append(max(begun, default=None))
     here = sum(each.tally.total for each in reads.counts(session, resolution.id) if each.counted_as not in ADVANCE)
     recused = [each.party_id for each in reads.recusal_rows(session, resolution.id)]
@@ -71,6 +71,11 @@ def _with_voters(
         if instant is not None and since <= instant < departures[0] and present(instant) == votes:
             return instant  # everybody had voted: who came later does not stand in for who left
     return next((at for at in (now, *(max(at - _BEFORE, since) for at in departures)) if present(at) >= votes), now)
+
+
+def _is_ticked(session: Session, resolution: Resolution) -> bool:
+    marks = reads.ballot_marks(session, resolution_id=resolution.id).values()
+    return any(mark.counted_as not in ADVANCE for mark in marks)
 
 
 def _departures(session: Session, meeting: Meeting, since: datetime, now: datetime) -> list[datetime]:
