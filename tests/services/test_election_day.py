@@ -9,8 +9,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
-from secretariat.bodies.commands import EndMandate, SaveMandate
+from secretariat.bodies.commands import EndMandate, SaveBody, SaveMandate
 from secretariat.bodies.rows import Watch
+from secretariat.bodies.rules import BodyKind
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.sitting.commands import CheckIn
 from secretariat.members.records import Party
@@ -21,29 +22,34 @@ DAY = date(2027, 6, 17)  # the board meets at 15:00
 NEW = "Rose Vidal"
 
 
-def renewed(app: Application) -> int:
-    """On that day Basile begins another mandate, and Rose takes the seat of Hugo; the id of the board's meeting."""
+def plan(app: Application, kind: MeetingKind, hour: int) -> int:
+    return app.meetings.save_meeting(SaveMeeting(kind=kind, held_on=DAY, starts=time(hour), room="Siège"))
+
+
+def renewed(app: Application, leaver: str = "Hugo") -> int:
+    """On that day Basile begins another mandate, and Rose takes the seat of another; the id of the board's meeting."""
     meeting, people = prepare_board(app)
     with app.store.write("People") as unit:
         rose = unit.add(Party(kind=PartyKind.PERSON, name=NEW, sort_key="vidal rose", folded_name=NEW)).id
     former = {each.person_id: each for each in app.bodies.mandates()}
-    for leaving, entering in ((people["Basile"], people["Basile"]), (people["Hugo"], rose)):
+    for leaving, entering in ((people["Basile"], people["Basile"]), (people[leaver], rose)):
         seat = former[leaving]
         app.bodies.end_mandate(EndMandate(mandate_id=seat.id, ended_on=DAY))
         app.bodies.save_mandate(
-            SaveMandate(body_id=seat.body_id, person_id=entering, starts_on=DAY, planned_end_on=date(2029, 6, 1))
-        )
+            SaveMandate(body_id=seat.body_id, person_id=entering, function=seat.function, starts_on=DAY,
+                        planned_end_on=date(2029, 6, 1))
+        )  # fmt: skip
     return meeting
 
 
-@pytest.mark.parametrize(("assembly_at", "is_new"), [(None, True), (time(10), True), (time(18), False)])
+@pytest.mark.parametrize(("assemblies", "is_new"), [((), True), ((10,), True), ((18,), False), ((10, 18), True)])
 def test_one_board_meets_on_that_day_not_both(
-    app: Application, clock: FixedClock, assembly_at: time | None, is_new: bool
+    app: Application, clock: FixedClock, assemblies: tuple[int, ...], is_new: bool
 ) -> None:
     meeting = renewed(app)
     clock.instant = at(15, 0)
-    if assembly_at is not None:
-        app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=DAY, starts=assembly_at, room="Siège"))
+    for hour in assemblies:
+        plan(app, MeetingKind.ORDINARY, hour)
     roll = app.meetings.roll(meeting)
     expected = {*NAMES, NEW} - {"Hugo Delmas" if is_new else NEW}
     assert sorted(each.name for each in roll.entries) == sorted(expected)
@@ -63,3 +69,19 @@ def test_who_leaves_with_nobody_in_his_place_sits_until_the_evening(app: Applica
     meeting, _people = prepare_board(app)
     app.bodies.end_mandate(EndMandate(mandate_id=app.bodies.mandates()[-1].id, ended_on=DAY))
     assert len(app.meetings.roll(meeting).entries) == len(NAMES)
+
+
+def test_blank_pouvoirs_of_the_new_board_go_to_the_new_president(app: Application) -> None:
+    meeting = renewed(app, "Alix")
+    (rose,) = (each.party_id for each in app.meetings.roll(meeting).entries if each.name == NEW)
+    assert app.sitting.sheet(meeting).president_id == rose
+
+
+@pytest.mark.parametrize(("hour", "count"), [(14, 1), (16, 2)])
+def test_who_is_elected_to_the_bureau_sits_once_the_board_has_met(app: Application, hour: int, count: int) -> None:
+    _meeting, people = prepare_board(app)
+    plan(app, MeetingKind.ORDINARY, 10)
+    bureau = app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU))
+    for name, day in (("Alix", date(2026, 6, 1)), ("Hugo", DAY)):
+        app.bodies.save_mandate(SaveMandate(body_id=bureau, person_id=people[name], starts_on=day))
+    assert len(app.meetings.roll(plan(app, MeetingKind.BUREAU, hour)).entries) == count

@@ -92,9 +92,9 @@ def in_office(mandates: Iterable[M], on: date, *, before_renewal: bool = False) 
     running = [each for each in mandates if sits(on, each.starts_on, each.planned_end_on, each.ended_on)]
     leaving = [each for each in running if each.starts_on < on == last_day(each.planned_end_on, each.ended_on)]
     entering = [each for each in running if each.starts_on == on]
-    if not (leaving and entering):
-        return running
-    return [each for each in running if each not in (entering if before_renewal else leaving)]
+    if before_renewal:
+        return [each for each in running if each not in entering] or running  # a body that is founded has no former one
+    return [each for each in running if each not in leaving] if entering else running
 
 
 def overlap(first: tuple[date, date | None], second: tuple[date, date | None]) -> bool:

@@ -18,6 +18,7 @@ from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.proxies import reads as proxy_reads
 from secretariat.meetings.proxies.records import Proxy
 from secretariat.meetings.reads import electors as rolls
+from secretariat.meetings.reads.seats import seats_at
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rows import RollSheet
 from secretariat.meetings.sitting.records import Movement, OfficersChange, Sitting, SittingNote, SittingPause
@@ -156,10 +157,14 @@ def president_of(session: Session, meeting: Meeting, sitting: Sitting | None) ->
     """Who receives the blank pouvoirs: the voter in the chair at the opening, else the president known by then."""
     if sitting is not None:
         return sitting.president_id or sitting.chair_id
-    for row in mandate_rows(session, meeting.held_on):
-        if row.is_sitting and row.function in (Function.PRESIDENT, Function.CO_PRESIDENT):
-            return (row.organisation_id or row.person_id) if meeting.kind in ASSEMBLIES else row.person_id
-    return None
+    chairs = (Function.PRESIDENT, Function.CO_PRESIDENT)
+    presidents = [row for row in mandate_rows(session, meeting.held_on) if row.is_sitting and row.function in chairs]
+    if meeting.kind in ASSEMBLIES:
+        return next((row.organisation_id or row.person_id for row in presidents), None)
+    if len(presidents) > 1:  # on the day of a renewal the former one and the new one: who sits here comes first
+        seated = {seat.person_id for seat in seats_at(session, meeting)}
+        presidents.sort(key=lambda row: row.person_id not in seated)
+    return next((row.person_id for row in presidents), None)
 
 
 @built_once
