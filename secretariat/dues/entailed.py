@@ -28,8 +28,8 @@ def dues_entailed(unit: WriteUnit) -> Iterator[str]:
     put_away = Due.party_id.in_(select(Party.id).where(Party.is_archived).correlate(None))
     if owed := [due for due in debts(unit.session, today, put_away) if due.party_id in archived]:
         yield ngettext(
-            "{count} due is still owed ({amount}): cancel it if you give it up.",
-            "{count} dues are still owed ({amount}): cancel them if you give them up.",
+            "{count} due is still owed ({amount}): see “Dues”.",
+            "{count} dues are still owed ({amount}): see “Dues”.",
             len(owed),
             amount=money(sum((due.balance for due in owed), ZERO), currency_of(unit.session).code),
         )

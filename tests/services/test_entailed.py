@@ -214,7 +214,7 @@ def test_who_is_put_away_still_owes_and_that_is_said(app: Application) -> None:
     app.members.archive_members([debtors["Atelier Brume"], debtors["Caillou & Fils"]])
     app.members.archive_members([debtors["Nacelle"]], archived=False)
     assert [" ".join(" ".join(each.entailed).split()) for each in heard] == [
-        "1 cotisation reste due (1 200,00 €) : annulez-la si vous y renoncez.",
-        "2 cotisations restent dues (900,00 €) : annulez-les si vous y renoncez.",
+        "1 cotisation reste due (1 200,00 €) : voir « Cotisations ».",
+        "2 cotisations restent dues (900,00 €) : voir « Cotisations ».",
         "",
     ]
