@@ -7,7 +7,7 @@ import logging
 import os
 import sys
 import threading
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from functools import partialmethod
 
 import pytest
@@ -18,7 +18,7 @@ from sqlalchemy import Engine, event
 
 from secretariat.base.collector import keep_collector_still
 from secretariat.ui import theme
-from secretariat.ui.jobs import JobRunner
+from secretariat.ui.jobs import Job, JobRunner
 from secretariat.ui.scans import watch_scans
 from secretariat.ui.theme import Theme
 from tests.ui.hands import Hands
@@ -110,7 +110,12 @@ def guards(look: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptur
     caplog.set_level(logging.WARNING)
     runners = set(_runners())
     yield
-    left = [job.title or "a job" for runner in _runners() if runner not in runners for job in runner.jobs()]
+    own = [runner for runner in _runners() if runner not in runners]
+    # A page that stands alone is never closed: one of its clocks may ring while the test is cleared away.
+    begun = None if "window" in request.fixturenames else request.node.stash.get(_JOBS, None)
+    left = [job.title or "a job" for runner in own for job in runner.jobs() if begun is None or job in begun]
+    for runner in filter(JobRunner.pending, own):
+        runner.close()
     dialogs = [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
     titles = [dialog.windowTitle() for dialog in dialogs]
     for dialog in dialogs:
@@ -133,6 +138,16 @@ def guards(look: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptur
         assert not said, f"unexpected warnings: {said}"
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> Generator[None, object, object]:
+    """Note the jobs that are not over when the last line of a test is."""
+    try:
+        return (yield)
+    finally:
+        pyfuncitem.stash[_JOBS] = [job for runner in _runners() for job in runner.jobs()]
+
+
+_JOBS = pytest.StashKey[list[Job]]()
 _statements: list[str] = []
 _made_runners: list[JobRunner] = []
 _plain_init = JobRunner.__init__
