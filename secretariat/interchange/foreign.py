@@ -46,8 +46,8 @@ def open_file(
     from secretariat.interchange.tables import FILE_LIMIT, read_bytes
 
     name = file_name or (source.name if isinstance(source, Path) else "")
-    if isinstance(source, Path) and LONG < _size(source) <= FILE_LIMIT:
-        found = long_table(source, progress, file_name=name, **how)
+    if isinstance(source, Path) and LONG < (size := _size(source)) <= FILE_LIMIT:
+        found = long_table(source, size, progress, file_name=name, **how)
         if found is not None:
             return ForeignFile(digest=found[0], table=found[1])
     data = read_bytes(source, progress) if isinstance(source, Path) else source

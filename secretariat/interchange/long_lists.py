@@ -1,26 +1,35 @@
-"""Lists of tens of megabytes: read part by part, their rows kept in a passing file, neither is ever held whole."""
+"""Lists of many megabytes are read part by part; the rows of the longest wait in a passing file, never held whole."""
 
 from __future__ import annotations
 
 import hashlib
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections import deque
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import closing
+from itertools import cycle
 from pathlib import Path
 from typing import Any, overload
 
 from secretariat.base.apart import Apart, Perished
+from secretariat.base.collector import collector_paused
 from secretariat.base.databases import pieces_of
 from secretariat.base.errors import Refusal
 from secretariat.base.progress import Progress
 from secretariat.base.spool import Spool
 from secretariat.interchange.shapes import Row, Table, unpacked
 
-LONG = 30_000_000
+LONG = 6_000_000
 """Bytes: what is shorter is read in one piece."""
 
-_PART = 4_000_000
+_SHELVED = 30_000_000  # bytes: the rows of a longer file are never held
+_PART = 1_000_000
+_AHEAD = 3  # parts
 _BLOCK = 500  # rows
 _HELD = 3_000_000  # cells
+
+_Answer = tuple[bytes, list[Any]]
 
 
 class Shelf(Sequence[Row]):
@@ -82,30 +91,58 @@ def rows_of(blocks: Iterable[Iterable[Any]], *, shelf: Shelf | None = None) -> S
     return held if shelf is None else shelf
 
 
-def long_table(source: Path, progress: Progress | None, **how: Any) -> tuple[str, Table] | None:
-    """The digest and the table of a long text, whose lines below the first part are all of one kind.
+def long_table(source: Path, size: int, progress: Progress | None, **how: Any) -> tuple[str, Table] | None:
+    """The digest and the table of a long text of ``size`` bytes, whose lines below the first part are all of one kind.
 
     None when it is anything else, or when a part has other columns: then it is read in one piece.
     """
-    digest, rows = hashlib.sha256(), Shelf()
+    digest = hashlib.sha256()
     about: dict[str, Any] = {}
-    with Apart() as process:
-        try:
-            for part in _parts(pieces_of(source, progress)):
-                digest.update(part)
-                answer = process.ask("secretariat.interchange.tables:parts", part, progress=progress, **how)
-                kind, told = next(answer)
-                if kind != "table" or told["format"] != "csv" or (about and told["headers"] != about["headers"]):
-                    return None
-                rows_of(answer, shelf=rows)
-                about = about or told
-                about["warnings"] = list(dict.fromkeys((*about["warnings"], *told["warnings"])))
-                how |= {name: about[name] for name in ("encoding", "delimiter", "headers")}
-                how["above"] = how.get("above", 0) + part.count(b"\n") + part.count(b"\r") - part.count(b"\r\n")
-        except (Refusal, Perished):
-            return None
+    answers = _answers(_parts(pieces_of(source, progress)), progress, how)
+
+    def blocks() -> Iterator[Any]:
+        for part, ((kind, told), *found) in answers:
+            digest.update(part)
+            if kind != "table" or told["format"] != "csv" or told["headers"] != (about or told)["headers"]:
+                raise _Unlike
+            if not about:
+                about.update(told)
+                how.update({name: told[name] for name in ("encoding", "delimiter", "headers")})
+            about["warnings"] = list(dict.fromkeys((*about["warnings"], *told["warnings"])))
+            yield from found
+
+    try:
+        with closing(answers), collector_paused():
+            rows = rows_of(blocks(), shelf=Shelf() if size > _SHELVED else None)
+    except (Refusal, Perished, _Unlike):
+        return None
     lists = {name: tuple(value) for name, value in about.items() if isinstance(value, list)}
     return digest.hexdigest(), Table(**{**about, **lists, "rows": rows})
+
+
+class _Unlike(Exception):
+    """A part is no piece of the list that the first one began."""
+
+
+def _answers(parts: Iterator[bytes], progress: Progress | None, how: dict[str, Any]) -> Generator[_Answer]:
+    """Each part with all that is told of it, in their order; two processes read beside each other.
+
+    The first part is answered before another is asked: what it teaches is in ``how`` by then.
+    """
+
+    def read(process: Apart, part: bytes, above: int) -> _Answer:
+        work = "secretariat.interchange.tables:parts"
+        return part, list(process.ask(work, part, progress=progress, above=above, **how))
+
+    asked: deque[Future[_Answer]] = deque()
+    above = 0
+    with ThreadPoolExecutor(1) as one, ThreadPoolExecutor(1) as other, Apart() as first, Apart() as second:
+        for part, (thread, process) in zip(parts, cycle(((one, first), (other, second)))):
+            asked.append(thread.submit(read, process, part, above))
+            if not above or len(asked) > _AHEAD:
+                yield asked.popleft().result()
+            above += part.count(b"\n") + part.count(b"\r") - part.count(b"\r\n")
+        yield from (each.result() for each in asked)
 
 
 def _parts(pieces: Iterable[bytes]) -> Iterator[bytes]:

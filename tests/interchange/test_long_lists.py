@@ -32,6 +32,7 @@ def test_a_long_list_is_the_same_read_in_parts(
     text: str, encoding: str, is_in_parts: bool | None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(foreign, "LONG", 1)
+    monkeypatch.setattr(long_lists, "_SHELVED", 1)
     monkeypatch.setattr(long_lists, "_PART", 3_000)
     monkeypatch.setattr("secretariat.base.databases._PIECE", 1_000)
     file = tmp_path / "liste.csv"

@@ -24,8 +24,6 @@ _LARGEST_HEADCOUNT = 10_000_000
 _MONTH_FIRST = re.compile(r"(\d\d?)/(\d\d?)/(?=\d)", re.ASCII)
 _SIRET_LENGTH = 14
 _COUNT = re.compile(r"([\d\s.]+?)(?:,0+)?", re.ASCII)
-# Two spaces, or anything else that parts words.
-_BLANKS = ("  ", *(chr(code) for code in range(0x3001) if chr(code).isspace() and code != 0x20))
 
 Reader = Callable[[str], Any]
 
@@ -61,7 +59,7 @@ def read_column(cells: Sequence[str], read: Reader, memory: dict[str, Any] | Non
 def _are_texts(cells: Sequence[str]) -> bool:
     """Whether the words of each cell stand one space apart, with none at its ends."""
     joined = f" {' '.join(filter(None, cells))} "
-    return not any(blank in joined for blank in _BLANKS)
+    return "  " not in joined and joined.isprintable()  # no other blank is
 
 
 def lines(cell: str) -> str:

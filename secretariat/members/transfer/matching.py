@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain, combinations, compress, product
 from operator import itemgetter
-from typing import Any
+from typing import Any, TypeVar
 
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
@@ -25,6 +25,7 @@ _COMMON = 60  # members: a word that more of them bear tells nothing
 _SIMILAR_FROM = 88
 _SAME_PHONE_FROM = 70
 _BEGINNING = 4
+_Value = TypeVar("_Value")
 
 
 def match(
@@ -65,9 +66,7 @@ def _find_shared(drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[
     for place, (key, reason) in enumerate(reasons.items()):
         theirs = {getattr(row, key): row for row in known if getattr(row, key)}
         values = told[place :: len(reasons)]
-        times = Counter(filter(None, values))
-        shared = theirs.keys() & times.keys()
-        shared.update(value for value, count in (times.items() if len(times) < times.total() else ()) if count > 1)
+        shared = _twice(chain(theirs, filter(None, values)))
         ours: dict[Any, int] = {}
         is_shared = map(shared.__contains__, values if shared else ())
         for index, value in compress(zip(open_, values, strict=True), is_shared):
@@ -85,6 +84,12 @@ def _find_shared(drafts: Sequence[Draft], open_: Sequence[int], known: Sequence[
                 if _may_be(key, draft, first.kind, first.folded_name):
                     text = reason.format(name=first.name)
                     found.doubts[index] = Doubt(twin=line_twin(first, 95), reason=text, is_repeat=key == "siret")
+
+
+def _twice(values: Iterable[_Value]) -> set[_Value]:
+    """What stands more than once."""
+    times = Counter(values)
+    return {value for value, count in times.items() if count > 1} if len(times) < times.total() else set()
 
 
 def _may_be(key: str, draft: Draft, kind: PartyKind, name: str) -> bool:
@@ -126,10 +131,9 @@ def _find_similar(
         for place, row in enumerate(known)
         for town in {row.postcode, bare(row.city) or row.postcode}  # many lists have no postcodes
     ]
-    times = Counter(places)
-    times.update(key for key, _rank in members if key in times)
-    for index, key in zip(lines, places, strict=True) if len(times) < times.total() else ():
-        if times[key] > 1:
+    shared = _twice(chain(places, (key for key, _rank in members)))
+    for index, key in zip(lines, places, strict=True) if shared else ():
+        if key in shared:
             blocks[key].append((drafts[index].folded_name, index))
     for key, place in members:
         if key in blocks:
