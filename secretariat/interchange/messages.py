@@ -24,6 +24,7 @@ from secretariat.base.text import squeeze
 from secretariat.base.writing import replacing
 
 _USUAL = re.compile(r"[\w+-]+(?:\.[\w+-]+)*@[a-z\d-]+(?:\.[a-z\d-]+)+", re.ASCII | re.IGNORECASE)
+_LINE = re.compile(rb".{1,76}", re.DOTALL)
 _LONGEST = 72  # letters of a name on one line
 _WRONG = N_("No message can be sent to “{address}”: correct it on the member’s record.")
 
@@ -110,6 +111,7 @@ def _together(kind: str, parts: Sequence[bytes]) -> bytes:
     return b"".join([head, *(line + b"\r\n" + part for part in parts), line, b"--\r\n"])
 
 
+@lru_cache(maxsize=16)  # many readers are told the same
 def _text_part(text: str, kind: str) -> bytes:
     head = _lines(f"Content-Type: {kind}", "Content-Transfer-Encoding: quoted-printable", "")
     return head + b2a_qp("\r\n".join(text.split("\n")).encode(), istext=True)
@@ -123,10 +125,9 @@ def _picture_part(attached: Attachment) -> bytes:
 def _file_part(attached: Attachment, place: str = "attachment") -> bytes:
     is_plain = re.fullmatch(r"[\w .,()'+-]+", attached.name, re.ASCII)
     name = f'filename="{attached.name}"' if is_plain else f"filename*={encode_rfc2231(attached.name, 'utf-8')}"
-    coded = b2a_base64(attached.content, newline=False)
     about = (f"Content-Type: {attached.kind}", f"Content-Disposition: {place}; {name}")
     head = _lines(*about, "Content-Transfer-Encoding: base64", "")
-    return head + b"\r\n".join([coded[at : at + 76] for at in range(0, len(coded), 76)])
+    return head + b"\r\n".join(_LINE.findall(b2a_base64(attached.content, newline=False)))
 
 
 def _lines(*lines: str) -> bytes:

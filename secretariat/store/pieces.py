@@ -22,6 +22,7 @@ from secretariat.store.attachments import attachment
 
 _LARGE = 4_096
 _WINDOW = 32_768  # how far a compressor looks back
+_QUICKLY = 3
 _STREAM = re.compile(rb"/Length (\d+)\b[^>]*>>\s*stream\r?\n")
 _PLAIN, _ZIPPED, _LIKE = b"p", b"z", b"l"  # what a packed piece begins with
 
@@ -81,7 +82,7 @@ def _large_streams(content: bytes) -> Iterator[tuple[int, int]]:
 
 def _packed(piece: bytes, first: tuple[str, bytes] | None) -> bytes:
     if first is not None:
-        compressor = zlib.compressobj(zdict=first[1])
+        compressor = zlib.compressobj(_QUICKLY, zdict=first[1])
         return _LIKE + bytes.fromhex(first[0]) + compressor.compress(piece) + compressor.flush()
     zipped = zlib.compress(piece)
     return _ZIPPED + zipped if len(zipped) < len(piece) else _PLAIN + piece

@@ -127,15 +127,17 @@ class _Talk(socketserver.StreamRequestHandler):
             rank = server.texts
             server.texts += 1
         self._say("354 go on")
-        lines = []
-        while (line := self.rfile.readline()) != b".\r\n":
-            if not line or rank in does.cuts_in_text:
+        text = bytearray(b"\r\n")
+        while not text.endswith(b"\r\n.\r\n"):
+            piece = self.rfile.read1(1 << 16)
+            if not piece or rank in does.cuts_in_text:
                 return False
-            lines.append(line.removeprefix(b".") if line.startswith(b"..") else line)
+            text += piece
+        assert text.count(b"\r\n.\r\n") == 1, "a point alone on its line ends a text"
         reply = does.says.get(self._reader, "250 taken")
         if reply.startswith("250"):
             with server.lock:
-                server.accepted.append((self._reader, b"".join(lines)))
+                server.accepted.append((self._reader, bytes(text[:-3].replace(b"\n..", b"\n.")[2:])))
         if does.wait is not None:
             does.wait.wait(30)
         if rank in does.cuts_before_answer:

@@ -7,7 +7,7 @@ second time: it is found uncertain, and a person decides.
 from __future__ import annotations
 
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date, datetime, timedelta
 from hashlib import sha256
 from typing import Any
@@ -42,17 +42,19 @@ class PostActions(OutboxPart):
         """
         with self._store.write("") as unit:
             self._be_quiet(unit)
-            if ended is not None:
-                self._end(unit, *ended)
+            before = self._end(unit, *ended) if ended is not None else None
             while (found := _first_due(unit, sender)) is not None:
                 message, mailing = found
-                number = message.number
-                readers = unit.session.scalars(_READERS, {"number": number}).all()
-                if moot := self._when_due(unit, mailing, readers):
-                    _become(unit, number, BY_ITSELF, MessageState.WITHDRAWN, reply=moot)
-                    self._tell_if_left(unit, mailing.id)
-                elif _become(unit, number, BY_ITSELF, MessageState.SENDING, more=1):  # else somebody had it first
+                if before is not None and before != mailing.id:
+                    self._tell_if_left(unit, before)
+                before, number = mailing.id, message.number
+                if not (claimed := _become(unit, number, BY_ITSELF, MessageState.SENDING, more=1)):
+                    continue  # somebody had it first
+                if not (moot := self._when_due(unit, mailing, [each.party_id for each in claimed])):
                     return DueMessage(number=number, kind=mailing.kind, content=reads.content(unit.session, message))
+                _become(unit, number, {MessageState.SENDING}, MessageState.WITHDRAWN, more=-1, reply=moot)
+            if before is not None:
+                self._tell_if_left(unit, before)
         return None
 
     def put_back(self, number: str, *, lets_others_pass: bool = False) -> None:
@@ -66,24 +68,26 @@ class PostActions(OutboxPart):
         """Write down what a server answered, or that nobody knows."""
         with self._store.write("") as unit:
             self._be_quiet(unit)
-            self._end(unit, number, state, reply)
+            if (mailing_id := self._end(unit, number, state, reply)) is not None:
+                self._tell_if_left(unit, mailing_id)
 
-    def _end(self, unit: WriteUnit, number: str, state: MessageState, reply: str) -> None:
-        found = unit.session.execute(_OF_NUMBER, {"number": number}).first()
-        if found is None:
-            return
-        next_at = next_attempt(found.attempts, unit.now) if state is MessageState.LATER else None
+    def _end(self, unit: WriteUnit, number: str, state: MessageState, reply: str) -> int | None:
+        """The id of its mailing, unless the end of this e-mail was known already."""
+        next_at = None
+        if state is MessageState.LATER:
+            attempts = unit.session.scalar(select(Message.attempts).where(Message.number == number).limit(1))
+            next_at = next_attempt(attempts or 1, unit.now)
         # Somebody may have given up waiting for this answer; he does not have it sent again by itself.
         known = {MessageState.SENDING} | ({MessageState.UNCERTAIN} if next_at is None else set())
         if state is MessageState.LATER and next_at is None:
             state = MessageState.REFUSED
         sent_on = self._today(unit) if state is MessageState.ACCEPTED else None
-        if not _become(unit, number, known, state, reply=reply, next_at=next_at, sent_on=sent_on):
-            return
+        if not (ended := _become(unit, number, known, state, reply=reply, next_at=next_at, sent_on=sent_on)):
+            return None
         if time.monotonic() - self._told_at > _TELL_S:
             self._told_at = time.monotonic()
             unit.tell(Message)
-        self._tell_if_left(unit, found.mailing_id)
+        return int(ended[0].mailing_id)
 
     def tell(self) -> None:
         """Have screens and other seats look at the messages as they are now."""
@@ -161,14 +165,17 @@ def _first_due(unit: WriteUnit, sender: str) -> tuple[Message, Mailing] | None:
 def _become(
     unit: WriteUnit, number: str, states: Collection[MessageState], state: MessageState, *, more: int = 0,
     reply: str = "", next_at: datetime | None = None, sent_on: date | None = None,
-) -> bool:  # fmt: skip
-    """Change the state of an e-mail, if it is one of these two still; ``more`` attempts were made."""
-    changed = unit.session.execute(
+) -> Sequence[Any]:  # fmt: skip
+    """Change the state of an e-mail, if it is one of these two still; ``more`` attempts were made.
+
+    Gives its mailing and the party, for each of its readers.
+    """
+    changed = unit.session.connection().execute(
         _BECOME,
         {"of": number, "either": min(states), "other": max(states), "to": state, "at": unit.now, "more": more,
          "said": reply, "again": next_at, "left": sent_on},
     )  # fmt: skip
-    return bool(changed.rowcount)  # type: ignore[attr-defined]
+    return changed.all()
 
 
 def _waiting(*columns: Any) -> Select[Any]:
@@ -186,8 +193,6 @@ def _next(state: MessageState) -> Select[Any]:
 # One state after the other: each is found in its order without looking at all that wait.
 _NEXT = tuple(map(_next, (MessageState.WAITING, MessageState.LATER)))
 _COLUMNS = Message.__table__.c
-_READERS = select(_COLUMNS.party_id).where(_COLUMNS.number == bindparam("number"))
-_OF_NUMBER = select(_COLUMNS.mailing_id, _COLUMNS.attempts).where(_COLUMNS.number == bindparam("number")).limit(1)
 # Written out once: making a statement takes longer than carrying it out.
 _BECOME = (
     update(Message.__table__)  # type: ignore[arg-type]
@@ -201,4 +206,5 @@ _BECOME = (
         sent_on=bindparam("left"),
         version=_COLUMNS.version + 1,
     )
+    .returning(_COLUMNS.mailing_id, _COLUMNS.party_id)
 )
