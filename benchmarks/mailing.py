@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 from pathlib import Path
+from statistics import median
 
 from benchmarks.files import demonstration
 from benchmarks.measure import Bench, NotMeasured, Result
@@ -16,6 +17,7 @@ def measure(bench: Bench) -> Result:
     """Convocations with their proxy forms: composed, kept, sent, and each answer written down before the next.
 
     The other side compiles one paper for each message and sends it by one connection of ``smtplib``; it keeps nothing.
+    Both clocks start once the program is loaded, as it is when « Envoyer » is pressed.
     """
     typst = shutil.which("typst")
     if typst is None:
@@ -26,16 +28,19 @@ def measure(bench: Bench) -> Result:
     template = Path(shutil.copy(BASELINES / "convene.typ", bench.folder))
     # The keyring of whoever measures is left alone.
     os.environ |= {"SSL_CERT_FILE": str(CERTIFICATE), "PYTHON_KEYRING_BACKEND": "keyring.backends.null.Keyring"}
+    whole: list[float] = []
     with mail_server() as server:
 
         def ours() -> float:
             shutil.copy(file, asked)
             run = bench.child("benchmarks.ours.mailing:send", asked, server.port)
-            return run.seconds / int(run.answer)
+            sent, seconds = run.answer
+            whole.append(run.seconds / sent)
+            return float(seconds / sent)
 
         def theirs() -> float:
             words = (typst, FONTS, template, data, sample, server.port)
-            return bench.child("benchmarks.baselines.mailing:send", *words).seconds / sample
+            return float(bench.child("benchmarks.baselines.mailing:send", *words).answer) / sample
 
         taken = bench.in_turns(bench.size(3, 1), {"theirs": theirs, "ours": ours})
     return Result(
@@ -45,5 +50,6 @@ def measure(bench: Bench) -> Result:
         baseline=taken["theirs"] * 1000,
         ratio=taken["theirs"] / taken["ours"],
         target=10,
-        note=f"{1 / taken['ours']:.0f} messages a second with their own papers, each written down before the next",
+        note=f"{1 / taken['ours']:.0f} messages a second with their own papers, each written down before the next;"
+        f" {taken['theirs'] / median(whole):.1f} × if the start and the end of our program are counted too",
     )

@@ -6,6 +6,7 @@ import json
 import smtplib
 import ssl
 import subprocess
+import time
 from email.message import EmailMessage
 from pathlib import Path
 
@@ -13,9 +14,10 @@ from benchmarks.baselines.codes import write_codes
 from tests.helpers.mail_server import PASSWORD, USER
 
 
-def send(typst: str, fonts: str, template: str, data: str, count: int, port: int) -> int:
-    """Send the first papers of those that ``data`` holds, each alone in its file."""
+def send(typst: str, fonts: str, template: str, data: str, count: int, port: int) -> float:
+    """Send the first papers of those that ``data`` holds, each alone in its file; the seconds that it took."""
     told = json.loads(Path(data).read_text(encoding="utf-8"))
+    start = time.perf_counter()
     folder = Path(template).parent
     one, page = folder / "convene.json", folder / "one.pdf"
     with smtplib.SMTP_SSL("localhost", port, context=ssl.create_default_context()) as server:
@@ -32,7 +34,7 @@ def send(typst: str, fonts: str, template: str, data: str, count: int, port: int
             message.set_content("\n\n".join("".join(words) for words in paper["opening"]))
             message.add_attachment(page.read_bytes(), maintype="application", subtype="pdf", filename="Convocation.pdf")
             server.send_message(message)
-    return count
+    return time.perf_counter() - start
 
 
 def _secret() -> str:
