@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect
 from PySide6.QtGui import QGuiApplication, QMouseEvent, QWindow
-from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QApplication, QWidget
+from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QWidget
 from shiboken6 import isValid
 
 if TYPE_CHECKING:
@@ -64,7 +64,7 @@ class SecondClicks(QObject):
     def __init__(self, parent: QObject) -> None:
         super().__init__(parent)
         # What lay under the last two presses, and where it stood: a window sees both, then the double click.
-        self._under: deque[tuple[QWidget, QRect] | None] = deque([None, None], maxlen=2)
+        self._under: deque[tuple[QWidget, QRect, QWidget] | None] = deque([None, None], maxlen=2)
         self._last: tuple[QObject, int, QPoint] | None = None  # the last press: its window, when, where on the screen
         self._is_late = False
         application = QGuiApplication.instance()
@@ -83,8 +83,7 @@ class SecondClicks(QObject):
         if kind == QEvent.Type.MouseButtonPress and isinstance(event, QMouseEvent):
             self._is_late = self._was_for_closed(watched, event)
             self._last = watched, event.timestamp(), event.globalPosition().toPoint()
-            under = None if self._is_late else _under_mouse(watched, event)
-            self._under.append(None if under is None else (under, QRect(under.mapToGlobal(QPoint()), under.size())))
+            self._under.append(None if self._is_late else _under_mouse(watched, event))
             return self._is_late
         if kind == QEvent.Type.MouseButtonDblClick:
             first, second = self._under
@@ -109,6 +108,13 @@ class SecondClicks(QObject):
         return is_closed and is_near and 0 < event.timestamp() - at <= hints.mouseDoubleClickInterval()
 
 
-def _under_mouse(window: QObject, event: QMouseEvent) -> QWidget | None:
-    top = next((each for each in QApplication.topLevelWidgets() if each.windowHandle() is window), None)
-    return None if top is None else top.childAt(event.position().toPoint()) or top
+def _under_mouse(window: QObject, event: QMouseEvent) -> tuple[QWidget, QRect, QWidget] | None:
+    """What lies there, where it stands, and its window, which is to be kept with it.
+
+    Qt makes the window of a list that drops down by itself: Python forgets all that lies in it when it lets it go.
+    """
+    top = QWidget.find(window.winId()) if isinstance(window, QWindow) else None
+    if top is None:
+        return None
+    under = top.childAt(event.position().toPoint()) or top
+    return under, QRect(under.mapToGlobal(QPoint()), under.size()), top

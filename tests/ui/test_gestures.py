@@ -8,12 +8,14 @@ from typing import Any
 import pytest
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QContextMenuEvent, QKeyEvent
-from PySide6.QtWidgets import QApplication, QListWidget, QMenu
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QComboBox, QListWidget, QMenu
 
 from secretariat.dues.rows import DueRow
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.dues.campaign import CampaignView
 from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.gestures import SecondClicks
 from secretariat.ui.main_window import MainWindow
 from tests.ui.hands import Hands
 from tests.ui.windows import settle
@@ -236,3 +238,19 @@ def test_a_filter_stays_while_something_else_is_searched(opened: MainWindow) -> 
     page.payments.live.refresh()
     settle(opened)
     assert [key for key in listed._filters if not listed.chips.chip(key).isHidden()] == chips
+
+
+def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(opened: MainWindow, hands: Hands) -> None:
+    """Qt makes the window of such a list itself: Python forgets what lies in it as soon as it lets that window go."""
+    choice = QComboBox(opened)
+    choice.addItems(["Rappel", "Invitation"])
+    choice.show()
+    choice.showPopup()
+    window = next(each for each in QApplication.topLevelWindows() if each.type() == Qt.WindowType.Popup)
+    watcher = SecondClicks(opened)
+    window.installEventFilter(watcher)  # a window manager gives it the keyboard
+    QTest.mouseMove(window, place := QPoint(window.width() // 2, window.height() * 3 // 4))
+    hands.wait(1000)
+    QTest.mouseClick(window, Qt.MouseButton.LeftButton, pos=place)
+    hands.wait()
+    assert choice.currentText() == "Invitation"
