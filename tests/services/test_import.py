@@ -144,7 +144,8 @@ def test_a_date_that_cannot_be_read_does_not_refuse_the_member(app: Application,
     rows = (("Société", "Date d'adhésion"), *((f"Membre {text}", text) for text in dates))
     report = found(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     assert counts(report) == {"new": len(dates)}
-    assert [line.line for line in report.lines if line.warnings] == [2, 3, 4, 5]
+    assert [line.line for line in report.lines if line.warnings] == [2, 3, 4]
+    assert any("mars 2019" in note and "01/03/2019" in note for note in report.notes)
     members = {row.name: app.members.member(row.id) for row in app.directory.rows()}
     for text in dates[:4]:
         assert text in members[f"Membre {text}"].notes

@@ -332,3 +332,13 @@ def test_what_cannot_be_a_payment_stays_on_the_record_with_the_reason(app: Appli
     row = next(row for row in app.directory.rows() if row.name == "Une nouvelle")
     assert app.members.member(row.id).extra == {"Payé": "oui", "Montant": "300"}
     assert any("Une nouvelle" in note and "effectif" in note for note in report.notes)
+
+
+def test_no_payment_is_promised_of_a_newcomer_whom_the_scale_cannot_call(app: Application, tmp_path: Path) -> None:
+    called(app)
+    path = listed(tmp_path, "Effectif;Cotisation 2027", "12;payé", ";450", names=("Optilux", "Biolab"))
+    before = app.imports.prepare(app.imports.read_source(path))
+    assert "un adhérent a réglé" in before.question
+    assert ["effectif n’est pas connu" in " ".join(line.warnings) for line in before.lines] == [False, True]
+    imported(app, path)
+    assert paid(app) == {"Optilux": 600}

@@ -458,10 +458,10 @@ def test_who_was_deleted_is_asked_about_and_who_is_left_out_is_named(office: Off
 
 def test_what_was_remarked_last_month_is_not_remarked_again(office: Office) -> None:
     headers = "Société;Contact;Effectif;Adhérent depuis;Remarque"
-    assert office.take(headers, "Alpha;Anne Roy;41;2009;au CA").warnings == 1
-    (line,) = office.take(headers, "Alpha;Anne Roy;45;2009;à rappeler").lines
+    assert office.take(headers, "Alpha;Anne Roy;41;avant 2009;au CA").warnings == 1
+    (line,) = office.take(headers, "Alpha;Anne Roy;45;avant 2009;à rappeler").lines
     assert (line.warnings, sorted(each.after for each in line.differences)) == ((), ["45", "à rappeler"])
-    (line,) = office.take(headers, "Alpha;Max Moulin;45;2009;").lines
+    (line,) = office.take(headers, "Alpha;Max Moulin;45;avant 2009;").lines
     assert "Anne Roy reste titulaire" in line.warnings[0]
 
 

@@ -75,8 +75,8 @@ def test_a_year_where_a_day_is_wanted_is_not_a_day_of_this_year(
     assert [(each.count, each.counted_on) for each in first.headcounts] == [(12, date(2025, 12, 31))]
     assert second.membership is not None
     assert (second.membership.joined_on, second.membership.left_on) == (date(2004, 1, 1), date(2019, 12, 31))
-    told = " ".join(report.lines[1].warnings)
-    assert "01/01/2004" in told
+    told = " ".join(report.notes)
+    assert "01/01/2011" in told
     assert "31/12/2019" in told
 
 

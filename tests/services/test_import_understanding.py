@@ -349,3 +349,47 @@ def test_a_later_sheet_with_a_few_more_titles_does_not_take_the_place_of_the_fir
     book.close()
     found(app).imports.import_file(tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel"]
+
+
+@pytest.mark.parametrize("header", ["END_DATE", "End date", "Date fin", "Fin adh."])
+def test_the_day_of_an_end_is_never_that_of_joining(app: Application, tmp_path: Path, header: str) -> None:
+    _imported(app, tmp_path, ("FIRST_NAME", "LAST_NAME", header), ("Claire", "Aubert", "30.06.2026"))
+    member = _only(app, "Claire Aubert")
+    assert member.membership is not None
+    assert (member.membership.joined_on, member.extra) == (None, {header: "30.06.2026"})
+
+
+@pytest.mark.parametrize(("cells", "counted"), [(("41 sal.", "120 salariés", "12"), True), (("41", "38", "44"), False)])
+def test_cells_that_count_staff_are_headcounts_under_any_header(
+    app: Application, tmp_path: Path, cells: tuple[str, ...], counted: bool
+) -> None:
+    _imported(app, tmp_path, ("Entreprise", "Taille"), *zip(("Alpha SAS", "Bêta SAS", "Gamma SAS"), cells, strict=True))
+    assert [row.headcount for row in app.directory.rows()] == ([41, 120, 12] if counted else [None] * 3)
+
+
+def test_firms_under_a_header_of_family_names_are_firms(app: Application, tmp_path: Path) -> None:
+    rows = (("DOMAINE PICARD", ""), ("SCEV QUÉRÉ ET FILS", ""), ("LES TROIS CLOS", "FR64341463362"), ("LE GOFF", ""))
+    _imported(app, tmp_path, ("Nom adhérent", "N° TVA"), *rows)
+    assert [row.name for row in app.directory.rows() if row.kind is PartyKind.PERSON] == ["LE GOFF"]
+
+
+def test_of_two_addresses_with_their_titles_the_first_is_the_members(app: Application, tmp_path: Path) -> None:
+    both = "Siège : 3 rue Kepler, 44240 La Chapelle-sur-Erdre\nUsine : 17 route de Vannes, 56130 Nivillac"
+    _imported(app, tmp_path, ("Entreprise", "Adresse"), ("Optilux", both))
+    member = _only(app, "Optilux")
+    assert (member.street, member.postcode, member.city) == ("3 rue Kepler", "44240", "La Chapelle-sur-Erdre")
+    assert "Usine : 17 route de Vannes, 56130 Nivillac" in member.notes
+
+
+def test_dates_without_a_day_are_told_once_and_bury_no_doubt(app: Application, tmp_path: Path) -> None:
+    rows = (("Alpha SAS", "mars 2013"), ("Bêta SAS", "01/2020"), ("Gamma SAS", "2009"), ("Zêta SAS", "avant 2005"))
+    report = _imported(app, tmp_path, ("Entreprise", "Adhérent depuis"), *rows)
+    assert [line.name for line in report.lines if line.warnings] == ["Zêta SAS"]
+    assert ["01/03/2013" in note for note in report.notes] == [True]
+    days = [date(2013, 3, 1), date(2020, 1, 1), date(2009, 1, 1), None]
+    assert [row.joined_on for row in app.directory.rows()] == days
+
+
+def test_a_couple_where_a_first_name_belongs_is_a_civility(app: Application, tmp_path: Path) -> None:
+    _imported(app, tmp_path, ("Nom", "Prénom"), ("Cailleteau", "M. et Mme"), ("Aubert", "Marie Ange"))
+    assert (_only(app, "Cailleteau").civility, names(app)) == ("M. et Mme", ["Marie Ange Aubert", "Cailleteau"])

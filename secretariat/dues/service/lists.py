@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -12,6 +12,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.base.errors import Refusal
 from secretariat.base.formats import enumeration, money, short_date
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.dues import reads
@@ -19,14 +20,16 @@ from secretariat.dues.commands import CallMissing, RecordPayment
 from secretariat.dues.phrases import means_text
 from secretariat.dues.reads.calls import Plan
 from secretariat.dues.reads.payments import called_dues
-from secretariat.dues.reads.scales import currency_of
+from secretariat.dues.reads.scales import currency_of, scale_lines
 from secretariat.dues.records import Campaign, Payment
 from secretariat.dues.rules import ZERO
+from secretariat.dues.rules.scales import ScaleLineRow, by_category, line_for
 from secretariat.dues.service.campaigns import called_again, raise_dues
 from secretariat.dues.service.payments import insert_payments
 from secretariat.dues.transfer import DuesColumns, Said
 from secretariat.interchange.tables import Table
 from secretariat.members.transfer.rows import Difference
+from secretariat.members.transfer.writing import category_finder
 from secretariat.store.units import WriteUnit
 
 
@@ -49,6 +52,7 @@ class ListedDues:
         self._columns = DuesColumns(table, keys, tuple(self._campaigns.values()), self._currency, today)
         self._dues = called_dues(session, self._campaigns) if self._columns.groups else {}
         self._to_call: dict[int, frozenset[int]] = {}
+        self._scales: dict[int, Mapping[int, tuple[ScaleLineRow, ...]]] = {}
         self._said: dict[int, list[Said]] = {}
         self._payers, self._years, self._exceeded = set[int](), set[int](), set[int]()
         self._total: Decimal | None = ZERO  # nothing once a new member paid « all », which is not called yet
@@ -57,16 +61,22 @@ class ListedDues:
         """What there is to know of the whole list."""
         self.recorded = 0
 
-    def compare(self, lines: Iterable[tuple[int, Sequence[str], int, int]]) -> Iterator[tuple[int, Settled]]:
+    def compare(
+        self, lines: Iterable[tuple[int, Sequence[str], int, int]], values_of: Callable[[int], Mapping[str, Any]]
+    ) -> Iterator[tuple[int, Settled]]:
         """What each line would settle: its index, its cells, the member that it is (0 for a new one), and the index of
-        the first line of that member."""
+        the first line of that member, whose fields ``values_of`` gives."""
         if not self._columns.groups:
             return
         before: dict[tuple[int, int], Said] = {}
         for index, cells, party_id, first in lines:
             if called := [said for said in self._columns.read(cells) if self._is_called(said, party_id)]:
                 self._said[index] = called
-                settled = self._settled(called, party_id, first, before)
+                # No payment is promised that the scale will not call; the line says so beforehand.
+                paid = [said for said in called if said.is_paid and not party_id]
+                faults = {said.year: fault for said in paid if (fault := self._uncallable(said.year, values_of(first)))}
+                settled = self._settled([said for said in called if said.year not in faults], party_id, first, before)
+                settled = replace(settled, warnings=(*faults.values(), *settled.warnings))
                 if settled.payments:
                     self._payers.add(first)
                 yield index, settled
@@ -149,6 +159,23 @@ class ListedDues:
                 raise_dues(unit, unit.get(Campaign, campaign.id), replace(plan, dues=dues), self._today)
             reasons |= {each.party_id: str(each.problem) for each in plan.left_out}
         return reasons
+
+    def _uncallable(self, year: int, values: Mapping[str, Any]) -> str:
+        """Why the scale of a year has no amount for a new member; nothing when it has one."""
+        scale_id = self._campaigns[year].scale_id
+        if scale_id not in self._scales:
+            self._scales[scale_id] = by_category(scale_lines(self._session, scale_id).get(scale_id, ()))
+        category_id, category = self._category(values.get("category") or "")
+        try:
+            line_for(self._scales[scale_id].get(category_id, ()), values.get("headcount"), category)
+        except Refusal as problem:
+            return _("What was paid for {year} only stays written on the record. {reason}", year=str(year),
+                     reason=str(problem))  # fmt: skip
+        return ""
+
+    @cached_property
+    def _category(self) -> Callable[[str], tuple[int, str]]:
+        return category_finder(self._session)
 
     def _plan(self, session: Session, year: int) -> Plan:
         """Whom a year can call today."""

@@ -44,6 +44,8 @@ _FIRMS_TEXT = """
     ecole entreprise etablissements federation fondation gaec garage groupe hopital hotel imprimerie institut librairie
     ambulances amis assurances automobiles banque carrosserie coiffure credit fleurs immobilier optique taxi
     lycee mairie menuiserie pharmacie restaurant syndicat transports universite
+    associes atelier cave caves centre cfa chambre consulting cuma domaine fils freres gfa gie industrie industries
+    laboratoire laboratoires scea scev scm scp selarl sem services solutions studio technologies vignoble vignobles
 """
 _FIRMS = (LEGAL_FORMS - {"sa"}) | frozenset(_FIRMS_TEXT.split())
 

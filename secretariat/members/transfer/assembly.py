@@ -181,6 +181,9 @@ def _family_names(draft: Draft) -> str:
     values, remark = draft.values, ""
     for prefix in ("contact.1.", ""):
         key = f"{prefix}last_name"
+        if (called := values.get(f"{prefix}first_name", "")).startswith("M") and _are_civilities(called):
+            values.setdefault(f"{prefix}civility", called)
+            values[f"{prefix}first_name"] = ""
         if (name := values.get(key)) and (values.get(f"{prefix}first_name") or values.get("name")):
             if name[-1] == ")" and (found := _REMARK.fullmatch(name)):
                 draft.keep(key, name)
@@ -191,6 +194,11 @@ def _family_names(draft: Draft) -> str:
                 values.setdefault(f"{prefix}civility", first)
             values[key] = name
     return remark
+
+
+def _are_civilities(text: str) -> bool:
+    """« M. et Mme »."""
+    return " " in text and all(is_civility(word) or word in ("et", "ou", "&") for word in text.split())
 
 
 def _who(draft: Draft, shape: Shape) -> None:
@@ -210,7 +218,7 @@ def _who(draft: Draft, shape: Shape) -> None:
         if both in (bare(first + last), bare(last + first)):
             kind = PartyKind.PERSON if first else PartyKind.ORGANISATION
             last = last if first else values.pop("last_name") and ""
-    if kind is None and not (name or first or values.get("civility")) and " " in last and is_of_firm(last):
+    if kind is None and not (name or first or values.get("civility")) and _is_firm(last, values):
         name, last = values.pop("last_name"), ""
     if kind is None and last and fold(name) in _IN_PERSON:
         kind = PartyKind.PERSON
@@ -246,6 +254,12 @@ def _who(draft: Draft, shape: Shape) -> None:
             values.setdefault(f"contact.1.{key}", value)
     if profession := values.pop("profession", ""):
         _profession(values, profession)
+
+
+def _is_firm(name: str, values: dict[str, Any]) -> bool:
+    """Whether what stands alone under « Nom » is an organisation: by its words, or by a number that firms have."""
+    is_registered = ("vat_number" in values or "siret" in values) and not is_of_person(name)
+    return " " in name and (is_of_firm(name) or is_registered)
 
 
 def _take_apart(whole: str, values: dict[str, Any], **known: Any) -> None:

@@ -28,6 +28,7 @@ _FLAGS = frozenset(
      "off")
 )
 _COUNT = re.compile(r"\d{1,4}")
+_STAFF = re.compile(r"\d[\d ]*(?:sal|salari[eé]e?s?|etp|employ[eé]e?s?|emplois?|collaborateurs?)\.?", re.IGNORECASE)
 _FIRMS = (
     "societe", "social", "entreprise", "structure", "organis", "association", "company", "enseigne", "denomination",
 )  # fmt: skip
@@ -108,6 +109,8 @@ def told_by_cells(values: Sequence[str]) -> str:
         return found
     if _are_civilities(values):
         return "civility"
+    if holds("headcount", values) and sum(1 for value in values if _STAFF.fullmatch(value)) * 3 >= len(values):
+        return "headcount"
     if _mostly(values, shapes.VAT) and all(value.startswith("FR") for value in values):
         return "vat_number"
     return "first_name" if len(set(values)) * 2 > max(len(values), 2) and _are_first_names(values) else ""

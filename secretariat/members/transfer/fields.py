@@ -126,7 +126,8 @@ _SIMPLE = (
            "organization department, position title, job function", Several.FILLED,
            is_written=False),
     _field("short_name", N_("Acronym"), IDENTITY,
-           "sigle, acronyme, nom court, titre court, sigle unite legale, nom d usage court, acronym, short name",
+           "sigle, acronyme, nom court, titre court, sigle unite legale, nom d usage court, abrege, nom abrege,"
+           "acronym, short name",
            form=PartyKind.ORGANISATION),
     _field("legal_form", N_("Legal form"), IDENTITY,
            "forme juridique, nature juridique, statut juridique, forme, categorie juridique unite legale, legal form"),
@@ -231,7 +232,8 @@ _SIMPLE = (
     _field("headcount", N_("Headcount"), MEMBERSHIP,
            "effectif, effectifs, effectif total, nombre de salaries, nb salaries, nbre de salaries, salaries,"
            "nombre d emplois, emplois, nb emplois, nombre d employes, nb employes, nbre d employes, employes,"
-           "effectif salarie, effectif salaries, etp, headcount, employees, number of employees, nombre de postes",
+           "effectif salarie, effectif salaries, etp, headcount, employees, number of employees, nombre de postes,"
+           "taille de l entreprise, taille entreprise, company size",
            read=cells.headcount, shape=shapes.COUNT),
     _field("headcount_on", N_("Headcount counted on"), MEMBERSHIP,
            "effectif au, date de l effectif, date effectif, headcount counted on, headcount on", tense=Tense.PAST,
@@ -257,7 +259,7 @@ _SIMPLE = (
            "admis le, admise le, date d admission, date admission, admitted on", tense=Tense.ORIGIN),
     _field("domains", N_("Domains"), MEMBERSHIP,
            "domaines, domaines de competence, domaines de competences, domaine, competences, domaines d activite,"
-           "tags, etiquettes, mots cles, labels, categories, domains",
+           "secteur d activite, secteurs d activite, tags, etiquettes, mots cles, labels, categories, domains",
            Several.JOINED, read=cells.domains, is_added=True),
     _field("iban", N_("IBAN"), OTHER, "iban, compte bancaire, coordonnees bancaires, bank account, n iban",
            read=check_iban, shape=shapes.IBAN, write=formats.iban),

@@ -48,6 +48,7 @@ _INFLECTED = re.compile(r"[(·.]\s?(?:e|s|es|ne|trice|euse)\s?(?:[)·]s?)?(?=\W|
 _LEVEL = re.compile(r"\.(?=[A-Za-z]{2})")
 _PARTS = re.compile(r"[/()\[\]|,;\n]| - | – | ou | or ")
 _AGAIN = {ADDRESS: "street", REACH: "phone number street"}  # « Adresse : ville », « N° de téléphone portable »
+_SHORTENED = 4  # letters: before a point, fewer are a word cut short, as in « Tél.Prof »
 _LONGEST = 10  # words: what is longer is a question, and its words name no field
 
 NAME = "name"
@@ -73,7 +74,7 @@ def asked(header: str) -> str:
     """What a header says behind its colon, where programs write their own questions, or its point: « Adresse.Pays »."""
     before, _colon, behind = header.partition(":")
     said = behind.strip() or before.strip()
-    return said if " " in said else _LEVEL.split(said)[-1]
+    return said if " " in said or said.find(".") < _SHORTENED else _LEVEL.split(said)[-1]
 
 
 def name_of(header: str) -> str:

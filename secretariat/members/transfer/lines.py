@@ -37,6 +37,7 @@ _NO_DATES = frozenset((
 ))  # fmt: skip
 _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
 _MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »
+_NUMBERED_MONTH = re.compile(r"(0?[1-9]|1[0-2])[/.-]((?:19|20)\d\d)", re.ASCII)
 _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
 _OF_YEARS = 1905  # what a spreadsheet makes of « 2013 » in a column of dates
 _IDEM = ("idem", "Idem", "IDEM", '"', "〃")
@@ -61,6 +62,7 @@ class LineReader:
         self._today = today
         self.told: list[str] = []
         """What there is to know of whole columns."""
+        self._dayless: set[str] = set()
         self._is_caledonian = territory is Territory.CALEDONIE
         self._territory: Literal["metropole", "caledonie"] = territory.value
         self._columns = [self._column(at, key) for at, key in _ordered(table, mapping)]
@@ -268,8 +270,10 @@ class LineReader:
     def _cannot(self, draft: Draft, key: str, cell: str, refusal: Refusal) -> None:
         if day := self._day_of(key, cell):
             draft.values[key] = day
-            field = BY_KEY[key].label
-            draft.tell(_("{field}: {year} alone is read as {day}.", field=field, year=cell, day=short_date(day)))
+            if key not in self._dayless:  # said once: told on each line, it would bury what is doubtful
+                self._dayless.add(key)
+                told = N_("{field}: where the day is missing, “{year}” is read as {day}, and so on.")
+                self.told.append(_(told, field=BY_KEY[key].label, year=cell, day=short_date(day)))
             if not cell.isdecimal():
                 draft.keep(key, cell)
         else:
@@ -282,7 +286,7 @@ class LineReader:
             return None
         if _YEAR.fullmatch(cell):
             return date(int(cell), *field.day)
-        if not (month := _MONTH.fullmatch(cell)):
+        if not (month := _MONTH.fullmatch(cell) or _NUMBERED_MONTH.fullmatch(cell)):
             return None
         year = int(month[2] or 0) or self._today.year - (self._today.year - int(month[3])) % 100
         try:

@@ -48,6 +48,7 @@ from secretariat.members.transfer.judging import (
 from secretariat.members.transfer.owners import Owners
 from secretariat.members.transfer.words import are_computed
 
+_ENDS = frozenset(("end", "expiration", "expiry", "fin", "jusqu", "until"))
 _SHOWN = 12
 _FIRST_NAMES = ("first_name", "contact.1.first_name")
 _KEPT = Claim(KEPT_AS_EXTRA, FIRM)
@@ -302,7 +303,9 @@ def _tell_context(headers: Sequence[str], found: list[Claim | None], columns: Se
             put(at, "ordered_on", 40)
         elif name == "id":
             put(at, "number" if _are_numbers(values) and not is_register and not is_order else "", 60)
-        elif name in ("datedecreation", "datecreation"):  # of the firm, or of its record in some program
+        elif (each := found[at]) and each.key == "joined_on" and _ENDS.intersection(header_words(headers[at])):
+            put(at, KEPT_AS_EXTRA)
+        elif name in ("datedecreation", "datecreation", "creation"):  # of the firm, or of its record in some program
             put(at, KEPT_AS_EXTRA if has_first_name or not present & {"siret", "siren"} else "founded_on")
         elif name == "position" and is_register:
             put(at, KEPT_AS_EXTRA)

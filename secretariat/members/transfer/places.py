@@ -21,8 +21,9 @@ _MARKS = {"B": "BE", "BE": "BE", "CH": "CH", "D": "DE", "DE": "DE", "E": "ES", "
 _NEIGHBOURS = {"bruxelles": "BE", "liege": "BE", "namur": "BE", "geneve": "CH", "lausanne": "CH", "luxembourg": "LU"}
 _IN_COUNTRY = re.compile(r"(.{1,60}?) ?[(,]\s*([^(),]+)\)?")
 _TWO_ADDRESSES = re.compile(
-    r"(.{0,200}?\b(\d{5}) (\D{1,60}?))(?: ?[/;|(] ?| ou | et | - |,? (?=\d))(.*\b\d{5}\b.*?)\)?", re.DOTALL
+    r"(.{0,200}?\b(\d{5}) (\D{1,60}?))(?: ?[/;|(] ?| ou | et | - |,? (?=\d|\w+ ?: ))(.*\b\d{5}\b.*?)\)?", re.DOTALL
 )
+_CALLED = re.compile(r"^[^\W\d][^:\d]{2,20}: ")  # « Siège social : »
 _WHOLE_ADDRESS = re.compile(r"(.*?)[,\s]+(\d{5})\b[,\s]*(\D*)", re.DOTALL)
 
 
@@ -71,7 +72,7 @@ def _first_of_two(draft: Draft, prefix: str) -> None:
     key = f"{prefix}street"
     found = _TWO_ADDRESSES.fullmatch(draft.values.get(key, ""))
     if found and is_among(found[3], communes(found[2])):
-        draft.values[key] = found[1]
+        draft.values[key] = _CALLED.sub("", found[1])
         draft.keep(key, found[4])
         draft.tell(_("Two addresses: the second one is kept in the notes."))
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from operator import itemgetter
@@ -44,8 +44,7 @@ class Groups:
 
     @classmethod
     def of(cls, unit: WriteUnit, lines: Iterable[Mapping[str, Any]]) -> Groups:
-        known = unit.session.query(Category).order_by(Category.position, Category.id)
-        categories = {group_key(row.name): row for row in known}
+        categories = _categories(unit.session)
         colleges = {group_key(row.name): row.id for row in unit.session.query(College)}
         wanted: dict[str, dict[str, str]] = {"category": {}, "college": {}, "parent": {}}
         told = list(lines)
@@ -60,11 +59,28 @@ class Groups:
         for folded, name in wanted["college"].items():
             if folded not in colleges:
                 colleges[folded] = unit.add(College(name=name, position=len(colleges))).id
-        ordinary = [row.id for row in categories.values() if not row.is_honorary]
-        default = next(iter(ordinary), None) or next(iter(ids.values()), None)
+        default = _usual(categories.values()) or next(iter(ids.values()), None)
         if default is None:
             default = unit.add(Category(name=_("Member"), position=0)).id
         return cls(ids, colleges, {}, default)
+
+
+def _categories(session: Session) -> dict[str, Category]:
+    return {group_key(row.name): row for row in session.query(Category).order_by(Category.position, Category.id)}
+
+
+def _usual(categories: Iterable[Category]) -> int | None:
+    """The category of a member whose line names none."""
+    return next((row.id for row in categories if not row.is_honorary), None)
+
+
+def category_finder(session: Session) -> Callable[[str], tuple[int, str]]:
+    """What gives the id and the name of the category that a new member gets from a cell; 0 for one still to be made."""
+    categories = _categories(session)
+    usual = _usual(categories.values())
+    known = {key: (row.id, row.name) for key, row in categories.items()}
+    known[""] = next((each for each in known.values() if each[0] == usual), next(iter(known.values()), (0, "")))
+    return lambda name: known.get(group_key(name), (0, name))
 
 
 def new_categories(session: Session, created: Sequence[Mapping[str, Any]]) -> list[str]:
