@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt
-from PySide6.QtGui import QHideEvent, QPainter, QPaintEvent, QPen, QShowEvent
+from PySide6.QtGui import QHideEvent, QPainter, QPaintEvent, QPen, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QDialog, QPushButton, QWidget
 
 from secretariat.base.i18n import _
@@ -121,6 +121,12 @@ class SheetDialog(QDialog):
                 self._veil = Veil(window)
         elif self._wanted is not None:
             self.resize(self._wanted)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """What it comes to hold may make it larger: it stays in the middle, and on the screen."""
+        super().resizeEvent(event)
+        if self._veil is not None and (window := self.parentWidget()) is not None:
+            self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
 
     def hideEvent(self, event: QHideEvent) -> None:
         super().hideEvent(event)

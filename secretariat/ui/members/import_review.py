@@ -26,7 +26,7 @@ from secretariat.ui.widgets.rows_view import RowsView
 
 ALL = "all"
 _NAMED = 5
-_LOW = 600
+_LOW, _NARROW = 600, 900
 _NOBODY = "nobody"  # the chip of titles and totals
 _KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, figures need the shift key
 _TONES = {
@@ -108,6 +108,8 @@ def _look(line: ImportLine) -> tuple[str, str]:
     if line.status is LineStatus.DOUBTFUL and not line.is_asked:
         chosen = {Choice.CREATE: LineStatus.NEW, Choice.MERGE: LineStatus.CHANGED, Choice.SKIP: LineStatus.UNCHANGED}
         return _TONES[chosen[line.choice]]
+    if line.warnings and line.is_written and not is_left:
+        return "warn", "part"
     return _TONES[LineStatus.UNCHANGED if is_left else line.status]
 
 
@@ -162,7 +164,11 @@ class ReviewStep(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """On a low screen the list comes first: what is said of the whole file then stands beside it."""
         super().resizeEvent(event)
-        place = self._left if self.window().height() >= theme.current().px(_LOW) else self._aside
+        is_low = self.window().height() < theme.current().px(_LOW)
+        self.question.set_brief(is_low)
+        for key in ("line", "detail"):  # the panel beside tells both
+            self.view.layout_of_columns.set_shown(key, self.width() >= theme.current().px(_NARROW))
+        place = self._aside if is_low else self._left
         if place.indexOf(self.notes) < 0:
             is_said = not self.notes.isHidden()
             place.insertWidget(0 if place is self._left else -1, self.notes)
@@ -279,6 +285,12 @@ class DuesQuestion(Panel):
         self.source = label("", "small", wrap=True)
         self.add(row((column(self.text, self.source, spacing=2), 1), *parts))
 
+    def set_brief(self, is_brief: bool) -> None:
+        """On a low screen the question stands alone, and where it was read is in its tooltip."""
+        self.source.setVisible(not is_brief)
+        if (made := self.layout()) is not None:
+            made.setContentsMargins(*(theme.current().px(each) for each in (14, 4 if is_brief else 10) * 2))
+
     def ask(self, question: str, answer: bool | None) -> None:
         """Show the question, or what was answered and the other answer; nothing without a question."""
         self.is_open = answer is None
@@ -286,6 +298,7 @@ class DuesQuestion(Panel):
                 False: _("What the list says was paid stays written on the records.")}  # fmt: skip
         self.text.setText(told[answer].partition("\n")[0])
         self.source.setText(question.partition("\n")[2])
+        self.setToolTip(self.source.text())
         for each, made in self.buttons.items():
             made.setVisible(each is not answer)
             self._caps[each].setVisible(self.is_open)
