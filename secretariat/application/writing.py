@@ -104,7 +104,7 @@ class WritingOut:
 
     def _printed(self, reader: Addressee) -> OutgoingMessage:
         (own,) = self.text.enclosed(reader, {self.text.own})
-        if any(is_pdf(each.content) for each in self.text.files(reader, {*self.enclosures} - {self.text.own})):
+        if any(is_pdf(each.content) for each in self.text.files(reader, self.text.behind(self.enclosures))):
             pages = io.BytesIO()
             self.text.write_pages(pages, (replace(reader, channel=Channel.PAPER),), self.enclosures)
             own = replace(own, content=pages.getvalue())

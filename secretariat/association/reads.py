@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import fields
-from datetime import date
+from datetime import date, datetime
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -18,6 +18,7 @@ from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.store.attachments import attachment, content_of
+from secretariat.store.journal import journal_change, journal_entry
 from secretariat.store.statements import Query, built_once
 
 _TIME_ZONE = select(Association.time_zone)
@@ -98,6 +99,16 @@ def stationery(session: Session, on: date, actor: str) -> Stationery:
 def wording(session: Session, name: str) -> str:
     """The text of a letter: the association's own, otherwise the bundled one."""
     return session.scalar(select(Wording.body).where(Wording.name == name)) or delivered_wording(name)
+
+
+def wording_changed(session: Session, name: str) -> tuple[str, datetime] | None:
+    """Who last changed the text of a letter, and when; nothing for one that is as it was delivered."""
+    entry, change = journal_entry.c, journal_change.c
+    row = select(Wording.id).where(Wording.name == name).scalar_subquery()
+    query = select(entry.actor, entry.at).join(journal_change, change.entry_id == entry.id)
+    query = query.where(change.table_name == Wording.__tablename__, change.first_id == row)
+    found = session.execute(query.order_by(entry.id.desc()).limit(1)).first()
+    return (found.actor, found.at) if found else None
 
 
 def changed_wordings(session: Session) -> frozenset[str]:

@@ -48,6 +48,7 @@ class AssociationService(Actions):
     signatories = reading(reads.signatories)
     wording = reading(reads.wording)
     subject = reading(reads.subject)
+    wording_changed = reading(reads.wording_changed)
     changed_wordings = reading(reads.changed_wordings)
 
     def __init__(self, store: Store, *, has_amounts: Callable[[Session], bool] = lambda _session: False) -> None:

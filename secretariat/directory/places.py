@@ -241,6 +241,13 @@ class Acknowledging(Writing):
 
 
 @dataclass(frozen=True)
+class Invoicing(Writing):
+    """Invoices or credit notes that were issued."""
+
+    invoice_ids: tuple[int, ...]
+
+
+@dataclass(frozen=True)
 class Certifying(Writing):
     """What says that the dues of a year are paid; without any members named, of all who paid them."""
 

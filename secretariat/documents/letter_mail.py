@@ -98,9 +98,15 @@ def _text_points(part: Points) -> Iterator[str]:
 
 
 def _text_table(part: Table) -> str:
-    """Columns under their titles; where they are too wide, one line for each cell."""
+    """Columns under their titles, a long first one on several lines; where they are too wide, a line for each cell."""
     rows = [part.titles, *part.rows, *((part.total,) if part.total else ())]
     widths = [max(len(row[rank]) for row in rows) for rank in range(len(part.titles))]
+    if widths[0] > (room := _WIDE - sum(widths[1:]) - 2 * len(widths)) > _WIDE // 2:
+        widths[0], wrap, nothing = room, TextWrapper(room).wrap, ("",) * (len(widths) - 1)
+        cut = [(wrap(row[0]) or [""], row[1:]) for row in rows]
+        rows = [
+            (line, *(rest if at == len(lines) else nothing)) for lines, rest in cut for at, line in enumerate(lines, 1)
+        ]
     if sum(widths) + 2 * len(widths) > _TOO_WIDE:
         return "\n\n".join(
             "\n".join(_named(title, cell) for title, cell in zip(part.titles, row, strict=True) if cell)

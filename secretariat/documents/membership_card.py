@@ -100,6 +100,21 @@ def write_cards(
         return paper.page_count
 
 
+def write_card(target: Target, issuer: CardIssuer, card: MembershipCard) -> None:
+    """One card alone on a page, for who prints it himself or shows it on his telephone. Raises ``CannotWrite``."""
+    form = sheet_of("C32011")
+    x, y = (PAGE_WIDTH - form.width) / 2, 30.0
+    with new_paper(target, title=_("Membership card"), author=issuer.name) as paper:
+        ink = paper.ink()
+        ink.box(x, y, form.width, form.height, radius=3.18, stroke=MARK, weight=0.4)
+        _CardArtist(paper, issuer, form).card(ink, card, x, y)
+        said = _("Cut it out, or show it on your telephone at the door.")
+        ink.tag(PARAGRAPH)
+        left = (PAGE_WIDTH - width(said, Face.REGULAR, 9.0) / MM) / 2
+        ink.text(left, y + form.height + 9.0, said, size=9.0, fill=INK_SOFT)
+        paper.page(ink)
+
+
 def draw_outlines(ink: Ink, sheet: Sheet, offset_mm: tuple[float, float]) -> None:
     """Draw the edge of every cell."""
     for n in range(1, sheet.cell_count + 1):

@@ -12,6 +12,7 @@ from secretariat.base.fields import FieldCheck
 from secretariat.base.i18n import N_
 from secretariat.dues.rules import LineKind, PaymentMethod, Prorata
 from secretariat.dues.rules.instalments import Part
+from secretariat.dues.rules.invoices import Taxation
 from secretariat.dues.rules.scales import ScaleLineRow, bracket_faults
 
 _REASON_WANTED = N_("Say why in a few words: the reason is kept in the history.")
@@ -253,7 +254,33 @@ class MarkCallsSent:
     sent_on: date
 
 
-def _check_reason(request: CancelPayment | CancelDue) -> None:
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IssueInvoices:
+    """Give each of these dues its invoice; ``order_reference`` is what the member wants to read on it."""
+
+    due_ids: tuple[int, ...]
+    taxation: Taxation
+    order_reference: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldCheck(self)
+        check.squeeze("order_reference")
+        check.word("taxation", Taxation)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CreditInvoice:
+    """Cancel an invoice by a credit note, with its reason."""
+
+    id: int
+    reason: str
+
+    def __post_init__(self) -> None:
+        _check_reason(self)
+
+
+def _check_reason(request: CancelPayment | CancelDue | CreditInvoice) -> None:
     check = FieldCheck(request)
     check.squeeze("reason")
     check.require("reason", _REASON_WANTED)

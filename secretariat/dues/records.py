@@ -1,14 +1,16 @@
-"""The tables of dues: the scale, campaigns, dues and payments."""
+"""The tables of dues: the scale, campaigns, dues, invoices and payments."""
 
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.dues.rules import LineKind, PaymentMethod, Prorata
+from secretariat.dues.rules.invoices import Taxation
 from secretariat.store.base import Record
-from secretariat.store.types import Cents, Word
+from secretariat.store.types import Cents, Json, Word
 
 
 class Scale(Record):
@@ -101,6 +103,31 @@ class Instalment(Record):
     amount: Mapped[Decimal] = mapped_column(Cents)
     agreed_on: Mapped[date]
     ended_on: Mapped[date | None] = mapped_column(default=None)
+
+
+class Invoice(Record):
+    """The invoice of a due, or the credit note that ``cancels`` one: never changed, never erased.
+
+    ``particulars`` are the names, addresses, numbers and lines that it bears, and ``paid`` what was received, all as
+    they were on its day.
+    """
+
+    __tablename__ = "invoice"
+    __extra__ = (UniqueConstraint("number"), UniqueConstraint("cancels_id"))
+
+    number: Mapped[str]
+    due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    cancels_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), default=None)
+    issued_on: Mapped[date]
+    due_on: Mapped[date]
+    taxation: Mapped[Taxation] = mapped_column(Word(Taxation))
+    net: Mapped[Decimal] = mapped_column(Cents)
+    tax: Mapped[Decimal] = mapped_column(Cents)
+    paid: Mapped[Decimal] = mapped_column(Cents)
+    order_reference: Mapped[str] = mapped_column(default="")
+    reason: Mapped[str] = mapped_column(default="")
+    particulars: Mapped[dict[str, Any]] = mapped_column(Json)
 
 
 class Payment(Record):

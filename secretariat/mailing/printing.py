@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import chain
 from typing import Any, ClassVar, Self
 
 from secretariat.association.printing import letterhead
@@ -83,7 +84,12 @@ class Correspondence(ABC):
 
     def files(self, addressee: Addressee, keys: Collection[str]) -> tuple[File, ...]:
         """All that goes with his e-mail: what is enclosed, then the files joined on the desk, whose keys are names."""
-        return (*self.enclosed(addressee, keys), *(each for each in self.joined if each.name in keys))
+        made = (each.make(addressee.party_id) for each in self.enclosures if each.make and each.key in keys)
+        return (*self.enclosed(addressee, keys), *chain(*made), *(each for each in self.joined if each.name in keys))
+
+    def behind(self, keys: Collection[str]) -> set[str]:
+        """Of these keys, those of what is printed behind a letter."""
+        return set(keys) - {self.own, *(each.key for each in self.enclosures if each.make)}
 
     def make_ahead(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Make the papers of some hundreds of readers together, who are asked for next: that is many times faster."""
@@ -199,7 +205,7 @@ class WrittenLetters(Correspondence):
     ) -> None:
         from secretariat.documents.merging import is_pdf, written_with
 
-        behind = set(keys) - {LETTER}
+        behind = self.behind(keys)
         written_with(
             target,
             lambda file, pages_of: self._write(file, addressees, progress, pages_of),

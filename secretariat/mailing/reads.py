@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
+from hashlib import sha256
 from typing import Any
 
 from sqlalchemy import ColumnElement, Select, bindparam, distinct, exists, func, select
@@ -196,3 +197,10 @@ def content(session: Session, message: Message) -> OutgoingMessage:
         files=files,
         also_for=(),
     )
+
+
+def own_paper(session: Session, message_id: int) -> File | None:
+    """The paper that was made for the reader of a message, if a copy of it was kept."""
+    message = session.get_one(Message, message_id)
+    files = content(session, message).files
+    return next((each for each in files if sha256(each.content).hexdigest() == message.digest), None)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 
@@ -58,13 +58,18 @@ def addressee(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Enclosure:
-    """A file that may go with the text: made in each reader's name, or the same for all."""
+    """A file that may go with the text: made in each reader's name, or the same for all, unless ``detail`` says more.
+
+    One that the text does not make itself has ``make``, which gives the files of a party; it goes with e-mails only.
+    """
 
     key: str
     label: str
     is_own: bool = True
     is_on: bool = True
     is_printed: bool = True  # behind the letters on paper too
+    detail: str = ""
+    make: Callable[[int], tuple[File, ...]] | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

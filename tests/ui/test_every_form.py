@@ -102,6 +102,13 @@ def in_scales(window: MainWindow) -> None:
     page.scale.new_record()
 
 
+def an_invoice(window: MainWindow) -> None:
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    menu = page.campaign.row_menu((page.campaign.list.table.current_row(),))
+    next(each for each in menu.actions() if each.text() == "Émettre la facture…").trigger()
+
+
 def admission(window: MainWindow) -> None:
     page = members(window)
     dialog = AdmissionDialog(page, [row for row in page.view.shown_rows() if row.state == "candidate"]).begin()
@@ -215,6 +222,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("dues/payment.py", lambda window: window.new_record()),
         ("dues/side.py", lambda window: window.current_page().edit_record()),
     ],
+    "dues, invoice": [("dues/invoices.py", an_invoice)],
     "dues, call": [("dues/calling.py", lambda window: window.go_to(DuesCall()))],
     "dues, scale": [("dues/scale.py", in_scales)],
     "events": [("events/editor.py", lambda window: window.new_record())],

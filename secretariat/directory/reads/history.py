@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.base.formats import NOTHING, short_date
 from secretariat.base.i18n import N_, _
 from secretariat.directory.rows import HistoryLine
-from secretariat.dues.records import Due, Payment
+from secretariat.dues.records import Due, Invoice, Payment
 from secretariat.members.records import (
     CompetenceDomain,
     Consent,
@@ -52,6 +52,7 @@ def history_of(session: Session, party_id: int) -> tuple[HistoryLine, ...]:
         (Consent, Consent.party_id),
         (Contact, Contact.organisation_id),
         (Due, Due.party_id),
+        (Invoice, Invoice.party_id),
         (Payment, Payment.party_id),
     )
     for kind, owner in owned:

@@ -29,7 +29,7 @@ class MemberLettersService(WritingActions):
             chosen = next((each for each in kinds if each.name == kind), LETTER)
             found = readers(session, on, (Role.COMMUNICATION, *LETTERS_TO), party_ids)
             kept = {}
-            frame = self._frame(unit, chosen, found.values(), is_paper=chosen == CERTIFICATE)
+            frame = self._frame(unit, chosen, found.values(), is_paper=chosen == CERTIFICATE, with_card=True)
             if chosen == DATA_ANSWER:
                 frame["enclosures"] = (Enclosure(key=DATA, label=_("Data that is kept")),)
                 kept = {each: (sheets.member_sheet(session, each, on), to_party(session, each, on)) for each in found}

@@ -1,8 +1,9 @@
-"""The texts about dues: calls, reminders, the formal notice, receipts and certificates, with what they may say."""
+"""The texts about dues: calls, reminders, the formal notice, receipts, invoices, with what they may say."""
 
 from __future__ import annotations
 
 from secretariat.base.i18n import N_
+from secretariat.dues.rules.invoices import CREDIT_NOTE, INVOICE
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER
 from secretariat.mailing.phrases.fields import with_common
 from secretariat.mailing.phrases.wordings import MergeField, Origin, Place, WordingKind
@@ -39,6 +40,8 @@ TABLE = Place(mark="[cotisations]", label=N_("Dues owed"), origin=N_("one line a
 SETTLING = Place(mark="[règlement]", label=N_("How to pay"), origin=N_("taken from the settings of the association"))
 COUPON = Place(mark="[coupon]", label=N_("Coupon for the headcount"), origin=N_("where the dues depend on it"))
 PAYMENTS = Place(mark="[paiements]", label=N_("Payments received"), origin=N_("one line a payment, and the total"))
+PARTIES = Place(mark="[émetteur et client]", label=N_("Who invoices whom"), origin=N_("as on the day of the invoice"))
+INVOICED = Place(mark="[détail de la facture]", label=N_("What is invoiced"), origin=N_("as on the day of the invoice"))
 
 DUES_CALL = WordingKind(
     name=CALL,
@@ -112,4 +115,26 @@ CERTIFICATE = WordingKind(
         "paid": MergeField(label=N_("Day and means of payment"), is_personal=True),
     }, Origin.DUES),
 )  # fmt: skip
-WORDINGS = (DUES_CALL, DUES_REMINDER, FORMAL_NOTICE, RECEIPT, CERTIFICATE)
+_INVOICE = {
+    "invoice": MergeField(label=N_("Number of the invoice or credit note"), is_personal=True),
+    "invoice_total": MergeField(label=N_("Total with tax"), is_personal=True),
+}
+DUES_INVOICE = WordingKind(
+    name=INVOICE,
+    label=N_("Invoice"),
+    fields=with_common(_INVOICE | {name: _OWED[name] for name in ("received", "owed", "due_on")} | {
+        "in_euros": MergeField(if_so=N_("the dues are in euros"), if_not=N_("the dues are not in euros")),
+    }, Origin.DUES),
+    places=(PARTIES, INVOICED, SETTLING),
+)  # fmt: skip
+DUES_CREDIT_NOTE = WordingKind(
+    name=CREDIT_NOTE,
+    label=N_("Credit note"),
+    fields=with_common(_INVOICE | {
+        "cancelled_invoice": MergeField(label=N_("Invoice that is cancelled"), is_personal=True),
+        "credit_reason": MergeField(label=N_("Reason of the credit note"), is_personal=True),
+    }, Origin.DUES),
+    places=(PARTIES, INVOICED),
+    must_say=(("cancelled_invoice",),),
+)  # fmt: skip
+WORDINGS = (DUES_CALL, DUES_REMINDER, FORMAL_NOTICE, RECEIPT, CERTIFICATE, DUES_INVOICE, DUES_CREDIT_NOTE)

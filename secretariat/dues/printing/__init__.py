@@ -77,10 +77,9 @@ def payments_table(payments: Sequence[PaymentRow], currency: str) -> Table:
     )
 
 
-def settling(association: AssociationSheet, debtor: Debtor) -> Settling:
+def settling(association: AssociationSheet, owed: Decimal, reference: str) -> Settling:
     """How to pay what a member owes: by transfer, with the code that fills it in where it is in euros, or by cheque."""
-    reference = _reference(debtor.dues)
-    amount = money(debtor.owed, association.currency)
+    amount = money(owed, association.currency)
     holder = association.account_holder or association.name
     transfer = (
         ((_("Transfer to"), holder), (_("IBAN"), iban(association.iban)), (_("BIC"), association.bic))
@@ -97,11 +96,11 @@ def settling(association: AssociationSheet, debtor: Debtor) -> Settling:
     return Settling(
         title=_("How to pay"),
         lines=tuple(line for line in lines if line[1]),
-        code=transfer_code(holder=holder, iban=association.iban, amount=debtor.owed, text=reference) if is_euro else "",
+        code=transfer_code(holder=holder, iban=association.iban, amount=owed, text=reference) if is_euro else "",
     )
 
 
-def _reference(dues: Sequence[DueRow]) -> str:
+def reference_of(dues: Sequence[DueRow]) -> str:
     """The references of all dues, as many as a bank transmits."""
     said = ""
     for due in dues:

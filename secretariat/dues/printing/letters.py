@@ -13,7 +13,7 @@ from secretariat.base.i18n import _, ngettext
 from secretariat.documents.letter_parts import Part
 from secretariat.dues.phrases import dues_named, dues_title, earlier_named, period_text, reminders_named
 from secretariat.dues.phrases.wordings import COUPON, SETTLING, TABLE
-from secretariat.dues.printing import dues_table, headcount_coupon, settling
+from secretariat.dues.printing import dues_table, headcount_coupon, reference_of, settling
 from secretariat.dues.rows import Debtor, DueRow
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import PATIENCE, Level, next_level, reminders_of
@@ -36,7 +36,9 @@ class DebtLetters(WrittenLetters):
         debtor = self.debtors[addressee.party_id]
         if place == TABLE:
             return dues_table(debtor.dues, self.stationery.association.currency)
-        return settling(self.stationery.association, debtor) if place == SETTLING else None
+        if place == SETTLING:
+            return settling(self.stationery.association, debtor.owed, reference_of(debtor.dues))
+        return None
 
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         debtor = self.debtors[addressee.party_id]

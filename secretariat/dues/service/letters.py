@@ -15,10 +15,19 @@ from secretariat.base.errors import NotFound
 from secretariat.base.formats import date_text, money
 from secretariat.base.i18n import N_, Reason, _
 from secretariat.dues import reads
-from secretariat.dues.phrases.wordings import CERTIFICATE, DUES_CALL, DUES_REMINDER, FORMAL_NOTICE, RECEIPT
+from secretariat.dues.phrases.wordings import (
+    CERTIFICATE,
+    DUES_CALL,
+    DUES_CREDIT_NOTE,
+    DUES_INVOICE,
+    DUES_REMINDER,
+    FORMAL_NOTICE,
+    RECEIPT,
+)
+from secretariat.dues.printing.invoices import InvoiceLetters
 from secretariat.dues.printing.letters import CallLetters, NoticeLetters, ReminderLetters
 from secretariat.dues.printing.receipts import CertificateLetters, ReceiptLetters
-from secretariat.dues.reads.debtors import acknowledged, debtors, payers, reminders_stamp
+from secretariat.dues.reads.debtors import acknowledged, asked_by, debtors, payers, reminders_stamp
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Campaign, Due, Payment
@@ -29,7 +38,9 @@ from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.mailing.reads import already
 from secretariat.mailing.rows import Addressee, MessageRow, addressee
 from secretariat.mailing.rules import NEVER_ARRIVED
+from secretariat.mailing.service.annexes import sent_before
 from secretariat.mailing.service.written import WritingActions
+from secretariat.members.reads.readers import DUES_TO, readers
 from secretariat.store.statements import record_with
 from secretariat.store.store import Store
 from secretariat.store.units import ReadUnit
@@ -64,7 +75,7 @@ class DuesLettersService(WritingActions):
 
             had = already(session, DUES_CALL.name, Campaign.__tablename__, campaign.id, on)
             return CallLetters(
-                **self._frame(unit, DUES_CALL, [each.reader for each in found]),
+                **self._frame(unit, DUES_CALL, [each.reader for each in found], with_bank=True),
                 title=_("Call for {year} dues", year=campaign.label or str(year)),
                 about_table=Campaign.__tablename__,
                 about_id=campaign.id,
@@ -102,7 +113,7 @@ class DuesLettersService(WritingActions):
             found = payers(unit.session, self._today(unit), payment_ids)
             had = {} if again else acknowledged(unit.session, RECEIPT.name, found)
             return ReceiptLetters(
-                **self._frame(unit, RECEIPT, [each.reader for each in found]),
+                **self._frame(unit, RECEIPT, [each.reader for each in found], with_card=True),
                 title=_("Receipts of payments"),
                 about_table=Payment.__tablename__,
                 about_id=next(iter(payment_ids)) if len(payment_ids) == 1 else None,
@@ -123,7 +134,7 @@ class DuesLettersService(WritingActions):
             found = payers(unit.session, self._today(unit), set(unit.session.scalars(query)), are_debtors=True)
             had = {} if again else acknowledged(unit.session, CERTIFICATE.name, found, campaign_id)
             return CertificateLetters(
-                **self._frame(unit, CERTIFICATE, [each.reader for each in found]),
+                **self._frame(unit, CERTIFICATE, [each.reader for each in found], with_card=True),
                 title=_("Certificates of membership and payment"),
                 about_table=Campaign.__tablename__,
                 about_id=campaign_id,
@@ -132,6 +143,27 @@ class DuesLettersService(WritingActions):
                     addressee(each.reader, aside=_not_paid(each, year) or _had(each, had)) for each in found
                 ),
                 year=year,
+            )
+
+    def invoices(self, invoice_ids: Collection[int]) -> InvoiceLetters:
+        """These invoices, or these credit notes; of one member the latest. Raises ``NotFound``."""
+        with self._store.read() as unit:
+            session = unit.session
+            if not (rows := reads.invoice_rows(session, invoice_ids)):
+                raise NotFound(N_("This record no longer exists: it was deleted elsewhere."))
+            last = rows[-1]
+            kind = DUES_CREDIT_NOTE if last.cancels else DUES_INVOICE
+            found = {row.party_id: row for row in rows if bool(row.cancels) == bool(last.cancels)}
+            people = sorted(readers(session, self._today(unit), DUES_TO, found).values(), key=lambda one: one.sort_key)
+            currency = currency_of(session)
+            return InvoiceLetters(
+                **self._frame(unit, kind, people, with_bank=not last.cancels),
+                title=f"{_(kind.label)} {last.number}" if len(found) == 1 else _("Invoices"),
+                about_table=Campaign.__tablename__,
+                about_id=unit.get(Due, last.due_id).campaign_id,
+                detail_title=_("Total"),
+                invoices=found,
+                addressees=tuple(addressee(each, money(found[each.party_id].total, currency)) for each in people),
             )
 
     def _late(self, unit: ReadUnit, kind: WordingKind, party_ids: Collection[int]) -> dict[str, Any]:
@@ -157,8 +189,9 @@ class DuesLettersService(WritingActions):
                 left_on=debtor.left_on,
             )
 
+        before = () if is_notice else sent_before(self._store, _("Call or invoice"), asked_by(session, found))
         return {
-            **self._frame(unit, kind, [each.reader for each in found]),
+            **self._frame(unit, kind, [each.reader for each in found], with_bank=not is_notice, annexes=before),
             "stamp": reminders_stamp(session),
             "subtitle": _("Every year, until {date}", date=date_text(on)),
             "detail_title": _("Owes"),

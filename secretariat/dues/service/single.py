@@ -19,6 +19,7 @@ from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Due, DueLine, Instalment
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import LineKind, StandingResult, vat_on
+from secretariat.dues.service.invoices import refuse_invoiced
 from secretariat.store.units import WriteUnit
 
 
@@ -130,8 +131,7 @@ class DueActions(Actions):
                     reference=due.reference,
                 )
             unit.label(N_("Due {reference} cancelled"), reference=due.reference)
-            due.cancelled_on = self._today(unit)
-            due.reason = command.reason
+            _cancel(unit, due, self._today(unit), command.reason)
 
     def follow_due(self, command: FollowDue) -> None:
         """Note a dispute or a promise on a due."""
@@ -149,8 +149,12 @@ def cancel_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> None:
         if 0 < paid < called:
             _add_line(unit, due, LineKind.REDUCTION, paid - called, reason, on)
         elif paid < called:
-            due.cancelled_on = on
-            due.reason = reason
+            _cancel(unit, due, on, reason)
+
+
+def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
+    refuse_invoiced(unit, due)
+    due.cancelled_on, due.reason = on, reason
 
 
 def _of(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
@@ -171,5 +175,6 @@ def _refuse_below(due: Due, amount: Decimal, paid: Decimal, currency: Currency) 
 
 def _add_line(unit: WriteUnit, due: Due, kind: LineKind, amount: Decimal, reason: str, on: date) -> None:
     """Raise or lower a due from a day on: what was owed before stays as it was."""
+    refuse_invoiced(unit, due)
     unit.add(DueLine(due_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on))
     unit.touch(due)

@@ -46,18 +46,21 @@ BY_ITSELF = frozenset({MessageState.WAITING, MessageState.LATER})
 STILL_HERE = BY_ITSELF | BY_A_PERSON
 """Nobody was sent it, as far as is known."""
 
-ABOUT_MONEY = frozenset({"dues_call", "reminder", "formal_notice", "receipt", "payment_certificate"})
+ABOUT_MONEY = frozenset({
+    "dues_call", "reminder", "formal_notice", "receipt", "payment_certificate", "invoice", "credit_note",
+})  # fmt: skip
 """The kinds of mailing that go to whoever settles the invoices."""
 
 
 class Moot(Labelled):
-    """Why something that was written does not leave any more: it would say what is no longer so."""
+    """Why something that was written does not leave any more: it says what is no longer so, or no longer meant."""
 
     OWED = "owed", N_("Not sent: what is owed has changed since")
     PAYMENT = "payment", N_("Not sent: a payment was cancelled since")
     CONSENT = "consent", N_("Not sent: no longer wants the letter")
     MEETING = "meeting", N_("Not sent: the meeting has changed since, or is off")
     EVENT = "event", N_("Not sent: the event has changed since, or is off")
+    GIVEN_UP = "given_up", N_("Not sent: the rest of the mailing was given up")
 
 
 class Trouble(Labelled):

@@ -12,7 +12,7 @@ from sqlalchemy import bindparam, select
 
 from secretariat.association import reads as association_reads
 from secretariat.association.actions import reading
-from secretariat.association.rules import MeetingKind
+from secretariat.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.base.errors import Refusal, StaleRecord
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_, _
@@ -21,6 +21,7 @@ from secretariat.mailing.reads import already
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import File, addressee, had_already
 from secretariat.mailing.rules import MessageState, Moot
+from secretariat.mailing.service.annexes import membership_card
 from secretariat.mailing.service.written import WritingActions
 from secretariat.meetings import reads
 from secretariat.meetings.phrases import gaps_text
@@ -72,7 +73,7 @@ class ConvocationActions(MeetingsPart, WritingActions):
     register = reading(issued_rows)
 
     def recipient_count(self, meeting_id: int) -> int:
-        """How many a meeting convenes: every member, or who sits in the body."""
+        """How many a meeting has still to convene: members, or who sits in the body, whose convocation has not left."""
         with self._store.read() as unit:
             return recipient_count(unit.session, unit.get(Meeting, meeting_id))
 
@@ -128,8 +129,11 @@ class ConvocationActions(MeetingsPart, WritingActions):
                 for each in draft.meeting.documents
                 if each.digest
             }  # fmt: skip
-        return convocation_letters(draft, subject, documents, is_erratum=is_erratum, now=self._store.clock.now())
-
+        made = convocation_letters(draft, subject, documents, is_erratum=is_erratum, now=self._store.clock.now())
+        if draft.meeting.kind not in ASSEMBLIES:
+            return made
+        card = membership_card(self._store, draft.association, draft.meeting.held_on)
+        return replace(made, enclosures=(*made.enclosures, card))
 
     def _cancellation_letters(self, unit: ReadUnit, meeting: Meeting) -> CancellationLetters:
         from secretariat.meetings.printing.cancelling import CancellationLetters

@@ -7,20 +7,15 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from sqlalchemy import select
-from sqlalchemy.orm import Session
-
 from secretariat.association import reads as association_reads
 from secretariat.association.actions import Actions
 from secretariat.association.rows import AssociationSheet
-from secretariat.association.rules import Period, YearKind, membership_period
+from secretariat.association.rules import YearKind
 from secretariat.base.progress import Progress
 from secretariat.documents.membership_card import write_cards
 from secretariat.members.printing import card_document, card_issuer
-from secretariat.members.reads.cards import card_contacts
-from secretariat.members.records import Category, College, Membership, Party
-from secretariat.members.rows import CardRow, CardsDraft
-from secretariat.members.rules import State
+from secretariat.members.reads.cards import cards_draft
+from secretariat.members.rows import CardsDraft
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,12 +44,7 @@ class CardsService(Actions):
             association = association_reads.association_sheet(unit.session)
             today = self._store.clock.today(association.time_zone)
             day = today if year is None else _day_in(association, year)
-            return CardsDraft(
-                association=association,
-                logo=association_reads.logo(unit.session),
-                year_label=membership_period(association.year_kind, association.year_start_month, day).label,
-                cards=_cards(unit.session, association, day, party_ids, with_contacts),
-            )
+            return cards_draft(unit.session, day, party_ids, with_contacts=with_contacts)
 
     def print_cards(
         self,
@@ -83,47 +73,3 @@ class CardsService(Actions):
 def _day_in(association: AssociationSheet, year: int) -> date:
     month = association.year_start_month if association.year_kind is YearKind.FIXED else 1
     return date(year, month, 1)
-
-
-def _cards(
-    session: Session,
-    association: AssociationSheet,
-    day: date,
-    party_ids: Collection[int] | None,
-    with_contacts: bool,
-) -> tuple[CardRow, ...]:
-    query = (
-        select(Membership, Party.name, Category.name, College.name)
-        .join(Party, Party.id == Membership.party_id)
-        .join(Category, Category.id == Membership.category_id)
-        .outerjoin(College, College.id == Membership.college_id)
-        .where(Membership.state == State.ACTIVE)
-        .order_by(Party.sort_key, Membership.number, Membership.id)
-    )
-    people = card_contacts(session)
-    rows: list[CardRow] = []
-    for membership, name, category, college in session.execute(query):
-        if party_ids is not None and membership.party_id not in party_ids:
-            continue
-        contacts = people.get(membership.party_id, [])
-        period: Period = membership_period(
-            association.year_kind, association.year_start_month, day, membership.joined_on
-        )
-        holders = [(each.number(membership.number), each.name) for each in contacts]
-        if not with_contacts or not holders:
-            representative = next((each.name for each in contacts if each.is_representative), "")
-            holders = [(membership.number, representative)]
-        rows += [
-            CardRow(
-                party_id=membership.party_id,
-                number=number,
-                name=name,
-                holder=holder,
-                category=category,
-                college=college or "",
-                year_label=period.label,
-                valid_until=period.ends_on,
-            )
-            for number, holder in holders
-        ]
-    return tuple(rows)

@@ -13,9 +13,10 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.directory.places import Members, OneMember, Reminding
-from secretariat.dues.commands import RecordPayment
+from secretariat.directory.places import Invoicing, Members, OneMember, Reminding
+from secretariat.dues.commands import AdjustDue, CancelDue, CreditInvoice, FollowDue, IssueInvoices, RecordPayment
 from secretariat.dues.rows import CampaignSheet, DueRow, PaymentDraft
+from secretariat.dues.rows.invoices import InvoiceBook
 from secretariat.dues.rules import Standing
 from secretariat.dues.service.payments import PAID, SamePayment
 from secretariat.store.changes import Changes
@@ -25,6 +26,7 @@ from secretariat.ui.dues.campaign_tasks import campaign_tasks, is_promised
 from secretariat.ui.dues.campaign_year import YearActions
 from secretariat.ui.dues.card import CampaignCard
 from secretariat.ui.dues.columns import Setting, due_columns, totals
+from secretariat.ui.dues.invoices import invoice_offers
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.payment import WIDTH, PaymentPanel
 from secretariat.ui.dues.side import ListWithSide, SideForm, adjust_form, cancel_due_form, follow_form
@@ -77,6 +79,8 @@ class CampaignView(QWidget):
         self.live = Live(self, context)
         self.live.shorter = self._after_payment
         self._payers = Live(self, context, lambda app: app.dues.payers(), self.payment.payer.set_payers)
+        self._invoices: InvoiceBook | None = None
+        self._book = Live(self, context, lambda app: app.dues.invoices(), partial(setattr, self, "_invoices"))
         self._build()
         self._connect()
         self._ask(None)
@@ -319,6 +323,8 @@ class CampaignView(QWidget):
             if row.standing is Standing.LATE:
                 late = tuple({each.party_id: None for each in rows if each.standing is Standing.LATE})
                 offers.insert(-1, (pgettext("dues", "Remind"), lambda: self._context.go_to(Reminding(late))))
+        if self._invoices is not None:
+            offers[-1:-1] = invoice_offers(rows, self._invoices, self._context, self._open)
         for text, call in offers:
             menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         return menu
@@ -362,8 +368,15 @@ class CampaignView(QWidget):
         if form is None:
             return
         dues = self._app.dues
-        works: dict[str, Callable[[Any], None]] = {
-            "AdjustDue": dues.adjust_due, "CancelDue": dues.cancel_due, "FollowDue": dues.follow_due,
+        works: dict[type, Callable[[Any], tuple[int, ...] | None]] = {
+            AdjustDue: dues.adjust_due, CancelDue: dues.cancel_due, FollowDue: dues.follow_due,
+            IssueInvoices: dues.issue_invoices, CreditInvoice: lambda asked: (dues.credit_invoice(asked),),
         }
-        send(self._context, form.form, command, works[type(command).__name__],
-             on_done=lambda _none: form.give_up(), on_refused=form.show_refusal, owner=form)
+
+        def done(invoice_ids: tuple[int, ...] | None) -> None:
+            form.give_up()
+            if invoice_ids:
+                self._context.go_to(Invoicing(invoice_ids))
+
+        send(self._context, form.form, command, works[type(command)], on_done=done, on_refused=form.show_refusal,
+             owner=form)

@@ -172,7 +172,7 @@ class WritingPage(LettersPage):
                 self.choices.join(Path(path))
         else:
             text = replace(text, joined=before.joined)
-        self.text = text = self.rewriting.join(text)
+        self.text = text = self.rewriting.join(text, found.changed)
         self.readers.show(found.readers)
         if before is None and (meant := only(self.place)):
             self.readers.choose([each for each in self.readers.all.values() if each.id not in meant], False)
@@ -282,11 +282,14 @@ class WritingPage(LettersPage):
         printed = [] if self.list.chips.current() == "email" else list(filter(self.readers.on_paper, readers))
         return printed or readers
 
-    def say_nobody(self, reader: Reader | None) -> None:
-        left_out = self.readers.left_out(reader) if reader is not None and self._is_alone() else None
+    def say_nobody(self, _reader: Reader | None) -> None:
+        everybody = list(self.readers.all.values())
+        left_out = self.readers.left_out(everybody[0]) if len(everybody) == 1 else None
         if not self.readers.all:
             find = button(_("Add"), icon="plus", on=self.list.find_by_name)
-            self.message.say_nobody(_("Nobody is chosen"), _("Find by name whom you write to."), find)
+            everyone = button(_("All active members"), icon="people", on=self.choices.add_everybody)
+            said = _("Find by name whom you write to. For a group: tick it among the members, then “Write”.")
+            self.message.say_nobody(_("Nobody is chosen"), said, find, *([everyone] if may_add(self.place) else []))
         elif left_out is None:
             self.message.say_nobody(_("Nobody is chosen"), _("Tick at least one person in the list."))
         else:

@@ -14,6 +14,7 @@ from secretariat.base.i18n import _
 from secretariat.directory.places import WritingToGuests, WritingToMembers
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rows import File
+from secretariat.members.rules import State
 from secretariat.ui.act import act
 from secretariat.ui.mailing.desk_compose import enclosures, read_file
 from secretariat.ui.mailing.desk_drafts import has_words
@@ -77,6 +78,18 @@ class Choices(QObject):
             desk.reading.when_shown(lambda: desk.list.read(party_id))
         else:
             desk.context.notify(_("This text is not for this member."), kind="refused")
+
+    def add_everybody(self) -> None:
+        """Write to all active members."""
+        desk, app = self._desk, self._desk.context.opened
+
+        def add(party_ids: tuple[int, ...]) -> None:
+            desk.added = party_ids
+            desk.list.show_all()
+            desk.ask()
+
+        act(desk.context, lambda _progress: tuple(row.id for row in app.directory.rows() if row.state is State.ACTIVE),
+            on_done=add, owner=desk)  # fmt: skip
 
     def _join(self) -> None:
         """Let a file go with every message."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import datetime
 
 from secretariat.application import Application
 from secretariat.association.rows import AssociationSheet
@@ -15,6 +16,7 @@ from secretariat.directory.places import (
     DuesOf,
     GivingNotice,
     Identity,
+    Invoicing,
     OneEvent,
     OneMeeting,
     OneMember,
@@ -47,6 +49,8 @@ def reading(place: Writing) -> Read:
             return lambda app, _added: app.dues_letters.reminders(party_ids)
         case Acknowledging(payment_ids):
             return lambda app, _added: app.dues_letters.receipts(payment_ids)
+        case Invoicing(invoice_ids):
+            return lambda app, _added: app.dues_letters.invoices(invoice_ids)
         case Certifying(year, party_ids):
             return lambda app, _added: app.dues_letters.certificates(year, party_ids)
         case WritingToGuests(event_id, kind):
@@ -85,8 +89,8 @@ def may_add(place: Place | None) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Opened:
-    """All that the desk shows of a text: who may read it, whose it is, who else could be written to, and the accounts
-    whose password is still to be typed."""
+    """All that the desk shows of a text: who may read it, whose it is, who else could be written to, the accounts whose
+    password is still to be typed, and who last changed the model."""
 
     text: Correspondence
     readers: dict[int, Reader]
@@ -94,12 +98,14 @@ class Opened:
     members: tuple[PayerRow, ...]
     untyped: tuple[Account, ...]
     held_back: frozenset[int]
+    changed: tuple[str, datetime] | None
 
     @classmethod
     def of(cls, app: Application, text: Correspondence) -> Opened:
         """Read beside a text what stands around it."""
         readers, held_back = readers_of(text.addressees), app.outbox.held_back()
-        return cls(text, readers, app.association.sheet(), app.dues.payers(), untyped(app), held_back)
+        changed = app.association.wording_changed(text.kind)
+        return cls(text, readers, app.association.sheet(), app.dues.payers(), untyped(app), held_back, changed)
 
 
 def untyped(app: Application) -> tuple[Account, ...]:

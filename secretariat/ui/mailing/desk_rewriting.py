@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
@@ -37,6 +38,7 @@ class Rewriting(QObject):
         self._desk, self._context = desk, desk.context
         self._before: Correspondence | None = None
         self._in_force = "", ""  # the subject and the body of the association, as they were read before typing
+        self._newer = "", ""  # as they were read last
         self._own: dict[str, tuple[str, str]] = {}  # subject and body that were kept for this sending, by kind
 
     @cached_property
@@ -47,6 +49,7 @@ class Rewriting(QObject):
         made.kept.connect(self._keep)
         made.given_up.connect(self._give_up)
         made.original_asked.connect(self._restore)
+        made.newer_asked.connect(self._see_newer)
         made.preview_asked.connect(self._desk.show_parts)
         made.sheet.origin_asked.connect(self._go_to_origin)
         self._desk.middle.insertWidget(0, made, 1)
@@ -88,10 +91,13 @@ class Rewriting(QObject):
             subject, body = kept
             self._own[text.kind] = subject, body
 
-    def join(self, text: Correspondence) -> Correspondence:
+    def join(self, text: Correspondence, changed: tuple[str, datetime] | None) -> Correspondence:
         """What was read, in the words of this sending; what is being typed goes on, to the readers of now."""
+        self._newer = text.subject, text.body
         if not self.is_open:
-            self._in_force = text.subject, text.body
+            self._in_force = self._newer
+        elif self._newer not in (self._in_force, self.editor.texts()):
+            self.editor.changed.tell(self._context, changed)
         if text.kind in self._own:
             text = _reworded(text, *self._own[text.kind])
         if self._before is None or self._before.kind != text.kind:
@@ -234,6 +240,11 @@ class Rewriting(QObject):
             bring_back = partial(self.editor.rewrite, *self.editor.texts())
             self.editor.rewrite(*self._delivered())
             self._context.notify(_("The original text is back."), action=_("Undo"), on_action=bring_back)
+
+    def _see_newer(self) -> None:
+        self._in_force = self._newer
+        self.editor.rewrite(*self._newer)
+        self.editor.changed.forget()
 
     def _offer_original(self) -> None:
         self.editor.original.setEnabled(self._delivered() not in (("", ""), self.editor.texts()))

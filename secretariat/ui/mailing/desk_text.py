@@ -15,6 +15,7 @@ from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.ui import theme
 from secretariat.ui.letters.fields import FieldList
 from secretariat.ui.letters.paragraph_text import ParagraphText
+from secretariat.ui.letters.replacing import ChangedStrip
 from secretariat.ui.letters.sheet import LetterSheet
 from secretariat.ui.mailing.desk_head import FOOT_HEIGHT
 from secretariat.ui.pause import pause
@@ -48,7 +49,7 @@ class TextEditor(QFrame):
     """``typed`` after a pause, ``kept`` when the text is to be gone on with, ``given_up`` when it is not.
 
     ``original_asked`` when the text as it was delivered is wanted back, ``preview_asked`` when the message is to be
-    seen in the place of the letter, or no more.
+    seen in the place of the letter, or no more, ``newer_asked`` when the model is to be seen as a colleague left it.
     """
 
     typed = Signal()
@@ -56,6 +57,7 @@ class TextEditor(QFrame):
     given_up = Signal()
     original_asked = Signal()
     preview_asked = Signal()
+    newer_asked = Signal()
 
     def __init__(self) -> None:
         super().__init__()
@@ -72,6 +74,7 @@ class TextEditor(QFrame):
         self.sheet.take_from(self.fields)
         self.sheet.tells_origins = True
         self.fault = ResultStrip("bad", "")
+        self.changed = ChangedStrip(self.newer_asked.emit)
         self.original = button(_("Back to the original text"), "quiet", icon="undo", on=self.original_asked.emit)
         self.cancel = button(_("Cancel"), on=self.given_up.emit)
         self.keep = button(_("Keep this text"), "primary", icon="check", on=self.accept)
@@ -92,7 +95,7 @@ class TextEditor(QFrame):
         around = Panel("window", margins=(24, 16, 24, 0), spacing=0)
         around.add((letter, 1))
         both = row(self.offered, line(vertical=True), (around, 1), line(vertical=True), spacing=0)
-        self.setLayout(column(self.fault, (both, 1), spacing=0))
+        self.setLayout(column(self.fault, self.changed, (both, 1), spacing=0))
         self._values: Mapping[str, Any] = {}
         self._wait = pause(self, _PAUSE_MS, self.typed)
         self.sheet.changed.connect(self._wait.start)
@@ -103,6 +106,7 @@ class TextEditor(QFrame):
     ) -> None:
         """Begin with a text as it reads for somebody; ``people`` are the merge fields of all readers."""
         self.show_fault("")
+        self.changed.forget()
         self.fields.offer(kind)
         self.fields.tell({
             name: ngettext("{count} without", "{count} without", count)

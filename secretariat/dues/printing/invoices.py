@@ -1,0 +1,84 @@
+"""Invoices and credit notes as letters: the words around them may change, what they state never does."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from typing import Any
+
+from secretariat.base.formats import date_text, money
+from secretariat.base.i18n import N_, _
+from secretariat.documents.letter_parts import Letter, Part, Settling, Table
+from secretariat.dues.phrases.wordings import INVOICED, PARTIES, SETTLING
+from secretariat.dues.printing import settling
+from secretariat.dues.rows.invoices import InvoiceRow
+from secretariat.mailing.phrases.wordings import Place
+from secretariat.mailing.printing import WrittenLetters
+from secretariat.mailing.rows import Addressee
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvoiceLetters(WrittenLetters):
+    """One invoice or one credit note for each member, by party."""
+
+    invoices: Mapping[int, InvoiceRow]
+
+    def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        invoice = self.invoices[addressee.party_id]
+        day = invoice.cancelled_issue_on
+        return {
+            "invoice": invoice.number,
+            "invoice_total": self._money(invoice.total),
+            "received": self._money(invoice.paid) if invoice.paid else "",
+            "owed": self._money(invoice.balance) if invoice.balance > 0 else "",
+            "due_on": date_text(invoice.due_on),
+            "in_euros": self.stationery.association.currency == "EUR",
+            "cancelled_invoice": _("{number} of {date}", number=invoice.cancels, date=date_text(day)) if day else "",
+            "credit_reason": invoice.reason,
+        }
+
+    def subtitle_of(self, addressee: Addressee) -> str:
+        credited = self.invoices[addressee.party_id].cancelled_by
+        return _("Cancelled by the credit note {number}", number=credited) if credited else ""
+
+    def letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Dated and addressed as it was issued; no text leaves out what it states."""
+        invoice, made = self.invoices[addressee.party_id], super().letter(addressee, by_email=by_email)
+        stated = (self._parties(invoice), self._amounts(invoice))
+        city = self.stationery.association.city
+        return replace(
+            made,
+            parts=(*made.parts, *(part for part in stated if part not in made.parts)),
+            place_and_date=_("{city}, {date}", city=city, date=date_text(invoice.issued_on)),
+            address_lines=invoice.address_lines,
+            signatories=(),
+        )
+
+    def part_at(self, place: Place, addressee: Addressee) -> Part | None:
+        invoice = self.invoices[addressee.party_id]
+        if place == SETTLING and invoice.stands and invoice.balance > 0:
+            return settling(self.stationery.association, invoice.balance, invoice.number)
+        return self._parties(invoice) if place == PARTIES else self._amounts(invoice) if place == INVOICED else None
+
+    def _parties(self, invoice: InvoiceRow) -> Settling:
+        title = N_("Credit note {number} of {date}") if invoice.cancels else N_("Invoice {number} of {date}")
+        order = ((_("Your reference"), invoice.order_reference),) if invoice.order_reference else ()
+        said = _(title, number=invoice.number, date=date_text(invoice.issued_on))
+        return Settling(title=said, lines=(*invoice.parties, *order))
+
+    def _amounts(self, invoice: InvoiceRow) -> Table:
+        sign, is_taxed = -1 if invoice.cancels else 1, bool(invoice.taxation.rate)
+        rows = [(text, "1", self._money(sign * amount)) for text, amount in invoice.lines]
+        if is_taxed:
+            rows.append((_("Total without tax"), "", self._money(sign * invoice.net)))
+        rows.append((_(invoice.taxation.label), "", self._money(sign * invoice.tax) if is_taxed else ""))
+        return Table(
+            titles=(_("Service"), _("Quantity"), _("Amount")),
+            rows=tuple(rows),
+            total=(_("Total with tax") if is_taxed else _("Total"), "", self._money(sign * invoice.total)),
+            figures=frozenset({1, 2}),
+        )
+
+    def _money(self, amount: Decimal) -> str:
+        return money(amount, self.stationery.association.currency)

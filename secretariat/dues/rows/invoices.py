@@ -1,0 +1,57 @@
+"""What screens and papers receive of invoices and credit notes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.association.rules import Territory
+from secretariat.dues.rules.invoices import Taxation
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InvoiceRow:
+    """An invoice as it was issued, or the credit note that ``cancels`` one; ``lines`` are without tax."""
+
+    id: int
+    number: str
+    due_id: int
+    party_id: int
+    name: str
+    address_lines: tuple[str, ...]
+    parties: tuple[tuple[str, str], ...]
+    lines: tuple[tuple[str, Decimal], ...]
+    issued_on: date
+    due_on: date
+    taxation: Taxation
+    net: Decimal
+    tax: Decimal
+    paid: Decimal
+    order_reference: str
+    reason: str
+    cancels: str
+    cancelled_issue_on: date | None  # the day of the invoice that it cancels
+    cancelled_by: str
+
+    @property
+    def total(self) -> Decimal:
+        return self.net + self.tax
+
+    @property
+    def balance(self) -> Decimal:
+        return self.total - self.paid
+
+    @property
+    def stands(self) -> bool:
+        """An invoice that no credit note cancelled."""
+        return not (self.cancels or self.cancelled_by)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InvoiceBook:
+    """All invoices and credit notes, in the order of their issue."""
+
+    rows: tuple[InvoiceRow, ...]
+    territory: Territory
+    currency: str

@@ -1,0 +1,59 @@
+"""What an invoice says of tax (COT-5), and how what a member owes parts into net amounts and tax (TV-COT-03)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+
+from secretariat.association.rules import Territory
+from secretariat.base.errors import Refusal
+from secretariat.base.i18n import N_, Labelled
+from secretariat.base.money import Currency, round_half_up
+from secretariat.dues.rules import ZERO, vat_on
+
+INVOICE, CREDIT_NOTE = "invoice", "credit_note"
+"""The names of their texts, and the kinds of their mailings."""
+
+
+class Taxation(Labelled):
+    """How the association and its accountant say that dues are taxed; the label is the mention on the invoice."""
+
+    OUTSIDE = "outside", N_("Outside the scope of VAT")
+    EXEMPT_SERVICES = "261-7", N_("Exempt from VAT, art. 261-7-1° of the CGI")
+    EXEMPT_DEFENCE = "261-4", N_("Exempt from VAT, art. 261-4-9° of the CGI")
+    FRANCHISE = "293b", N_("VAT not applicable, art. 293 B of the CGI")
+    VAT = "vat-20", N_("VAT at 20 %")
+    VAT_OVERSEAS = "vat-8.5", N_("VAT at 8.5 %")
+    NO_TGC = "no-tgc", N_("TGC not applicable")
+    TGC_SERVICES = "tgc-6", N_("TGC at 6 %")
+    TGC = "tgc-11", N_("TGC at 11 %")
+
+    @property
+    def rate(self) -> Decimal:
+        """In hundredths; 0 where no tax is charged."""
+        return Decimal(self.partition("-")[2]) if self.startswith(("vat-", "tgc-")) else ZERO
+
+    @property
+    def territory(self) -> Territory:
+        return Territory.CALEDONIE if "tgc" in self else Territory.METROPOLE
+
+
+class OtherTax(Refusal):
+    """The tax that was added to a due is not the one that its invoice would name."""
+
+
+def net_amounts(
+    amounts: Sequence[Decimal], added_tax: Decimal, taxation: Taxation, currency: Currency
+) -> tuple[Decimal, ...]:
+    """The lines of a due without tax; with it they come to what the member owes, to the cent.
+
+    Unless a tax was added to the due, its amounts hold it; the first line bears what the roundings leave. Raises
+    :class:`OtherTax`.
+    """
+    if added_tax:
+        if vat_on(sum(amounts, ZERO), taxation.rate, currency) != added_tax:
+            raise OtherTax(N_("Tax was added to this due at another rate: choose that rate."))
+        return tuple(amounts)
+    gross = (sum(amounts, ZERO), *amounts[1:])
+    whole, *others = (round_half_up(each * 100 / (100 + taxation.rate), currency) for each in gross)
+    return (whole - sum(others, ZERO), *others)

@@ -1,0 +1,249 @@
+"""Invoices of dues: numbered without a gap, stating what the law asks, and the same whenever they are printed."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.application import Application
+from secretariat.association.commands import UpdateAssociation
+from secretariat.association.rules import Territory
+from secretariat.base.errors import Invalid
+from secretariat.base.money import currency
+from secretariat.dues.commands import AddLines, AdjustDue, CancelDue, CreditInvoice, IssueInvoices
+from secretariat.dues.rows import DueRow
+from secretariat.dues.rules import LineKind
+from secretariat.dues.rules.invoices import Taxation, net_amounts
+from secretariat.dues.service.invoices import CannotInvoice, Invoiced
+from secretariat.mailing.printing import Correspondence
+from secretariat.mailing.rules import MessageState, Moot
+from secretariat.members.commands import EditMember
+from secretariat.members.rules import Channel
+from secretariat.store.undo import NothingToUndo
+from tests.documents.papers import flat
+from tests.helpers.mail_server import USER
+from tests.helpers.reading import pages_of
+from tests.services.dues_letters_sample import addressee, owing, pay, read
+
+SIRET = "75143787200029"
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    return owing(app)
+
+
+def settle(app: Application, territory: Territory = Territory.METROPOLE, **settings: str) -> None:
+    version = app.association.sheet().version
+    app.association.update_association(UpdateAssociation(version=version, territory=territory, **settings))
+
+
+def due_of(app: Application, party_id: int) -> DueRow:
+    return app.dues.dues_of(party_id)[0]
+
+
+def issue(app: Application, *party_ids: int, taxation: Taxation = Taxation.OUTSIDE, **more: str) -> tuple[int, ...]:
+    due_ids = tuple(due_of(app, each).id for each in party_ids)
+    return app.dues.issue_invoices(IssueInvoices(due_ids=due_ids, taxation=taxation, **more))
+
+
+def numbers(app: Application) -> list[str]:
+    return [row.number for row in app.dues.invoices().rows]
+
+
+def send(app: Application, letters: Correspondence, party_id: int) -> int:
+    keys = [each.key for each in letters.enclosures if each.is_on]
+    return app.write_out(letters, {party_id: (Channel.EMAIL,)}, enclosures=keys, sender=USER, held_s=0)
+
+
+def accept(app: Application) -> tuple[bytes, ...]:
+    """The files of the next e-mail, which a server takes."""
+    due = app.outbox.next_message(USER)
+    assert due is not None
+    app.outbox.end(due.number, MessageState.ACCEPTED)
+    return tuple(each.content for each in due.content.files)
+
+
+@pytest.mark.parametrize(
+    ("total", "taxation", "code", "net"),
+    [("576", Taxation.VAT, "EUR", "480"), ("500", Taxation.VAT, "EUR", "416.67"),
+     ("63600", Taxation.TGC_SERVICES, "XPF", "60000"), ("500", Taxation.FRANCHISE, "EUR", "500")],
+)  # fmt: skip
+def test_the_tax_is_taken_out_of_what_is_owed(total: str, taxation: Taxation, code: str, net: str) -> None:
+    """TV-COT-03, TV-XPF-01."""
+    assert net_amounts([Decimal(total)], Decimal(0), taxation, currency(code)) == (Decimal(net),)
+
+
+@given(st.lists(st.decimals(-100, 1000, places=2), min_size=1, max_size=5), st.sampled_from(Taxation))
+def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxation: Taxation) -> None:
+    euro, nothing = currency("EUR"), Decimal(0)
+    assert (sum(net_amounts(amounts, nothing, taxation, euro)),) == net_amounts([sum(amounts)], nothing, taxation, euro)
+
+
+def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict[str, int]) -> None:
+    """COT-6."""
+    settle(app, siret=SIRET)
+    due = due_of(app, members["Écume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
+    pay(app, members["Écume"], "200")
+    ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
+    for text in read(app.dues_letters.invoices(ids), members["Écume"]):
+        for said in (
+            "Facture FAC-2027-0001 du 1er juin 2027", "Arvenne Numérique, 8 place des Ateliers, 79000 Niort",
+            "SIRET 751 437 872 00029", "N° TVA FR66751437872", "Écume, 79 rue de l’Abreuvoir, 16100 Cognac", "BC 4471",
+            "Cotisation 2027, du 1er janvier 2027 au 31 décembre 2027", "Réduction – jeune entreprise", "83,33 €",
+            "416,67 €", "TVA à 20 %", "Total TTC", "déjà reçu 200,00 € : merci de régler le reste, soit 300,00 €",
+            "indemnité forfaitaire de 40 €", "FR76 9999 9000 0100 0123 4567 809",
+        ):  # fmt: skip
+            assert said in text
+
+
+@pytest.mark.parametrize("code", ["EUR", "XPF"])
+def test_each_reader_gets_an_invoice_and_a_credit_note_that_read_well(app: Application, code: str) -> None:
+    members = owing(app, currency=code)
+    if code == "XPF":
+        settle(app, Territory.CALEDONIE, postcode="98800", city="Nouméa", phone="")
+    pay(app, members["Awa"], "120")
+    ids = issue(app, *members.values(), taxation=Taxation.OUTSIDE if code == "EUR" else Taxation.NO_TGC)
+    assert numbers(app) == [f"FAC-2027-000{rank}" for rank in range(1, 6)]
+    letters = app.dues_letters.invoices(ids)
+    notes = app.dues_letters.invoices([app.dues.credit_invoice(CreditInvoice(id=each, reason="essai")) for each in ids])
+    for name, party_id in members.items():
+        for text in read(letters, party_id):
+            assert ("acquittée" in text, "Pour régler" in text) == (name == "Awa", name != "Awa")
+            assert ("40 €" in text) == (code == "EUR" and name not in ("Awa", "Yann"))
+            assert ("€" in text, "TTC" in text) == (code == "EUR", False)
+        for text in read(notes, party_id):
+            assert "annule en totalité notre facture FAC-2027-000" in text
+            assert "Pour régler" not in text
+
+
+def test_an_invoice_says_the_same_whatever_changes_afterwards(app: Application, members: dict[str, int]) -> None:
+    party_id = members["Horizon"]
+    ids = issue(app, party_id)
+    before = read(app.dues_letters.invoices(ids), party_id)
+    pay(app, party_id, "1200")
+    version = app.members.member(party_id).version
+    app.members.edit_member(EditMember(party_id=party_id, version=version, name="Autre nom", street="1 rue Neuve"))
+    assert read(app.dues_letters.invoices(ids), party_id) == before
+    assert issue(app, party_id) == ids
+    assert numbers(app) == ["FAC-2027-0001"]
+
+
+def test_no_text_leaves_out_what_an_invoice_states(app: Application, members: dict[str, int]) -> None:
+    letters = app.dues_letters.invoices(issue(app, members["Écume"])).with_body("Bonjour.")
+    for text in read(letters, members["Écume"]):
+        assert "Émetteur" in text
+        assert "Hors champ d’application de la TVA" in text
+
+
+def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, members: dict[str, int]) -> None:
+    """COT-7."""
+    (invoice,) = issue(app, members["Écume"])
+    due = due_of(app, members["Écume"])
+    lower = AdjustDue(id=due.id, version=due.version, amount=Decimal(300), reason="effectif")
+    for change in (
+        lambda: app.dues.adjust_due(lower),
+        lambda: app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="erreur")),
+        lambda: app.dues.add_lines(AddLines(id=due.id, version=due.version, vat_rate=Decimal(20))),
+    ):
+        with pytest.raises(Invoiced, match="FAC-2027-0001"):
+            change()
+    note = app.dues.credit_invoice(CreditInvoice(id=invoice, reason="effectif"))
+    for each in (invoice, note):
+        with pytest.raises(Invoiced):
+            app.dues.credit_invoice(CreditInvoice(id=each, reason="encore"))
+    app.dues.adjust_due(lower)
+    issue(app, members["Écume"])
+    assert [(row.number, row.total, row.stands) for row in app.dues.invoices().rows] == [
+        ("FAC-2027-0001", 600, False), ("AV-2027-0001", 600, False), ("FAC-2027-0002", 300, True),
+    ]  # fmt: skip
+    assert "Annulée par l’avoir AV-2027-0001" in read(app.dues_letters.invoices([invoice]), members["Écume"])[0]
+
+
+def test_undoing_credits_an_invoice_and_erases_no_number(app: Application, members: dict[str, int]) -> None:
+    issue(app, members["Écume"], members["Awa"])
+    app.undo_log.undo()
+    assert numbers(app) == ["FAC-2027-0001", "FAC-2027-0002", "AV-2027-0001", "AV-2027-0002"]
+    with pytest.raises(NothingToUndo):
+        app.undo_log.redo()
+
+
+def test_what_is_missing_issues_nothing_and_leaves_no_gap(app: Application, members: dict[str, int]) -> None:
+    with pytest.raises(CannotInvoice, match="SIRET"):
+        issue(app, members["Écume"], taxation=Taxation.VAT)
+    with pytest.raises(Invalid):
+        issue(app, members["Écume"], taxation=Taxation.TGC)
+    version = app.members.member(members["Nuage"]).version
+    app.members.edit_member(EditMember(party_id=members["Nuage"], version=version, street="", postcode="", city=""))
+    with pytest.raises(CannotInvoice, match="Nuage IA"):
+        issue(app, *members.values())
+    due = due_of(app, members["Yann"])
+    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="erreur"))
+    with pytest.raises(CannotInvoice, match="Yann"):
+        issue(app, members["Yann"])
+    issue(app, members["Écume"])
+    assert numbers(app) == ["FAC-2027-0001"]
+    settle(app, street="")
+    with pytest.raises(CannotInvoice, match="siège"):
+        issue(app, members["Awa"])
+
+
+def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application, members: dict[str, int]) -> None:
+    settle(app, siret=SIRET)
+    due = due_of(app, members["Écume"])
+    fee = {LineKind.ENTRY_FEE: Decimal(50)}
+    app.dues.add_lines(AddLines(id=due.id, version=due.version, amounts=fee, vat_rate=Decimal(20)))
+    with pytest.raises(Invalid):
+        issue(app, members["Écume"])
+    issue(app, members["Écume"], taxation=Taxation.VAT)
+    (row,) = app.dues.invoices().rows
+    assert ([amount for _text, amount in row.lines], row.tax) == ([600, 50], 130)
+
+
+def test_an_invoice_that_was_credited_while_it_waited_does_not_leave(app: Application, members: dict[str, int]) -> None:
+    ids = issue(app, members["Écume"])
+    mailing = send(app, app.dues_letters.invoices(ids), members["Écume"])
+    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    assert app.outbox.next_message(USER) is None
+    assert [row.reply for row in app.outbox.messages(mailing)] == [Moot.OWED]
+
+
+def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
+    app: Application, members: dict[str, int]
+) -> None:
+    party_id = members["Écume"]
+    assert "sent" not in [each.key for each in app.dues_letters.reminders().enclosures]
+    ids = issue(app, party_id)
+    send(app, app.dues_letters.invoices(ids), party_id)
+    (invoice,) = accept(app)
+    letters = app.dues_letters.reminders()
+    assert [each.content for each in letters.files(addressee(letters, party_id), ["sent"])] == [invoice]
+    assert letters.files(addressee(letters, members["Awa"]), ["sent"]) == ()
+    assert letters.behind(["letter", "sent", "bank"]) == set()
+    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    assert "sent" not in [each.key for each in app.dues_letters.reminders().enclosures]
+
+
+def test_a_reminder_carries_the_call_and_on_demand_the_bank_details(app: Application, members: dict[str, int]) -> None:
+    party_id = members["Horizon"]
+    for year in (2027, 2026):
+        send(app, app.dues_letters.calls(year), party_id)
+    later, earlier = accept(app), accept(app)
+    letters = app.dues_letters.reminders()
+    send(app, letters, party_id)
+    assert accept(app)[1:] == (*earlier, *later)
+    (details,) = letters.files(addressee(letters, party_id), ["bank"])
+    assert "Titulaire du compte ARVENNE NUM ASSOC IBAN FR76 9999" in flat(pages_of(details.content))
+
+
+def test_the_card_that_goes_with_a_letter_is_the_readers_own(app: Application, members: dict[str, int]) -> None:
+    letters = app.member_letters.to(list(members.values()))
+    assert [(each.label, each.is_on) for each in letters.enclosures][1:] == [("Carte de membre 2027", False)]
+    for each in letters.addressees:
+        (card,) = letters.files(each, ["card"])
+        assert each.name in flat(pages_of(card.content))
+        assert each.number in flat(pages_of(card.content))
