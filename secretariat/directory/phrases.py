@@ -24,6 +24,8 @@ CERTIFICATE = WordingKind(
 )
 DATA_ANSWER = WordingKind(name="data_answer", label=N_("Answer to a request for data"), fields=_FIELDS)
 WORDINGS = (LETTER, WELCOME, CERTIFICATE, DATA_ANSWER)
+COPIED = (LETTER, WELCOME, CERTIFICATE)
+"""The texts that a model of the association's own may begin with: they can be written to any member as they are."""
 OWN = f"{LETTER.name}:"
 """What the name of a letter begins with that the association keeps as a model; its title follows."""
 

@@ -7,7 +7,7 @@ from datetime import time, timedelta
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
 from secretariat.association.commands import SetWording
@@ -397,3 +397,34 @@ def test_a_letter_can_be_read_before_it_leaves(desk: WritingPage, hands: Hands) 
     pages = desk.message.pages
     assert pages.isVisible()
     assert pages._sheet.shown.width() >= min(794, pages.width() - 60) > 500
+
+
+def test_names_are_added_one_after_the_other_or_everybody_at_once(opened: MainWindow, hands: Hands) -> None:
+    opened.go_to(Writing())
+    hands.wait(200)
+    desk, rows = opened.current_page(), opened.context.opened.directory.rows()
+    assert isinstance(desk, WritingPage)
+    active = [row for row in rows if row.state == "active"]
+    for row in active[3:6]:
+        hands.type(row.number)
+        hands.press("Return")
+    assert names(desk) == [row.name for row in active[3:6]]
+    opened.go_to(Writing())
+    hands.wait(200)
+    hands.click(next(each for each in desk.message.nobody.findChildren(QPushButton) if "actifs" in each.text()))
+    assert set(desk.readers.all) == {row.id for row in active}
+
+
+def test_a_colleagues_change_of_the_model_is_told_while_one_types(opened: MainWindow, hands: Hands) -> None:
+    app, desk = opened.context.opened, write_to(opened, hands, 2)
+    desk.rewriting.open()
+    hands.wait(200)
+    editor = desk.rewriting.editor
+    hands.type("Le mien. ")
+    assert not editor.changed.isVisible()
+    app.association.set_wording(SetWording(name="letter", body="Le texte d’une collègue."))
+    hands.wait(600)
+    assert editor.changed.text.text().startswith("Camille Morel l’a changé à ")
+    assert "Le mien" in editor.texts()[1]
+    hands.click(editor.changed.see)
+    assert (editor.texts()[1].strip(), editor.changed.isVisible()) == ("Le texte d’une collègue.", False)

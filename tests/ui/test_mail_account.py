@@ -70,7 +70,7 @@ def fill_in(sheet: AccountSheet, hands: Hands, password: str = PASSWORD) -> None
     hands.type(USER)
     hands.press("Return")
     hands.type(password)
-    hands.press("Return", "Return")
+    hands.press("Return")
 
 
 def said(sheet: AccountSheet) -> str:
@@ -109,7 +109,7 @@ def test_a_refused_password_is_said_beside_it_and_may_be_typed_again(
     assert sheet.form.fields["password"].control.hasFocus()
     assert sheet.use.isHidden()
     hands.type(PASSWORD)
-    hands.press("Return", "Return")
+    hands.press("Return")
     assert sheet.use.isVisible()
     sheet.reject()
 
@@ -244,7 +244,7 @@ def test_a_password_that_nothing_keeps_is_asked_for_on_any_page_where_something_
     sheet = next(each for each in QApplication.topLevelWidgets() if isinstance(each, AccountSheet) and each.isVisible())
     assert sheet.password.hasFocus()
     hands.type(PASSWORD)
-    hands.press("Return", "Return")
+    hands.press("Return")
     hands.click(sheet.use)
     hands.wait()
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}

@@ -15,7 +15,7 @@ from secretariat.directory.places import LettersToPost, Mail, MailToRedo, OneMai
 from secretariat.documents.page import Paper
 from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.rows import File, OutgoingMessage
-from secretariat.mailing.rules import MessageState, ReturnReason
+from secretariat.mailing.rules import MessageState, Moot, ReturnReason
 from secretariat.members.rules import Channel
 from secretariat.ui.mailing import words
 from secretariat.ui.mailing.left import LeftDialog
@@ -25,7 +25,8 @@ from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.mailing.redo import RedoLine
 from secretariat.ui.mailing.returned import ReturnedDialog
 from secretariat.ui.main_window import MainWindow
-from tests.services.mail_sample import states
+from secretariat.ui.settings.letters import LettersSection
+from tests.services.mail_sample import account_at, states
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.screens import an_app
@@ -386,3 +387,53 @@ def test_letters_whose_window_was_closed_are_printed_from_the_copies_that_were_k
     assert dialog.save.isVisible()
     assert_no_cut_text(page)
     dialog.reject()
+
+
+def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given_up(desk: Desk) -> None:
+    calls = write_to(desk.app, EMAIL, EMAIL, EMAIL)
+    answer(desk.app, calls, members(desk.app, 1)[0][1], "250 ok")
+    page = desk.open()
+    assert not page.card.give_up.isVisible()
+    desk.hands.click(page.card.hold)
+    desk.window.show_tab("home")
+    desk.hands.wait()
+    lines = desk.window.current_page().today.shown_lines()  # type: ignore[attr-defined]
+    assert "2 e-mails ne sont pas encore partis" in [line.title for line in lines]
+    desk.hands.double_click(desk.open().card.give_up)
+    assert not page.card.isVisible()
+    assert desk.app.outbox.next_message(SENDER) is None
+    assert [row.reply for row in desk.app.outbox.messages(calls)] == ["250 ok", Moot.GIVEN_UP, Moot.GIVEN_UP]
+    desk.app.undo()
+    assert desk.app.outbox.next_message(SENDER) is None, "it is suspended again, as it was"
+    assert desk.app.outbox.mailing(calls).emails[MessageState.WAITING] == 2
+
+
+def test_who_says_that_nothing_came_is_sent_a_copy_and_the_first_stays_the_proof(desk: Desk) -> None:
+    calls = write_to(desk.app, EMAIL)
+    answer(desk.app, calls, members(desk.app, 1)[0][1], "250 ok")
+    desk.app.accounts = lambda: (account_at(1),)
+    (first,) = desk.app.outbox.messages(calls)
+    desk.hands.click(desk.open(OneMailing(calls)).panel.readers.lines()[0])
+    dialog = desk.dialog(MessageDialog)
+    assert isinstance(dialog, MessageDialog)
+    desk.hands.double_click(dialog.again)
+    copy, kept = desk.app.outbox.to_party(first.party_id)[:2]
+    assert (kept, copy.title) == (first, "Copie : Appel de cotisations 2027")
+    assert desk.app.outbox.content(copy.id) == desk.app.outbox.content(first.id)
+
+
+def test_a_new_model_begins_as_a_copy_and_is_called_by_its_subject(desk: Desk) -> None:
+    page = desk.open()
+    page.tabs.choose("wordings")
+    desk.hands.wait()
+    page.wordings.table.select_id(next(row.id for row in page.wordings.model.rows if row.name == "welcome"))
+    desk.hands.click(page.wordings.new)
+    (section,) = desk.window.findChildren(LettersSection)
+    desk.hands.click(section.record)
+    assert not desk.app.association.changed_wordings(), "it has no name yet"
+    desk.hands.type("Retour")
+    desk.hands.double_click(section.record)
+    assert desk.app.association.changed_wordings() == {"letter:Retour"}
+    assert desk.app.association.wording("letter:Retour") == desk.app.association.wording("welcome")
+    assert section.which.currentText() == "Retour"
+    section.window().close()

@@ -69,6 +69,7 @@ def test_an_assembly_is_convened_by_e_mail_and_by_post(
     assert sheet.leaving == Leaving(
         emails=len(by_mail), emails_left=len(by_mail), letters_here=len(by_post), to_note=len(by_post)
     )
+    assert app.meetings.recipient_count(sheet.id) == 31, "the first page counts who has not got it yet"
     app.outbox.record_left(mailing)
     sheet = app.meetings.sheet(meeting)
     assert (sheet.state, sheet.convened_on, sheet.leaving) == (MeetingState.CONVENED, sheet.today, None)

@@ -24,7 +24,8 @@ def mailing_lines(facts: Facts) -> Iterable[TodayLine]:
                         detail=readers, verb=_("Read again"), place=WeeklyLetter())  # fmt: skip
 
     def found(*states: MessageState, made_before: datetime = facts.now) -> tuple[int, str, int]:
-        there = [each for each in facts.mailings if each.created_at <= made_before and each.count(states)]
+        there = [each for each in facts.mailings if each.is_paused or each.created_at <= made_before]
+        there = [each for each in there if each.count(states)]
         titles = [each.title for each in there]
         return sum(each.count(states) for each in there), ", ".join(titles[:1]) + "…" * (len(titles) > 1), len(there)
 

@@ -70,6 +70,7 @@ class EventLettersService(WritingActions):
                 **frame,
                 title=_(chosen.label),
                 subtitle=sheet.row.title,
+                called=f"{_(chosen.label)} · {sheet.row.title}",
                 about_table=Event.__tablename__,
                 about_id=event_id,
                 kinds=kinds,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pickle
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import timedelta
 from tempfile import TemporaryFile
 from typing import IO, Any
@@ -18,10 +19,10 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.identifiers import WrongIdentifier, check_email
 from secretariat.base.progress import Progress
 from secretariat.mailing.commands import TakeMailing
-from secretariat.mailing.reads import PAGE, TEXT
+from secretariat.mailing.reads import PAGE, TEXT, content, present_addresses
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.mailing.rows import File, OutgoingMessage
-from secretariat.mailing.rules import BY_A_PERSON, STILL_HERE, MessageState
+from secretariat.mailing.rules import BY_A_PERSON, BY_ITSELF, STILL_HERE, MessageState, Moot
 from secretariat.mailing.rules.replies import MISSPELT, TOO_HEAVY, trouble_of
 from secretariat.mailing.service.base import OutboxPart, names_of, row_of
 from secretariat.members.rules import Channel
@@ -32,6 +33,7 @@ from secretariat.store.undo import UndoLog
 from secretariat.store.units import WriteUnit
 
 _BACK = "mailing.take_back"
+_COPY = "copy"
 _BLOCK = 250
 
 
@@ -109,6 +111,32 @@ class TakingActions(OutboxPart):
     def go_on(self, mailing_id: int) -> None:
         """« Reprendre »."""
         self._hold(mailing_id, N_("“{title}” goes on leaving"), is_paused=False)
+
+    def give_up(self, mailing_id: int) -> None:
+        """« Ne pas envoyer le reste »: the e-mails that still wait stay here for good. Raises ``NothingToSend``."""
+        with self._store.write(N_("Mailing given up")) as unit:
+            mailing = unit.get(Mailing, mailing_id)
+            waiting = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(BY_ITSELF))
+            if not (rest := unit.session.scalars(waiting.with_for_update()).all()):
+                raise NothingToSend(N_("All of this mailing has left already."))
+            unit.label(N_("The rest of “{title}” will not be sent"), title=mailing.title)
+            for message in rest:
+                message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, Moot.GIVEN_UP
+            mailing.is_paused = False
+            self._tell_if_left(unit, mailing_id)
+
+    def send_copy(self, message_id: int, sender: str) -> int:
+        """« Je n’ai rien reçu »: the very e-mail once more, to the address of today, as a mailing of its own; its id.
+
+        The first one stays what proves the day of sending.
+        """
+        with self._store.read() as unit:
+            message = unit.get(Message, message_id)
+            mailing = unit.get(Mailing, message.mailing_id)
+            address = present_addresses(unit.session, [(message, mailing.kind)], self._today(unit))[message_id]
+            copy = replace(content(unit.session, message), address=address or message.address, replaces_id=None)
+            title = _("Copy: {title}", title=mailing.title)
+        return self.take(TakeMailing(kind=_COPY, title=title, sender=sender, messages=[copy]))
 
     def _hold(self, mailing_id: int, said: str, *, is_paused: bool) -> None:
         with self._store.write(said) as unit:

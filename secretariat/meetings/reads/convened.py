@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.mailing.records import Message
+from secretariat.mailing.rules import REACHED
 from secretariat.meetings.reads.convocations import convocations
 from secretariat.meetings.reads.seats import seats_at
 from secretariat.meetings.records import Meeting, Roll, RollLine
@@ -30,10 +31,13 @@ def joined_after(day: date) -> Select[int]:
 
 
 def recipient_count(session: Session, meeting: Meeting) -> int:
-    """How many a meeting convenes, candidates left out; counted without reading them."""
+    """How many a meeting has still to convene, candidates left out; counted without reading them."""
+    had = convocations(meeting.id, Message.party_id).where(Message.state.in_(REACHED), Message.party_id.is_not(None))
     if meeting.kind not in ASSEMBLIES:
-        return len(seats_at(session, meeting))
-    return session.scalar(select(func.count()).select_from(Membership).where(_is_convened(meeting))) or 0
+        told = set(session.scalars(had))
+        return sum(seat.person_id not in told for seat in seats_at(session, meeting))
+    left = select(func.count()).select_from(Membership).where(_is_convened(meeting), Membership.party_id.not_in(had))
+    return session.scalar(left) or 0
 
 
 def unconvened(session: Session, meeting: Meeting, today: date) -> tuple[str, ...]:

@@ -140,8 +140,8 @@ class PayerEdit(QLineEdit):
 def _found_as(payer: PayerRow, words: Sequence[str]) -> str:
     """The member, after whoever belongs to it and was looked for."""
     own = search_key(payer.name, payer.number)
-    others = (each for each in payer.people if any(word in bare(each) for word in words))
-    person = "" if all(word in own for word in words) else next(others, "")
+    others = {each: count for each in payer.people if (count := sum(word in bare(each) for word in words))}
+    person = "" if all(word in own for word in words) else max(others, key=others.__getitem__, default="")
     return " — ".join(filter(None, (person, _words(payer))))
 
 

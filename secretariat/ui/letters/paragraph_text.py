@@ -211,8 +211,8 @@ class ParagraphText(QTextEdit):
             super().keyPressEvent(event)
             if self.textCursor().position() == before:
                 self.left.emit(-1 if key == Qt.Key.Key_Up else 1)
-        elif event.key() == Qt.Key.Key_B and event.modifiers() == Qt.KeyboardModifier.ControlModifier:
-            self._embolden()
+        elif key in (Qt.Key.Key_B, Qt.Key.Key_G) and event.modifiers() == Qt.KeyboardModifier.ControlModifier:
+            self._embolden()  # « gras », in the French Word
         elif event.text() and event.text().isprintable() and self._would_be_code(event.text()):
             return
         else:

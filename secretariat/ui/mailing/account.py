@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
@@ -40,6 +40,7 @@ from secretariat.ui.widgets.panels import Panel, ScrollColumn
 from secretariat.ui.widgets.values import CountEdit
 
 _SIZE, _LEFT_WIDTH = QSize(888, 520), 466
+_ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _USUAL_PORT = 465
 _SERVER = ("server", "port", "encryption", "username", "incoming")
 
@@ -156,6 +157,7 @@ class AccountSheet(SheetDialog):
         self.way.chosen.connect(self._choose_way)
         self._line("address").editingFinished.connect(self._find_host)
         self.form.submitted.connect(self.try_it)
+        self.password.installEventFilter(self)
         self.form.changed.connect(lambda _key: self._show_buttons())
         self.refusals.toggled.connect(lambda _is_on: self._show_buttons())
         self.stepped.connect(self.checks.step)
@@ -322,8 +324,16 @@ class AccountSheet(SheetDialog):
         self._context.postman.changed.emit()
         self._context.postman.deliver()
 
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """An address, a password, Entrée: the rest of the form is filled already."""
+        is_entered = isinstance(event, QKeyEvent) and event.type() == QEvent.Type.KeyPress and event.key() in _ENTER
+        if is_entered and watched is self.password and self.password.text() and not self.test.isHidden():
+            self.try_it()
+            return True
+        return super().eventFilter(watched, event)
+
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not self.use.isHidden():
+        if event.key() in _ENTER and not self.use.isHidden():
             self.use.click()
         else:
             super().keyPressEvent(event)

@@ -44,6 +44,10 @@ class MailingActions(QObject):
         """« Reprendre »."""
         self._ask(lambda app: app.outbox.go_on(mailing_id))
 
+    def give_up(self, mailing_id: int) -> None:
+        """What was suspended never leaves."""
+        self._ask(lambda app: app.outbox.give_up(mailing_id))
+
     def take_back(self, mailing_id: int) -> None:
         """What has not left stays here."""
         self._ask(lambda app: app.outbox.take_back(mailing_id))

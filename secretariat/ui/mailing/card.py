@@ -47,6 +47,7 @@ class LeavingCard(Card):
 
     pause_asked = Signal(int)
     go_on_asked = Signal(int)
+    give_up_asked = Signal(int)
     left_asked = Signal(int)
     some_left_asked = Signal(int)
     print_asked = Signal(object)
@@ -60,6 +61,8 @@ class LeavingCard(Card):
         self.title = label("", "sub")
         self.pill = Pill()
         self.hold = button("", icon="pause", on=self._hold, compact=True)
+        self.give_up = button(_("Do not send the rest"), "quiet", on=lambda: self.give_up_asked.emit(self._id()),
+                              compact=True)
         self.sent = SaidLeft(_("Everything has left"), "secondary")
         self.bar = StackBar(thickness=12)
         self.done = label("", "strong")
@@ -71,7 +74,7 @@ class LeavingCard(Card):
         self.strip = ResultStrip()
         self._mend = button("", "link", on=self._mend_it, compact=True)
         self.strip.add_action(self._mend)
-        self.add(row(self.title, self.pill, None, self.hold, self.sent, spacing=10), self.bar,
+        self.add(row(self.title, self.pill, None, self.give_up, self.hold, self.sent, spacing=10), self.bar,
                  row(self.done, self.rest, None, self._letters), self.strip)
         for said in (self.posted, self.sent):
             said.all_asked.connect(lambda: self.left_asked.emit(self._id()))
@@ -107,6 +110,7 @@ class LeavingCard(Card):
         self.hold.setText(_("Resume") if leaving.is_paused else _("Suspend"))
         set_icon(self.hold, "play" if leaving.is_paused else "pause")
         self.hold.setVisible(is_mine and is_leaving)
+        self.give_up.setVisible(is_mine and is_leaving and leaving.is_paused)
         self.sent.setVisible(not is_leaving)
         self._say_progress(leaving, is_mine)
         self._say_trouble(leaving, is_mine)
@@ -129,7 +133,8 @@ class LeavingCard(Card):
     def _say_progress(self, leaving: MailingRow, is_mine: bool) -> None:
         total = words.all_of(leaving.emails)
         done = sum(leaving.emails.get(state, 0) for state in REACHED)
-        said = ngettext("{done} e-mail delivered of {count}", "{done} e-mails delivered of {count}", total, done=done)
+        said = ngettext("{count} e-mail delivered of {total}", "{count} e-mails delivered of {total}", done,
+                        total=total)
         self.bar.set_parts([BarPart(value=done, token="info_fill", text=said)], total=total, sentence=said)
         self.done.setText(said)
         waiting, refused = leaving.count(words.LEAVING), leaving.emails.get(MessageState.REFUSED, 0)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QFrame
 
 from secretariat.base.i18n import _
@@ -124,8 +124,7 @@ class ReadersColumn(QFrame):
 
     def _add(self, party_id: int | None) -> None:
         if party_id is not None:
-            self.newcomer.clear()
-            self.show_all()
+            QTimer.singleShot(0, self.newcomer, self.newcomer.clear)  # it stays open for the next name
             self.added.emit(party_id)
 
     def show_all(self) -> bool:

@@ -13,6 +13,8 @@ from secretariat.base.leftovers import passing, passing_folder
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.mailing.rows import File, MessageRow, OutgoingMessage
+from secretariat.mailing.rules import MessageState
+from secretariat.members.rules import Channel
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
@@ -49,6 +51,10 @@ class MessageDialog(SheetDialog):
         self.add_button(_("Close"), on=self.accept)
         self.save = self.add_button(_("Save as…"), icon="download", on=self._save)
         self.print = self.add_button(_("Print…"), icon="printer", on=self._print)
+        self.again = self.add_button(_("Send it again"), icon="send", on=partial(self._send_copy, message.id))
+        self.again.setToolTip(_("The very same e-mail, to the address of today"))
+        has_left = message.channel is Channel.EMAIL and message.state is MessageState.ACCEPTED
+        self.again.setVisible(has_left and bool(context.postman.senders()) and not context.opened.store.is_read_only)
         self._paper: File | None = None
         self._show_part(None)
         app = context.opened
@@ -59,6 +65,7 @@ class MessageDialog(SheetDialog):
             self.text.setHtml(content.page)
         else:
             self.text.setPlainText(content.text)
+        self.again.setEnabled(bool(content.text))  # of a draft that somebody sent long ago no copy was kept
         if content.text or content.page:
             self._add(_("Message"), "mail", partial(self._show_part, None))
         for file in content.files:
@@ -86,6 +93,12 @@ class MessageDialog(SheetDialog):
         self._stack.setCurrentWidget(self.text if paper is None else self.pages)
         for verb in (self.save, self.print):
             verb.setVisible(paper is not None)
+
+    def _send_copy(self, message_id: int) -> None:
+        app = self._context.opened
+        sender = app.accounts()[0].address
+        act(self._context, lambda _progress: app.outbox.send_copy(message_id, sender),
+            on_done=lambda _mailing_id: self.accept(), owner=self)  # fmt: skip
 
     def _save(self) -> None:
         if self._paper is not None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint
@@ -112,6 +112,7 @@ class MailPage(Page):
         card, acts = self.card, self.actions_of
         card.pause_asked.connect(acts.pause)
         card.go_on_asked.connect(acts.go_on)
+        card.give_up_asked.connect(acts.give_up)
         card.left_asked.connect(acts.record_left)
         card.print_asked.connect(acts.print_letters)
         card.some_left_asked.connect(lambda mailing_id: open_left(self, self.context, mailing_id))
@@ -130,7 +131,7 @@ class MailPage(Page):
     @cached_property
     def wordings(self) -> WordingList:
         """The texts that are delivered, built when they are first looked at."""
-        made = WordingList(self.context, self._open_wording)
+        made = WordingList(self.context, self._open_wording, partial(self._open_wording, is_copied=True))
         add_page(self._parts, made)
         return made
 
@@ -258,14 +259,14 @@ class MailPage(Page):
         self.panel.fill_menu(menu, rows[0])
         menu.popup(place)
 
-    def _open_wording(self, name: str) -> None:
+    def _open_wording(self, name: str, *, is_copied: bool = False) -> None:
         """Change a text where all of them are changed."""
         from secretariat.ui.settings.dialog import open_settings
         from secretariat.ui.settings.letters import LettersSection
 
         section = open_settings(self.window(), self.context, "letters").section("letters")
         assert isinstance(section, LettersSection)
-        section.show_kind(name)
+        (section.begin_copy if is_copied else section.show_kind)(name)
 
     def _open_account(self) -> None:
         open_kept_account(self, self.context)

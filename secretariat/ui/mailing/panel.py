@@ -171,6 +171,7 @@ class MailingPanel(SidePanel):
         self._redo.setVisible(bool(to_redo) or has_letters)
         found = [each for each in self._messages if self._search and is_found(self._search, found_by(each))]
         others = [each for each in self._messages if each not in to_redo]
+        others.sort(key=lambda each: each.state is not MessageState.LATER)  # who holds it up comes first
         self._listed = tuple((found or others or self._messages)[:_SHOWN])
         self.readers.set_entries([self._entry(each) for each in self._listed])
         for at, reader in enumerate(self.readers.lines()):

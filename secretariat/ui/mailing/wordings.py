@@ -33,9 +33,9 @@ class WordingRow:
 
 
 class WordingList(Panel):
-    """``opened`` is called with the name of a text at Entrée or a double click."""
+    """``opened`` is called with the name of a text at Entrée or a double click, ``copied`` at « Nouveau »."""
 
-    def __init__(self, context: UiContext, opened: Callable[[str], object]) -> None:
+    def __init__(self, context: UiContext, opened: Callable[[str], object], copied: Callable[[str], object]) -> None:
         super().__init__("window", margins=(16, 12, 16, 16), spacing=12)
         self._context = context
         self.model = RowsModel(_columns(), search=lambda row: row.label)
@@ -43,7 +43,9 @@ class WordingList(Panel):
         self.table.setSelectionMode(RowsView.SelectionMode.SingleSelection)
         self.table.activated_row.connect(lambda chosen: opened(chosen.name))
         change = button(_("Change the text"), icon="edit", on=lambda: self._open(opened))
-        self.add(row(label(_("One text serves the e-mail and the letter."), "muted"), None, change))
+        self.new = button(_("New model"), icon="plus", on=lambda: self._open(copied))
+        self.new.setToolTip(_("Begins with the chosen letter to members, else with the free letter"))
+        self.add(row(label(_("One text serves the e-mail and the letter."), "muted"), None, self.new, change))
         self.add((framed(self.table), 1))
         self._live = Live(self, context, self._read, self.model.replace)
 

@@ -9,7 +9,7 @@ from secretariat.base import formats
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.mailing.phrases import return_text
 from secretariat.mailing.rows import MailingRow, MessageRow
-from secretariat.mailing.rules import ON_THE_WAY, REACHED, TO_REDO, MessageState, Moot
+from secretariat.mailing.rules import ON_THE_WAY, REACHED, TO_REDO, MessageState, Moot, Trouble
 from secretariat.members.rules import Channel
 from secretariat.ui.draw import PillSpec
 
@@ -37,7 +37,8 @@ def standing(row: MailingRow) -> PillSpec:
     if printed:
         return PillSpec(text=ngettext("{count} to post", "{count} to post", printed), tone="warn", sign="part")
     if row.count(ON_THE_WAY):
-        return PillSpec(text=_("Tried again later"), tone="info", sign="wait")
+        later = row.count(ON_THE_WAY)
+        return PillSpec(text=ngettext("{count} to retry", "{count} to retry", later), tone="info", sign="wait")
     if row.count(REACHED):
         return PillSpec(text=_("Delivered") if all_of(row.emails) else _("Posted"), tone="ok", sign="done")
     return PillSpec(text=_("Taken back"), sign="none")
@@ -136,7 +137,8 @@ def what_became(message: MessageRow, local: Local, today: date) -> str:
         case MessageState.ACCEPTED:
             return _("Delivered {at} to {address}", at=at_hour(at, today), address=message.address)
         case MessageState.LATER if message.next_at is not None:
-            return _("New attempt {at}", at=at_hour(local(message.next_at), today))
+            again = _("New attempt {at}", at=at_hour(local(message.next_at), today))
+            return f"{again} · {_(message.trouble.label)}" if message.trouble is Trouble.FULL else again
         case MessageState.POSTED:
             return _("Letter posted on {day}", day=day)
         case MessageState.HANDED:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 from PySide6.QtWidgets import QVBoxLayout
@@ -13,8 +14,9 @@ from secretariat.association.commands import SetWording
 from secretariat.association.phrases import delivered_subject
 from secretariat.association.service import WordingChanged
 from secretariat.base.errors import Refusal
-from secretariat.base.i18n import _
-from secretariat.directory.phrases import LETTER, OWN, own_letters
+from secretariat.base.i18n import N_, _
+from secretariat.base.text import squeeze
+from secretariat.directory.phrases import COPIED, LETTER, OWN, own_letters
 from secretariat.mailing.phrases.passages import parse
 from secretariat.mailing.phrases.wordings import WordingKind, WrongWording, check_wording
 from secretariat.ui.act import act
@@ -22,11 +24,13 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.drafts import wording_draft
 from secretariat.ui.letters.fields import FieldList
 from secretariat.ui.letters.paragraph_text import ParagraphText
-from secretariat.ui.letters.replacing import may_replace
+from secretariat.ui.letters.replacing import ChangedStrip, may_replace
 from secretariat.ui.letters.sheet import LetterSheet
 from secretariat.ui.settings.section import Section
 from secretariat.ui.widgets.basics import Pill, boxed, button, column, fill, label, line, named, row, set_shown
 from secretariat.ui.widgets.fields import ComboField
+
+_Read = tuple[str, str, str, frozenset[str], tuple[str, datetime] | None]
 
 
 class LettersSection(Section):
@@ -41,6 +45,7 @@ class LettersSection(Section):
         )
         self._kind: WordingKind = WORDINGS[0]
         self._recorded = ("", "")
+        self._copied = LETTER.name  # what a new model begins with
         self.which = named(ComboField([(each.name, _(each.label)) for each in WORDINGS]), _("Letter"))
         self.which.setMinimumContentsLength(24)
         self.which.activated.connect(lambda _at: self._choose(self.which.value()))
@@ -57,7 +62,8 @@ class LettersSection(Section):
         self.text.take_from(self.fields)
         sides = row((_titled(_("Text"), self.text, 1), 3), (_titled(_("Insert into the letter"), self.fields, 1), 1),
                     spacing=16)
-        self.body.add(self.about, (sides, 1))
+        self.changed = ChangedStrip(self._see_newer)
+        self.body.add(self.changed, self.about, (sides, 1))
         self.bundled = button(_("Take the text of the program again"), "quiet", on=self._bundled)
         self.record = button(_("Save"), "primary", on=self.save)
         fill(self.outer, line(), row(self.bundled, None, self.record, margins=(24, 10, 24, 12)))
@@ -65,26 +71,32 @@ class LettersSection(Section):
 
     def load(self) -> None:
         name = self._kind.name
+        source = self._copied if name == OWN else name
 
-        def read(app: Application) -> tuple[str, str, str, frozenset[str]]:
+        def read(app: Application) -> _Read:
             texts = app.association
-            return name, texts.subject(name), texts.wording(name), texts.changed_wordings()
+            subject = "" if name == OWN else texts.subject(name)
+            return name, subject, texts.wording(source), texts.changed_wordings(), texts.wording_changed(name)
 
         self.read(read, self._show)
 
-    def _show(self, found: tuple[str, str, str, frozenset[str]]) -> None:
-        name, subject, text, changed = found
+    def _show(self, found: _Read) -> None:
+        name, subject, text, changed, by = found
         kind = self._kind
         if name != kind.name:
             return
         self._recorded = subject, text
-        self.which.set_options([(each.name, _(each.label)) for each in (*WORDINGS, *own_letters(changed))])
+        offered = [(each.name, _(each.label)) for each in (*WORDINGS, *own_letters(changed))]
+        self.which.set_options([*offered, (OWN, _("New model"))] if name == OWN else offered)
         self.which.set_value(name)
         self.bundled.setText(_("Delete this model") if self._is_own() else _("Take the text of the program again"))
         set_shown(self.about, self._is_own() or bool(delivered_subject(name)))
         draft = self.context.drafts.get(wording_draft(name))
+        self.changed.forget()
         if draft is not None:
             subject, text = str(draft.get("subject", subject)), str(draft["text"])
+            if name != OWN and self._recorded not in (tuple(self._typed_over()), (subject, text)):
+                self.changed.tell(self.context, by)
         self.text.set_kind(kind)
         self.fields.offer(kind)
         if (subject, text) != self._texts():
@@ -100,6 +112,18 @@ class LettersSection(Section):
     def show_kind(self, name: str) -> None:
         """Show the text of that name."""
         self._choose(name)
+
+    def begin_copy(self, name: str) -> None:
+        """Begin a model of the association's own with the text of that name; its subject will be what it is called."""
+        self._copied = name if name.startswith(OWN) or wording_named(name) in COPIED else LETTER.name
+        self._choose(OWN)
+        self.subject.setFocus()
+
+    def _see_newer(self) -> None:
+        self._forget()
+        self.subject.show_nodes(parse(self._recorded[0]), example(self._kind))
+        self.text.rewrite(self._recorded[1])
+        self.changed.forget()
 
     def _is_own(self) -> bool:
         return self._kind.name.startswith(OWN)
@@ -117,8 +141,29 @@ class LettersSection(Section):
             except WrongWording as wrong:
                 self.refuse(wrong)
                 return
+        if self._kind.name == OWN:
+            self._add_model(subject, text)
+            return
         former_subject, former_text = self._typed_over()
         self._record(SetWording(name=self._kind.name, body=text, subject=subject, over=(former_subject, former_text)))
+
+    def _add_model(self, subject: str, text: str) -> None:
+        if not subject.strip() or "{" in subject:
+            self.refuse(Refusal(N_("Give it a subject first: the model is called by it.")))
+            self.subject.setFocus()
+            return
+        app, command = self.app, SetWording(name=f"{OWN}{squeeze(subject)}", body=text, subject=subject, over=("", ""))
+
+        def added(_result: object) -> None:
+            self._forget()
+            self._choose(command.name)
+
+        def refused(refusal: Refusal) -> None:
+            is_taken = isinstance(refusal, WordingChanged)
+            self.refuse(Refusal(N_("Another model is called so already: change the subject.")) if is_taken else refusal)
+
+        act(self.context, lambda _progress: app.association.set_wording(command), on_done=self._done(added),
+            on_refused=refused, owner=self)  # fmt: skip
 
     def _record(self, command: SetWording) -> None:
         def refused(refusal: Refusal) -> None:
@@ -135,7 +180,7 @@ class LettersSection(Section):
         command = SetWording(name=self._kind.name, body="")
         if self._is_own():  # « Annuler » brings it back
             self._forget()
-            self._kind = LETTER
+            self._choose(LETTER.name)
         elif not self.context.ask(
             self,
             _("Take the text of the program again?"),

@@ -204,6 +204,8 @@ class ComboField(QComboBox):
         """Offer other choices; the value stays when it is still there."""
         kept = self.value()
         self._words = {value: value for value, _text in options if isinstance(value, str)}
+        if list(options) == [(self.itemData(at), self.itemText(at)) for at in range(self.count())]:
+            return  # its list may be open under somebody's hand
         self.blockSignals(True)
         self.clear()
         for value, text in options:
