@@ -20,7 +20,7 @@ from secretariat.base.writing import replacing
 from secretariat.documents.letter_mail import plain_text, web_page
 from secretariat.documents.merging import is_pdf
 from secretariat.documents.target import CannotWrite
-from secretariat.dues.reads.debtors import owed_since, unpaid_since
+from secretariat.dues.reads.debtors import bears_credited, owed_since, unpaid_since
 from secretariat.dues.service.campaigns import calls_left, reminders_taken
 from secretariat.events.service.letters import event_is_moot
 from secretariat.interchange.messages import mail_bytes, new_number, write_mail
@@ -99,7 +99,8 @@ class WritingOut:
         files = self.text.files(reader, self.enclosures)
         return OutgoingMessage(
             party_id=reader.party_id, name=reader.name, channel=Channel.EMAIL, address=reader.email,
-            subject=letter.subject, text=plain_text(letter), page=web_page(letter), files=files, digest=_digest(files),
+            subject=letter.subject, text=plain_text(letter), page=web_page(letter), files=files, paper=reader.paper,
+            digest=_digest(files) if self.text.own in self.enclosures else "",
         )  # fmt: skip
 
     def _printed(self, reader: Addressee) -> OutgoingMessage:
@@ -113,7 +114,7 @@ class WritingOut:
         return OutgoingMessage(
             party_id=reader.party_id, name=reader.name, channel=Channel.HAND if is_handed else Channel.PAPER,
             address="" if is_handed else "\n".join(reader.address_lines),
-            subject=self.text.printed_subject(reader), files=files, digest=_digest(files),
+            subject=self.text.printed_subject(reader), files=files, digest=_digest(files), paper=reader.paper,
         )  # fmt: skip
 
 
@@ -166,6 +167,8 @@ def is_moot(unit: WriteUnit, mailing: Mailing, party_ids: Collection[int]) -> Mo
         return Moot.EVENT
     if letter_is_refused(unit, mailing, party_ids):
         return Moot.CONSENT
+    if bears_credited(unit.session, mailing, party_ids):
+        return Moot.OWED
     if unpaid_since(unit.session, mailing, party_ids):
         return Moot.PAYMENT
     return Moot.OWED if owed_since(unit.session, mailing, party_ids) else None

@@ -33,7 +33,7 @@ OWN = f"{LETTER.name}:"
 @cache
 def own_letter(name: str) -> WordingKind:
     """A letter that the association keeps as a model."""
-    return WordingKind(name=name, label=name.removeprefix(OWN), fields=_FIELDS)
+    return WordingKind(name=name, label=name.removeprefix(OWN), fields=_FIELDS, hint=LETTER.hint)
 
 
 def own_letters(names: Iterable[str]) -> tuple[WordingKind, ...]:

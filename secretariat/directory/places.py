@@ -206,6 +206,13 @@ class WritingToMembers(Writing):
 
 
 @dataclass(frozen=True)
+class Rewording(Writing):
+    """The model of a kind of letter, changed beside the message of a real reader; nothing is sent from there."""
+
+    name: str = "letter"
+
+
+@dataclass(frozen=True)
 class Convening(Writing):
     """The convocation to a meeting; an erratum takes the place of the one before. Without any named, to all."""
 

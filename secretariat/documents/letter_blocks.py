@@ -161,8 +161,9 @@ def _details(item: AgendaItem, left: float) -> list[Strip]:
 
 def _table(part: Table) -> list[Strip]:
     rows = [*part.rows, *((part.total,) if part.total else ())]
+    first = 5.0 if part.figures == set(range(1, len(part.titles))) else 1.0  # words, where all the rest is figures
     columns: Sequence[Column] = [
-        Column(title=title, align=Align.RIGHT if rank in part.figures else Align.LEFT)
+        Column(title=title, width=first if not rank else 1.0, align=Align.RIGHT if rank in part.figures else Align.LEFT)
         for rank, title in enumerate(part.titles)
     ]
     columns = roomy(columns, rows, wide=TEXT_WIDTH, size=9.0)

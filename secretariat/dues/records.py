@@ -108,8 +108,7 @@ class Instalment(Record):
 class Invoice(Record):
     """The invoice of a due, or the credit note that ``cancels`` one: never changed, never erased.
 
-    ``particulars`` are the names, addresses, numbers and lines that it bears, and ``paid`` what was received, all as
-    they were on its day.
+    ``particulars`` are the names, addresses, numbers and lines that it bears, as they were on its day.
     """
 
     __tablename__ = "invoice"
@@ -124,7 +123,6 @@ class Invoice(Record):
     taxation: Mapped[Taxation] = mapped_column(Word(Taxation))
     net: Mapped[Decimal] = mapped_column(Cents)
     tax: Mapped[Decimal] = mapped_column(Cents)
-    paid: Mapped[Decimal] = mapped_column(Cents)
     order_reference: Mapped[str] = mapped_column(default="")
     reason: Mapped[str] = mapped_column(default="")
     particulars: Mapped[dict[str, Any]] = mapped_column(Json)

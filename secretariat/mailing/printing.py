@@ -191,7 +191,8 @@ class WrittenLetters(Correspondence):
             return ()
         if addressee.party_id not in self._ahead:
             self.make_ahead((addressee,), keys)
-        name = safe_file_name(f"{self.known_as} - {addressee.name}")
+        called = f"{_(self.wording.label)} {addressee.paper}" if addressee.paper else self.known_as
+        name = safe_file_name(f"{called} - {addressee.name}")
         return (File(name=f"{name}.pdf", content=self._ahead.pop(addressee.party_id)),)
 
     def make_ahead(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from hashlib import sha256
 from typing import Any
@@ -15,7 +15,7 @@ from secretariat.base.fields import made_from
 from secretariat.base.text import fold
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.mailing.rows import File, MailingRow, MessageRow, OutgoingMessage
-from secretariat.mailing.rules import ABOUT_MONEY, TO_REDO, MessageState, Moot, Trouble
+from secretariat.mailing.rules import ABOUT_MONEY, NEVER_ARRIVED, TO_REDO, MessageState, Moot, Trouble
 from secretariat.mailing.rules.replies import trouble_of
 from secretariat.members.reads.reaching import LETTERS_TO
 from secretariat.members.reads.readers import DUES_TO, readers
@@ -111,6 +111,13 @@ def already(
     written = _messages().where(*about, _stands(), Message.state != MessageState.WITHDRAWN)
     rows = _rows(session, written.order_by(Message.id), on)
     return {row.party_id or row.address: row for row in rows}
+
+
+def bearing(session: Session, papers: Collection[str], on: date) -> Mapping[str, MessageRow]:
+    """The latest message that brought each of these numbered papers, or is to; what never arrived does not count."""
+    gone = Message.state.in_(NEVER_ARRIVED | {MessageState.WITHDRAWN})
+    query = _messages().where(Message.paper.in_(papers), _stands(), ~gone).order_by(Message.id)
+    return {row.paper: row for row in _rows(session, query, on)}
 
 
 def posted_letters(session: Session, search: str, numbers: Sequence[str], on: date) -> tuple[MessageRow, ...]:

@@ -16,7 +16,7 @@ class Mailing(Record):
     """One text written to one or more readers at once.
 
     ``kind`` is the name of its wording, ``about_table`` and ``about_id`` the meeting, campaign or event that it speaks
-    of. Nothing leaves before ``held_until``, nor while it is paused.
+    of. Nothing leaves before ``held_until``, nor while it is paused. ``written_in`` tells its file from copies.
     """
 
     __tablename__ = "mailing"
@@ -29,6 +29,7 @@ class Mailing(Record):
     created_at: Mapped[datetime] = mapped_column(UtcDateTime, index=True)
     created_by: Mapped[str] = mapped_column(default="")
     seat: Mapped[str] = mapped_column(default="")
+    written_in: Mapped[str] = mapped_column(default="")
     held_until: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     is_paused: Mapped[bool] = mapped_column(default=False)
     is_erratum: Mapped[bool] = mapped_column(default=False)
@@ -38,7 +39,8 @@ class Message(Record):
     """What one reader was written: an e-mail or a letter, at the address that was used. A guest is no party.
 
     ``sent_on`` is the day on which it left, as a server or a person said; ``reply`` is what the server answered, and
-    ``number`` the ``Message-ID``. ``digest`` is that of the reader's own document.
+    ``number`` the ``Message-ID``. ``digest`` is that of the reader's own document, ``paper`` its number if it has
+    one, as an invoice does.
     """
 
     __tablename__ = "message"
@@ -56,6 +58,7 @@ class Message(Record):
     reply: Mapped[str] = mapped_column(Text, default="")
     number: Mapped[str] = mapped_column(default="", index=True)
     digest: Mapped[str] = mapped_column(default="")
+    paper: Mapped[str] = mapped_column(default="")
     sent_on: Mapped[date | None] = mapped_column(default=None)
     returned_on: Mapped[date | None] = mapped_column(default=None)
     return_reason: Mapped[str] = mapped_column(default="")

@@ -30,6 +30,7 @@ class Addressee:
     address_lines: tuple[str, ...] = ()
     channel: Channel = Channel.EMAIL
     detail: str = ""
+    paper: str = ""  # the number of what he gets, as of an invoice
     aside: Reason | None = None
     may_be_included: bool = True
 
@@ -98,6 +99,7 @@ class OutgoingMessage:
     page: str = ""
     files: tuple[File, ...] = ()
     digest: str = ""
+    paper: str = ""
     replaces_id: int | None = None
     also_for: tuple[tuple[int, str], ...] = ()
 
@@ -179,6 +181,7 @@ class MessageRow:
     returned_on: date | None
     return_reason: str
     replaces_id: int | None
+    paper: str = ""
     trouble: Trouble | None = None
     present_address: str = ""
     is_ready: bool = False

@@ -361,7 +361,7 @@ def test_delivering_is_in_nobodys_history_but_other_seats_see_it(app: Applicatio
         assert set(states(other.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-STILL_ITS_OWN = ("only closed", "renamed", "its copy was worked in")
+STILL_ITS_OWN = ("only closed", "renamed", "its copy was worked in", "opened by a colleague")
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
@@ -395,6 +395,10 @@ def test_what_waited_in_a_copy_does_not_leave_a_second_time(
     elif way == "other computer":
         monkeypatch.setenv("SECRETARIAT_HOME", str(file.with_name("ailleurs")))
         file = by_hand
+    elif way == "opened by a colleague":
+        with monkeypatch.context() as elsewhere:
+            elsewhere.setenv("SECRETARIAT_HOME", str(file.with_name("ailleurs")))
+            open_association(file, Settings(seat="other"), clock=clock).let_go()
     elif way == "renamed":
         file = file.rename(file.with_stem("nouveau nom"))
     elif way == "its copy was worked in":

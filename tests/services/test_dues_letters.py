@@ -46,7 +46,7 @@ def test_a_call_says_how_much_for_what_by_when_and_how_to_pay(app: Application, 
         assert "2027 COT-2027-0005 04/01/2027 600,00 € — 600,00 €" in text
         assert "ARVENNE NUM ASSOC" in text
         assert "FR76 9999 9000 0100 0123 4567 809" in text
-        assert "Si votre règlement nous est parvenu entre-temps" in text
+        assert "Si votre règlement pour 2027 nous est parvenu entre-temps" in text
         assert "Effectif d’Écume (adhérent n° 0006)" in text
         assert "reste dû de" not in text
 
@@ -55,7 +55,7 @@ def test_a_call_asks_for_what_is_left_of_earlier_years_too(app: Application, mem
     for text in read(app.dues_letters.calls(2027), members["Nuage"]):
         assert "Madame, Monsieur, cher adhérent," in text
         assert "Total 1 200,00 € — 1 200,00 €" in text
-        assert "Il s’y ajoute ce qui reste dû de la cotisation 2026, soit 1 200,00 € en tout." in text
+        assert "Avec ce qui reste dû de la cotisation 2026, le total à régler est de 1 200,00 €." in text
         assert "COT-2026-0007 COT-2027-0008" in text
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
@@ -11,6 +12,7 @@ from hypothesis import strategies as st
 from secretariat.application import Application
 from secretariat.association.commands import UpdateAssociation
 from secretariat.association.rules import Territory
+from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid
 from secretariat.base.money import currency
 from secretariat.dues.commands import AddLines, AdjustDue, CancelDue, CreditInvoice, IssueInvoices
@@ -125,10 +127,15 @@ def test_an_invoice_says_the_same_whatever_changes_afterwards(app: Application, 
     party_id = members["Horizon"]
     ids = issue(app, party_id)
     before = read(app.dues_letters.invoices(ids), party_id)
-    pay(app, party_id, "1200")
     version = app.members.member(party_id).version
     app.members.edit_member(EditMember(party_id=party_id, version=version, name="Autre nom", street="1 rue Neuve"))
-    assert read(app.dues_letters.invoices(ids), party_id) == before
+    paper, email = read(app.dues_letters.invoices(ids), party_id)
+    assert (paper.partition("Voici")[2], email) == (before[0].partition("Voici")[2], before[1])
+    assert "1 RUE NEUVE" in paper, "the envelope goes where he is today"
+    pay(app, party_id, "1200")
+    for earlier, text in zip(before, read(app.dues_letters.invoices(ids), party_id), strict=True):
+        assert ("acquittée" in text, "Pour régler" in text) == (True, False)
+        assert earlier[earlier.index("Émetteur") : earlier.index("Pour régler")] in text
     assert issue(app, party_id) == ids
     assert numbers(app) == ["FAC-2027-0001"]
 
@@ -161,7 +168,8 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
     assert [(row.number, row.total, row.stands) for row in app.dues.invoices().rows] == [
         ("FAC-2027-0001", 600, False), ("AV-2027-0001", 600, False), ("FAC-2027-0002", 300, True),
     ]  # fmt: skip
-    assert "Annulée par l’avoir AV-2027-0001" in read(app.dues_letters.invoices([invoice]), members["Écume"])[0]
+    for text in read(app.dues_letters.invoices([invoice]), members["Écume"]):
+        assert ("Annulée par l’avoir AV-2027-0001" in text, "régler" in text) == (True, False)
 
 
 def test_undoing_credits_an_invoice_and_erases_no_number(app: Application, members: dict[str, int]) -> None:
@@ -202,6 +210,11 @@ def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application,
     issue(app, members["Écume"], taxation=Taxation.VAT)
     (row,) = app.dues.invoices().rows
     assert ([amount for _text, amount in row.lines], row.tax) == ([600, 50], 130)
+    app.dues.credit_invoice(CreditInvoice(id=row.id, reason="moitié"))
+    due = due_of(app, members["Écume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(360), reason="moitié"))
+    issue(app, members["Écume"], taxation=Taxation.VAT)
+    assert [(row.net, row.tax) for row in app.dues.invoices().rows][-1] == (300, 60)
 
 
 def test_an_invoice_that_was_credited_while_it_waited_does_not_leave(app: Application, members: dict[str, int]) -> None:
@@ -213,7 +226,7 @@ def test_an_invoice_that_was_credited_while_it_waited_does_not_leave(app: Applic
 
 
 def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
-    app: Application, members: dict[str, int]
+    app: Application, members: dict[str, int], clock: FixedClock
 ) -> None:
     party_id = members["Écume"]
     assert "sent" not in [each.key for each in app.dues_letters.reminders().enclosures]
@@ -224,7 +237,19 @@ def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
     assert [each.content for each in letters.files(addressee(letters, party_id), ["sent"])] == [invoice]
     assert letters.files(addressee(letters, members["Awa"]), ["sent"]) == ()
     assert letters.behind(["letter", "sent", "bank"]) == set()
+    assert addressee(app.dues_letters.invoices(ids), party_id).aside is not None, "he has it"
     app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    issue(app, party_id)
+    assert "sent" not in [each.key for each in app.dues_letters.reminders().enclosures]
+    app.outbox.send_copy(app.outbox.to_party(party_id)[0].id, USER)
+    clock.instant += timedelta(minutes=1)
+    assert app.outbox.next_message(USER) is None, "nor does a copy of it leave"
+
+
+def test_a_reminder_takes_no_other_file_for_the_invoice(app: Application, members: dict[str, int]) -> None:
+    letters = app.dues_letters.invoices(issue(app, members["Écume"]))
+    app.write_out(letters, {members["Écume"]: (Channel.EMAIL,)}, enclosures=["bank"], sender=USER, held_s=0)
+    accept(app)
     assert "sent" not in [each.key for each in app.dues_letters.reminders().enclosures]
 
 

@@ -428,3 +428,5 @@ def test_a_colleagues_change_of_the_model_is_told_while_one_types(opened: MainWi
     assert "Le mien" in editor.texts()[1]
     hands.click(editor.changed.see)
     assert (editor.texts()[1].strip(), editor.changed.isVisible()) == ("Le texte d’une collègue.", False)
+    hands.press("Ctrl+Z")
+    assert "Le mien" in editor.texts()[1]

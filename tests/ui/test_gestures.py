@@ -254,3 +254,19 @@ def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(opened: MainW
     QTest.mouseClick(window, Qt.MouseButton.LeftButton, pos=place)
     hands.wait()
     assert choice.currentText() == "Invitation"
+
+
+def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoices(
+    opened: MainWindow, campaign: CampaignView, hands: Hands
+) -> None:
+    late = campaign.list.model.shown_rows()
+    next(each for each in campaign.card.more_menu().actions() if f"les {len(late)} factures" in each.text()).trigger()
+    hands.press("Ctrl+Return")
+    assert not opened.context.opened.dues.invoices().rows, "the tax is never guessed"
+    hands.press("Down", "Ctrl+Return")
+    assert len(opened.current_page().readers.all) == len(late) > 1  # type: ignore[union-attr]
+    hands.press("Esc", "Esc")  # the notice, then the desk
+    invoice = opened.context.opened.dues.invoices().rows[-1]
+    hands.type(invoice.number, campaign.list.search)
+    hands.wait(300)
+    assert [row.id for row in campaign.list.model.shown_rows()] == [invoice.due_id]

@@ -17,7 +17,7 @@ from secretariat.directory.agenda import Desk, Facts, MemberFigures, Urgency
 from secretariat.directory.agenda.dates import next_dates
 from secretariat.directory.agenda.figures import event_figures, member_figures
 from secretariat.directory.agenda.lines import today_lines
-from secretariat.directory.places import MeetingStep, OneEvent, OneMeeting, Sitting, WeeklyLetter
+from secretariat.directory.places import CallingDues, MeetingStep, OneEvent, OneMeeting, Sitting, WeeklyLetter
 from secretariat.dues.rows import CampaignFigures, CampaignSheet, Figure, LateYear
 from secretariat.events.rows import RegistrationCounts
 from secretariat.events.rules import EventMode, EventStatus
@@ -79,7 +79,7 @@ def _draft(days_left: int) -> MeetingSheet:
 
 
 def _campaign(**changes: Any) -> CampaignSheet:
-    campaign = SimpleNamespace(year=2027, label="Cotisations 2027", is_open=True)
+    campaign = SimpleNamespace(year=2027, label="Cotisations 2027", is_open=True, id=1, sent_on=TODAY, due_on=TODAY)
     nothing = Figure()
     values: dict[str, Any] = {
         "campaign": campaign,
@@ -135,6 +135,15 @@ def test_the_sitting_of_the_day_is_opened_from_the_first_page() -> None:
     lines = today_lines(replace(BLANK, meetings=day))
     (line,) = [each for each in lines if isinstance(each.place, Sitting)]
     assert (line.place, line.when) == (Sitting(1), "18\u00a0h\u00a030")
+
+
+def test_dues_that_were_called_are_on_the_first_page_until_their_calls_are_written() -> None:
+    sheet = _campaign()
+    cast(Any, sheet.campaign).sent_on = None
+    (line,) = today_lines(replace(BLANK, campaign=sheet))
+    assert line.place == CallingDues(2027)
+    written = SimpleNamespace(kind="dues_call", about_id=1, is_paused=False, created_at=NOON, count=lambda _states: 0)
+    assert today_lines(replace(BLANK, campaign=sheet, mailings=cast(Any, (written,)))) == ()
 
 
 def test_convocations_far_ahead_are_not_listed() -> None:
@@ -299,7 +308,7 @@ def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_
     def lines(minutes: int) -> list[str]:
         waiting = {MessageState.WAITING: 48}
         mailing = SimpleNamespace(
-            title="Convocation", created_at=NOON - timedelta(minutes=minutes),
+            title="Convocation", is_paused=False, created_at=NOON - timedelta(minutes=minutes),
             count=lambda states: sum(waiting.get(each, 0) for each in states),
         )  # fmt: skip
         return [f"{each.urgency} {each.title}" for each in today_lines(replace(BLANK, mailings=cast(Any, (mailing,))))]

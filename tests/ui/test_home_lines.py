@@ -10,6 +10,8 @@ from PySide6.QtWidgets import QApplication, QDialog
 
 from secretariat.directory import places
 from secretariat.directory.places import Decisions, MeetingStep, OneMeeting, PageBefore, Place, Program, SameFile
+from secretariat.dues.commands import IssueInvoices
+from secretariat.dues.rules.invoices import Taxation
 from secretariat.members.rules import Channel
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.pages import tab_of
@@ -36,6 +38,9 @@ def _made(kind: type[Place], opened: MainWindow) -> Place:
         "year": app.association.period().year,
         "payment_ids": tuple(each.id for each in app.dues.payments()[:1]),
     }
+    if kind is places.Invoicing:
+        due = app.dues.campaign_sheet().rows[0]
+        ids["invoice_ids"] = app.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
     return kind(*(ids[each.name] for each in fields(kind) if each.name in ids))
 
 

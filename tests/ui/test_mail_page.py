@@ -10,7 +10,10 @@ import pytest
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.application import Application
+from secretariat.application.wordings import WORDINGS, specimen
+from secretariat.association.commands import SetWording
 from secretariat.association.rules.codes import card_code
+from secretariat.base.errors import NotFound
 from secretariat.directory.places import LettersToPost, Mail, MailToRedo, OneMailing, OneMember
 from secretariat.documents.page import Paper
 from secretariat.mailing.commands import TakeMailing
@@ -18,6 +21,7 @@ from secretariat.mailing.rows import File, OutgoingMessage
 from secretariat.mailing.rules import MessageState, Moot, ReturnReason
 from secretariat.members.rules import Channel
 from secretariat.ui.mailing import words
+from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.mailing.left import LeftDialog
 from secretariat.ui.mailing.message import MessageDialog
 from secretariat.ui.mailing.messages import MessagesDialog
@@ -403,9 +407,7 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     assert not page.card.isVisible()
     assert desk.app.outbox.next_message(SENDER) is None
     assert [row.reply for row in desk.app.outbox.messages(calls)] == ["250 ok", Moot.GIVEN_UP, Moot.GIVEN_UP]
-    desk.app.undo()
-    assert desk.app.outbox.next_message(SENDER) is None, "it is suspended again, as it was"
-    assert desk.app.outbox.mailing(calls).emails[MessageState.WAITING] == 2
+    assert desk.app.undo_log.next_undo() is None, "its readers may be written to anew: they would get two"
 
 
 def test_who_says_that_nothing_came_is_sent_a_copy_and_the_first_stays_the_proof(desk: Desk) -> None:
@@ -436,4 +438,55 @@ def test_a_new_model_begins_as_a_copy_and_is_called_by_its_subject(desk: Desk) -
     assert desk.app.association.changed_wordings() == {"letter:Retour"}
     assert desk.app.association.wording("letter:Retour") == desk.app.association.wording("welcome")
     assert section.which.currentText() == "Retour"
+    section.text.focus_text()
+    desk.hands.type("Le mien. ")
+    desk.app.association.set_wording(SetWording(name="letter:Retour", subject="Retour", body="Le sien."))
+    desk.hands.wait(600)
+    desk.hands.click(section.changed.see)
+    assert section.text.template().strip() == "Le sien."
+    desk.hands.press("Ctrl+Z")
+    assert "Le mien" in section.text.template()
     section.window().close()
+
+
+def test_every_model_that_somebody_could_get_has_a_real_reader(desk: Desk) -> None:
+    unread = set()
+    for kind in WORDINGS:
+        try:
+            text = specimen(desk.app, kind.name)
+        except NotFound:
+            unread.add(kind.name)
+        else:
+            assert text.letter(text.addressees[0], by_email=True).subject
+    assert unread == {"proxy", "cancellation", "invoice", "credit_note"}
+
+
+@pytest.mark.parametrize("name", ["reminder", "letter"])
+def test_a_model_is_changed_beside_a_real_message_and_nothing_is_sent(desk: Desk, name: str) -> None:
+    page, hands = desk.open(), desk.hands
+    page.tabs.choose("wordings")
+    hands.wait()
+    page.wordings.table.select_id(next(row.id for row in page.wordings.model.rows if row.name == name))
+    before = desk.app.outbox.mailings()
+    for last_key in ("Esc", "Ctrl+Return"):
+        page.wordings.table.setFocus()
+        hands.press("Return")
+        writing = desk.window.current_page()
+        assert isinstance(writing, WritingPage)
+        assert (writing.rewriting.is_open, writing.message.isVisible(), writing.foot.isVisible()) == (True, True, False)
+        assert not desk.app.association.changed_wordings()
+        hands.type("Oh! ")
+        hands.press(last_key)
+        assert desk.window.current_page() is page
+    assert desk.app.association.changed_wordings() == {name}
+    assert desk.app.association.wording(name).count("Oh!") == 2, "what was typed before Échap was still there"
+    assert desk.app.outbox.mailings() == before
+
+
+def test_one_decision_serves_all_that_are_uncertain(desk: Desk) -> None:
+    calls = write_to(desk.app, EMAIL, EMAIL, EMAIL)
+    desk.app.outbox.doubt_waiting()
+    desk.app.outbox.tell()
+    desk.hands.click(desk.open(OneMailing(calls)).panel.redo.decide)
+    desk.choose("Pas arrivés\u00a0: renvoyer")
+    assert [row.state for row in desk.app.outbox.messages(calls)] == [MessageState.WAITING] * 3

@@ -460,8 +460,8 @@ def test_a_text_is_opened_from_the_list_of_models(opened: MainWindow, hands: Han
     assert isinstance(page, MailPage)
     page.tabs.choose("wordings")
     settle(opened)
-    row = next(each for each in page.wordings.model.shown_rows() if each.name == "registration")
-    assert (row.label, row.used_for, row.is_changed) == ("Confirmation d’inscription", "Événements", False)
+    row = next(each for each in page.wordings.model.shown_rows() if each.name == "invoice")  # none was issued
+    assert (row.label, row.used_for, row.is_changed) == ("Facture", "Cotisations", False)
     page.wordings.table.setFocus()
     page.wordings.table.select_id(row.id)
     hands.press("Return")
@@ -469,7 +469,7 @@ def test_a_text_is_opened_from_the_list_of_models(opened: MainWindow, hands: Han
     (dialog,) = opened.findChildren(SettingsDialog)
     section = dialog.section("letters")
     assert isinstance(section, LettersSection)
-    assert section.subject.source().endswith("{{ event }}")
+    assert section.subject.source().endswith("{{ invoice }}")
     dialog.close()
 
 

@@ -51,6 +51,7 @@ FROZEN = {
     "0015_newsletter.py": "3278cc867bdf3ed0",
     "0016_bank.py": "835258c1dc6b43b7",
     "0017_debts.py": "c6b52e404455a611",
+    "0018_payers.py": "9001ef6dd14deb0e",
 }
 
 

@@ -16,6 +16,7 @@ from secretariat.directory.agenda.mailings import mailing_lines
 from secretariat.directory.agenda.preparation import preparation_lines
 from secretariat.directory.places import (
     Backups,
+    CallingDues,
     Candidates,
     DuesCall,
     LateDues,
@@ -27,6 +28,8 @@ from secretariat.directory.places import (
     Sitting,
     UnreachableMembers,
 )
+from secretariat.dues.rows import CampaignRow
+from secretariat.dues.rules.reminders import CALL
 from secretariat.events.rules import EventStatus
 from secretariat.meetings.rules import MeetingState, MinutesState
 
@@ -175,6 +178,10 @@ def _dues_lines(facts: Facts) -> Iterable[TodayLine]:
             verb=_("See"),
             place=LateDues(),
         )
+    if (campaign := sheet.campaign) is not None and _is_unwritten(campaign, facts):
+        title = _("Send the calls for the {year} dues", year=campaign.label)
+        yield TodayLine(key="calls", urgency=Urgency.TODAY, desk=Desk.TREASURER, icon="send", tone="warn", title=title,
+                        detail=_("Nobody was told yet"), verb=_("Write"), place=CallingDues(campaign.year))  # fmt: skip
     if sheet.campaign is not None and sheet.uncalled_count and sheet.campaign.is_open:
         yield TodayLine(
             key="uncalled",
@@ -213,6 +220,12 @@ def _dues_lines(facts: Facts) -> Iterable[TodayLine]:
                 verb=_("Prepare"),
                 place=DuesCall(),
             )
+
+
+def _is_unwritten(campaign: CampaignRow, facts: Facts) -> bool:
+    """Whether dues were called, are not late yet, and no call was written."""
+    is_written = any(each.kind == CALL and each.about_id == campaign.id for each in facts.mailings)
+    return campaign.is_open and campaign.sent_on is None and facts.today <= campaign.due_on and not is_written
 
 
 def _event_lines(facts: Facts) -> Iterable[TodayLine]:

@@ -122,7 +122,11 @@ _INVOICE = {
 DUES_INVOICE = WordingKind(
     name=INVOICE,
     label=N_("Invoice"),
-    fields=with_common(_INVOICE | {name: _OWED[name] for name in ("received", "owed", "due_on")} | {
+    fields=with_common(_INVOICE | {name: _OWED[name] for name in ("received", "owed")} | {
+        "pay_by": MergeField(
+            label=N_("Day by which to pay"), is_personal=True,
+            if_so=N_("there is time to pay"), if_not=N_("it is to be paid at once"),
+        ),
         "in_euros": MergeField(if_so=N_("the dues are in euros"), if_not=N_("the dues are not in euros")),
     }, Origin.DUES),
     places=(PARTIES, INVOICED, SETTLING),

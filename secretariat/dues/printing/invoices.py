@@ -9,9 +9,10 @@ from typing import Any
 
 from secretariat.base.formats import date_text, money
 from secretariat.base.i18n import N_, _
-from secretariat.documents.letter_parts import Letter, Part, Settling, Table
+from secretariat.documents.letter_parts import Letter, Part, Settling, Table, Words
 from secretariat.dues.phrases.wordings import INVOICED, PARTIES, SETTLING
 from secretariat.dues.printing import settling
+from secretariat.dues.rows import DueRow
 from secretariat.dues.rows.invoices import InvoiceRow
 from secretariat.mailing.phrases.wordings import Place
 from secretariat.mailing.printing import WrittenLetters
@@ -20,52 +21,54 @@ from secretariat.mailing.rows import Addressee
 
 @dataclass(frozen=True, kw_only=True)
 class InvoiceLetters(WrittenLetters):
-    """One invoice or one credit note for each member, by party."""
+    """One invoice or one credit note for each member, by party; what is asked for follows its due of today."""
 
     invoices: Mapping[int, InvoiceRow]
+    dues: Mapping[int, DueRow]
 
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         invoice = self.invoices[addressee.party_id]
-        day = invoice.cancelled_issue_on
+        day, paid = invoice.cancelled_issue_on, self.dues[addressee.party_id].paid
         return {
             "invoice": invoice.number,
             "invoice_total": self._money(invoice.total),
-            "received": self._money(invoice.paid) if invoice.paid else "",
-            "owed": self._money(invoice.balance) if invoice.balance > 0 else "",
-            "due_on": date_text(invoice.due_on),
+            "received": self._money(paid) if paid else "",
+            "owed": self._money(invoice.total - paid) if invoice.total > paid else "",
+            "pay_by": date_text(invoice.due_on) if invoice.due_on > invoice.issued_on else "",
             "in_euros": self.stationery.association.currency == "EUR",
             "cancelled_invoice": _("{number} of {date}", number=invoice.cancels, date=date_text(day)) if day else "",
-            "credit_reason": invoice.reason,
+            "credit_reason": invoice.reason.rstrip(". "),
         }
 
-    def subtitle_of(self, addressee: Addressee) -> str:
-        credited = self.invoices[addressee.party_id].cancelled_by
-        return _("Cancelled by the credit note {number}", number=credited) if credited else ""
-
     def letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
-        """Dated and addressed as it was issued; no text leaves out what it states."""
+        """Dated as it was issued, in an envelope for the address of today; no text leaves out what it states."""
         invoice, made = self.invoices[addressee.party_id], super().letter(addressee, by_email=by_email)
         stated = (self._parties(invoice), self._amounts(invoice))
         city = self.stationery.association.city
+        parts = made.parts
+        if invoice.cancelled_by:  # it asks for nothing any more
+            said = _("Cancelled by the credit note {number}", number=invoice.cancelled_by)
+            parts = (Words(paragraphs=(f"<b>{said}</b>",), is_boxed=True),)
         return replace(
             made,
-            parts=(*made.parts, *(part for part in stated if part not in made.parts)),
+            parts=(*parts, *(part for part in stated if part not in parts)),
             place_and_date=_("{city}, {date}", city=city, date=date_text(invoice.issued_on)),
-            address_lines=invoice.address_lines,
             signatories=(),
         )
 
     def part_at(self, place: Place, addressee: Addressee) -> Part | None:
         invoice = self.invoices[addressee.party_id]
-        if place == SETTLING and invoice.stands and invoice.balance > 0:
-            return settling(self.stationery.association, invoice.balance, invoice.number)
+        due = self.dues[addressee.party_id]
+        if place == SETTLING and invoice.total > due.paid:
+            return settling(self.stationery.association, invoice.total - due.paid, f"{invoice.number} {due.reference}")
         return self._parties(invoice) if place == PARTIES else self._amounts(invoice) if place == INVOICED else None
 
     def _parties(self, invoice: InvoiceRow) -> Settling:
         title = N_("Credit note {number} of {date}") if invoice.cancels else N_("Invoice {number} of {date}")
         order = ((_("Your reference"), invoice.order_reference),) if invoice.order_reference else ()
         said = _(title, number=invoice.number, date=date_text(invoice.issued_on))
-        return Settling(title=said, lines=(*invoice.parties, *order))
+        term = () if invoice.cancels else ((_("Due date"), date_text(invoice.due_on)),)
+        return Settling(title=said, lines=(*invoice.parties, *order, *term))
 
     def _amounts(self, invoice: InvoiceRow) -> Table:
         sign, is_taxed = -1 if invoice.cancels else 1, bool(invoice.taxation.rate)

@@ -14,15 +14,15 @@ from sqlalchemy.orm import Session
 from secretariat.association.reads import time_zone
 from secretariat.dues.phrases.wordings import CERTIFICATE, RECEIPT
 from secretariat.dues.reads.debts import dues_paid_by
-from secretariat.dues.reads.invoices import invoice_rows
+from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import payments_rows
-from secretariat.dues.records import Allocation, Campaign, Due, Invoice, Payment
+from secretariat.dues.records import Allocation, Due, Invoice, Payment
 from secretariat.dues.rows import Debtor, DueRow, Payer
-from secretariat.dues.rules.invoices import CREDIT_NOTE, INVOICE
+from secretariat.dues.rules.invoices import INVOICE
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER, Written
 from secretariat.mailing.records import Mailing, Message
-from secretariat.mailing.rules import NEVER_ARRIVED, REACHED, MessageState
+from secretariat.mailing.rules import COPY, NEVER_ARRIVED, REACHED, MessageState
 from secretariat.members.reads import present_memberships
 from secretariat.members.reads.readers import DUES_TO, readers
 from secretariat.members.records import Membership
@@ -84,25 +84,26 @@ def asked_by(session: Session, people: Iterable[Debtor]) -> dict[int, list[int]]
 
     Only what reached them counts, and no invoice that was cancelled.
     """
-    owed = {due.id for each in people for due in each.dues}
-    sent = (
-        select(Due.id, Due.party_id, Mailing.kind, Message.id)
-        .join(Mailing, (Mailing.about_table == Campaign.__tablename__) & (Mailing.about_id == Due.campaign_id))
+    reached = (Message.state.in_(REACHED), Message.digest != "")
+    calls = (
+        select(Due.id, Message.id)
+        .join(Mailing, (Mailing.kind == CALL) & (Mailing.about_id == Due.campaign_id))
         .join(Message, (Message.mailing_id == Mailing.id) & (Message.party_id == Due.party_id))
-        .where(Mailing.kind.in_((CALL, INVOICE, CREDIT_NOTE)), Message.state.in_(REACHED), Message.digest != "")
-        .order_by(Message.id)
     )
-    invoiced = {row.due_id for row in invoice_rows(session) if row.stands}
-    latest: dict[tuple[int, int], dict[str, int]] = defaultdict(dict)
-    for due_id, party_id, kind, message_id in session.execute(sent):
-        if due_id in owed and (kind == CALL or due_id in invoiced):
-            latest[due_id, party_id][kind] = message_id
-    found: dict[int, list[int]] = defaultdict(list)
-    for (_due_id, party_id), of_kind in sorted(latest.items()):
-        is_last = of_kind.get(INVOICE, 0) > of_kind.get(CREDIT_NOTE, 0)
-        if asking := of_kind.get(INVOICE if is_last else CALL):
-            found[party_id].append(asking)
-    return dict(found)
+    invoices = select(Invoice.due_id, Message.id).join(Message, Message.paper == Invoice.number)
+    invoices = invoices.where(Invoice.cancels_id.is_(None), ~is_credited())
+    sent = (session.execute(each.where(*reached).order_by(Message.id)) for each in (calls, invoices))
+    latest: dict[int, int] = {due_id: message_id for rows in sent for due_id, message_id in rows}
+    found = {each.reader.party_id: [latest[due.id] for due in each.dues if due.id in latest] for each in people}
+    return {party_id: messages for party_id, messages in found.items() if messages}
+
+
+def bears_credited(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
+    """Whether a mailing brings these members an invoice that a credit note has cancelled."""
+    if mailing.kind not in (INVOICE, COPY):
+        return False
+    borne = select(Message.paper).where(Message.mailing_id == mailing.id, Message.party_id.in_(party_ids))
+    return session.scalar(select(Invoice.id).where(Invoice.number.in_(borne), is_credited()).limit(1)) is not None
 
 
 def reminders_stamp(session: Session, but: int = 0) -> str:
@@ -114,10 +115,7 @@ def reminders_stamp(session: Session, but: int = 0) -> str:
 
 def owed_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
     """Whether what a mailing asks of these members has changed since it was written: paid, promised, cancelled…"""
-    if mailing.kind == INVOICE:
-        is_credited = Invoice.party_id.in_(party_ids) & Invoice.cancels_id.is_not(None)
-        return _changed_since(session, mailing.id, Invoice, is_credited)
-    if mailing.kind not in (CALL, REMINDER, NOTICE):
+    if mailing.kind not in (CALL, REMINDER, NOTICE, INVOICE):
         return False
     return any(_changed_since(session, mailing.id, kind, kind.party_id.in_(party_ids)) for kind in (Due, Payment))
 

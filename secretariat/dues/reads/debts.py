@@ -12,8 +12,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
 from secretariat.base.text import bare_folded, fold
+from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import Ledger, counts, is_kept, plans, stands
-from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Instalment, Payment
+from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Instalment, Invoice, Payment
 from secretariat.dues.rows import DueChange, DueRow
 from secretariat.dues.rules import ZERO, Standing, state_of
 from secretariat.dues.rules.instalments import next_term, overdue
@@ -56,7 +57,7 @@ def dues_where(
 ) -> tuple[DueRow, ...]:
     """The dues that fulfil the conditions as they stand on a day, in an order; only what is owed then when asked so."""
     ledger = Ledger(on, *which)
-    reminded, kept, stays = _beside_dues()
+    reminded, kept, stays, invoiced = _beside_dues()
     query = (
         ledger.dues(
             Due.id,
@@ -88,6 +89,7 @@ def dues_where(
             reminded,
             kept,
             stays,
+            invoiced,
             exists().where(Instalment.due_id == Due.id),
             ledger.is_changed,
         )
@@ -106,8 +108,8 @@ def dues_where(
     for (
         id_, version, party_id, number, name, sort_key, folded_name, reference, year, label, category, bracket,
         headcount, full_amount, amount, starts_on, ends_on, called_on, due_on, promised_on, is_disputed, cancelled_on,
-        reason, sent_on, received, last_paid_on, reminded_on, kept_until, is_member, _is_parted,
-        _is_changed,
+        reason, sent_on, received, last_paid_on, reminded_on, kept_until, is_member, invoice,
+        _is_parted, _is_changed,
     ) in found:  # fmt: skip
         is_cancelled = cancelled_on is not None and cancelled_on <= on
         lines, parts = changes.get(id_, ()), agreed.get(id_, ())
@@ -146,10 +148,12 @@ def dues_where(
                 kept_until=kept_until,
                 has_left=not is_member,
                 is_cancelled=is_cancelled,
+                invoice=invoice or "",
                 lines=lines,
                 reason=lines[-1].reason if lines and not is_cancelled else reason,
                 search_key=bare_folded(
                     f"{folded_name}\n{number}\n{reference.lower()}\n{folded(category)}\n{fold(bracket_text(bracket))}"
+                    + (f"\n{invoice.lower()}" if invoice else "")
                 ),
             )
         )
@@ -166,8 +170,9 @@ def _changes(session: Session, on: date, which: Sequence[ColumnElement[bool]]) -
 
 
 @built_once
-def _beside_dues() -> tuple[ColumnElement[Any], ColumnElement[Any], ColumnElement[bool]]:
-    """When a due's debtor was last reminded, until when its cheques are kept, whether its debtor is a member."""
+def _beside_dues() -> tuple[ColumnElement[Any], ...]:
+    """When a due's debtor was last reminded, until when its cheques are kept, whether its debtor is a member, and
+    the number of its invoice."""
     reminded = (
         select(func.max(Message.sent_on))
         .join(Mailing, Mailing.id == Message.mailing_id)
@@ -182,4 +187,5 @@ def _beside_dues() -> tuple[ColumnElement[Any], ColumnElement[Any], ColumnElemen
     )
     other = alias(Membership, "other")
     stays = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
-    return reminded, kept, stays
+    standing = (Invoice.due_id == Due.id, Invoice.cancels_id.is_(None), ~is_credited())
+    return reminded, kept, stays, select(Invoice.number).where(*standing).scalar_subquery()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from decimal import Decimal
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import territory
@@ -14,6 +14,11 @@ from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Invoice
 from secretariat.dues.rows.invoices import InvoiceBook, InvoiceRow
 from secretariat.store.statements import alias
+
+
+def is_credited() -> ColumnElement[bool]:
+    """Whether a credit note cancelled an invoice."""
+    return exists().where(alias(Invoice, "later").cancels_id == Invoice.id)
 
 
 def invoice_rows(
@@ -31,8 +36,7 @@ def invoice_rows(
     )
     return tuple(
         made_from(
-            InvoiceRow, each, name=each.particulars["name"], address_lines=tuple(each.particulars["address_lines"]),
-            parties=tuple(map(tuple, each.particulars["parties"])),
+            InvoiceRow, each, name=each.particulars["name"], parties=tuple(map(tuple, each.particulars["parties"])),
             lines=tuple((text, Decimal(amount)) for text, amount in each.particulars["lines"]),
             cancels=cancels or "", cancelled_issue_on=day, cancelled_by=credited or "",
         )

@@ -65,6 +65,7 @@ class DueRow:
     lines: tuple[DueChange, ...]
     reason: str
     search_key: str
+    invoice: str = ""  # the number of the one that stands
 
     def is_to_remind(self, on: date) -> bool:
         """Late on a day, by a member who stays: not disputed, nor promised for that day or a later one, nor at hand."""

@@ -19,7 +19,6 @@ class InvoiceRow:
     due_id: int
     party_id: int
     name: str
-    address_lines: tuple[str, ...]
     parties: tuple[tuple[str, str], ...]
     lines: tuple[tuple[str, Decimal], ...]
     issued_on: date
@@ -27,7 +26,6 @@ class InvoiceRow:
     taxation: Taxation
     net: Decimal
     tax: Decimal
-    paid: Decimal
     order_reference: str
     reason: str
     cancels: str
@@ -37,10 +35,6 @@ class InvoiceRow:
     @property
     def total(self) -> Decimal:
         return self.net + self.tax
-
-    @property
-    def balance(self) -> Decimal:
-        return self.total - self.paid
 
     @property
     def stands(self) -> bool:

@@ -39,7 +39,7 @@ class Taxation(Labelled):
 
 
 class OtherTax(Refusal):
-    """The tax that was added to a due is not the one that its invoice would name."""
+    """Tax was added to a due whose invoice would name none."""
 
 
 def net_amounts(
@@ -47,13 +47,13 @@ def net_amounts(
 ) -> tuple[Decimal, ...]:
     """The lines of a due without tax; with it they come to what the member owes, to the cent.
 
-    Unless a tax was added to the due, its amounts hold it; the first line bears what the roundings leave. Raises
-    :class:`OtherTax`.
+    Unless this very tax was added to the due, what is owed holds it; the first line bears what the roundings leave.
+    Raises :class:`OtherTax`.
     """
-    if added_tax:
-        if vat_on(sum(amounts, ZERO), taxation.rate, currency) != added_tax:
-            raise OtherTax(N_("Tax was added to this due at another rate: choose that rate."))
+    if added_tax and not taxation.rate:
+        raise OtherTax(N_("Tax was added to this due: choose its rate."))
+    if added_tax and vat_on(sum(amounts, ZERO), taxation.rate, currency) == added_tax:
         return tuple(amounts)
-    gross = (sum(amounts, ZERO), *amounts[1:])
+    gross = (sum(amounts, added_tax), *amounts[1:])
     whole, *others = (round_half_up(each * 100 / (100 + taxation.rate), currency) for each in gross)
     return (whole - sum(others, ZERO), *others)

@@ -90,8 +90,9 @@ class InvoiceActions(Actions):
         standing = [row.id for row in reads.invoice_rows(unit.session, values["ids"]) if row.stands]
         if not standing:
             raise NothingToUndo(N_("This invoice was cancelled already."))
-        for each in standing:
-            _credit(unit, unit.load(Invoice, each), _("Issued by mistake"), self._today(unit))
+        reason, today = _("Issued by mistake"), self._today(unit)
+        notes = [_credit(unit, unit.load(Invoice, each), reason, today).number for each in standing]
+        unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
 
 
 def keep_numbered(_unit: WriteUnit, images: Sequence[Image]) -> None:
@@ -136,7 +137,6 @@ def _issue(
         raise Invalid({"taxation": refusal}) from refusal
     particulars = {
         "name": due.name,
-        "address_lines": list(reader.address_lines),
         "parties": _parties(association, command.taxation, unit.get(Party, due.party_id)),
         "lines": [[text, str(net)] for text, net in zip(texts, nets, strict=True)],
     }
@@ -144,14 +144,15 @@ def _issue(
     return unit.add(
         Invoice(
             number=_number(unit, "FAC", today), due_id=due.id, party_id=due.party_id, issued_on=today,
-            due_on=max(due.due_on, today), taxation=command.taxation, net=sum(nets, ZERO),
-            tax=due.called - sum(nets), paid=due.paid, order_reference=command.order_reference, particulars=particulars,
+            due_on=max(today, due.due_on, *(part.due_on for part in due.instalments)),
+            taxation=command.taxation, net=sum(nets, ZERO), tax=due.called - sum(nets),
+            order_reference=command.order_reference, particulars=particulars,
         )
     )  # fmt: skip
 
 
 def _credit(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:
-    own = {"number": _number(unit, "AV", today), "issued_on": today, "due_on": today, "paid": ZERO, "reason": reason}
+    own = {"number": _number(unit, "AV", today), "issued_on": today, "due_on": today, "reason": reason}
     return unit.add(Invoice(**Invoice.told_by(invoice) | own | {"cancels_id": invoice.id}))
 
 

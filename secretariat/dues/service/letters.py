@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -35,12 +36,13 @@ from secretariat.dues.rows import Debtor, DueRow, Payer
 from secretariat.dues.rules import Standing
 from secretariat.dues.rules.reminders import left_out
 from secretariat.mailing.phrases.wordings import WordingKind
-from secretariat.mailing.reads import already
-from secretariat.mailing.rows import Addressee, MessageRow, addressee
+from secretariat.mailing.reads import already, bearing
+from secretariat.mailing.rows import Addressee, MessageRow, addressee, had_already
 from secretariat.mailing.rules import NEVER_ARRIVED
 from secretariat.mailing.service.annexes import sent_before
 from secretariat.mailing.service.written import WritingActions
 from secretariat.members.reads.readers import DUES_TO, readers
+from secretariat.members.rows import Reader
 from secretariat.store.statements import record_with
 from secretariat.store.store import Store
 from secretariat.store.units import ReadUnit
@@ -155,7 +157,16 @@ class DuesLettersService(WritingActions):
             kind = DUES_CREDIT_NOTE if last.cancels else DUES_INVOICE
             found = {row.party_id: row for row in rows if bool(row.cancels) == bool(last.cancels)}
             people = sorted(readers(session, self._today(unit), DUES_TO, found).values(), key=lambda one: one.sort_key)
-            currency = currency_of(session)
+            currency, on = currency_of(session), self._today(unit)
+            sent = bearing(session, [row.number for row in found.values()], on)
+            had: dict[int | str, MessageRow] = {row.party_id: row for row in sent.values()}
+            dues = reads.dues_where(session, on, Due.id.in_([row.due_id for row in found.values()]))
+
+            def listed(reader: Reader) -> Addressee:
+                row = found[reader.party_id]
+                made = addressee(reader, money(row.total, currency), had_already(had, reader))
+                return made if row.cancelled_by else replace(made, paper=row.number)
+
             return InvoiceLetters(
                 **self._frame(unit, kind, people, with_bank=not last.cancels),
                 title=f"{_(kind.label)} {last.number}" if len(found) == 1 else _("Invoices"),
@@ -163,7 +174,8 @@ class DuesLettersService(WritingActions):
                 about_id=unit.get(Due, last.due_id).campaign_id,
                 detail_title=_("Total"),
                 invoices=found,
-                addressees=tuple(addressee(each, money(found[each.party_id].total, currency)) for each in people),
+                dues={due.party_id: due for due in dues},
+                addressees=tuple(map(listed, people)),
             )
 
     def _late(self, unit: ReadUnit, kind: WordingKind, party_ids: Collection[int]) -> dict[str, Any]:

@@ -22,6 +22,9 @@ class MessageState(Labelled):
     WITHDRAWN = "withdrawn", N_("Taken back")  # before it left
 
 
+COPY = "copy"
+"""The kind of a mailing that is one e-mail, sent once more because its reader asked."""
+
 HELD_S = 20
 """So many seconds a sending can be held back."""
 

@@ -49,6 +49,11 @@ class OutboxPart(Actions):
         self._when_taken, self._when_due, self._when_left = when_taken, when_due, when_left
         self._told_at = 0.0
 
+    def _file_mark(self) -> str:
+        """What the disk knows the open file by, whoever opens it; a copy has another mark. Nothing on a server."""
+        file = self._store.file
+        return f"{file.stat().st_ino}:{file.name}" if file is not None else ""
+
     def _be_quiet(self, unit: WriteUnit) -> None:
         """Nobody here did it: it is not his to undo, and he is not told."""
         unit.seat, unit.is_undoable = "", False

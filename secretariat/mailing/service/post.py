@@ -108,11 +108,12 @@ class PostActions(OutboxPart):
     def doubt_waiting(self, *, but_own: bool = False) -> None:
         """The file comes from a copy: what waited then may have left since, or been held back. A person decides.
 
-        ``but_own`` leaves alone what was written at this seat.
+        ``but_own`` leaves alone what was written at this seat, or by a colleague in this very file.
         """
         waiting = select(Message.number).join(Mailing).where(Message.state.in_(BY_ITSELF))
         with self._store.read() as unit:
-            numbers = set(unit.session.scalars(waiting.where(Mailing.seat != self._store.seat) if but_own else waiting))
+            elsewhere = (Mailing.seat != self._store.seat, Mailing.written_in != self._file_mark())
+            numbers = set(unit.session.scalars(waiting.where(*elsewhere) if but_own else waiting))
         if numbers:
             with self._store.write("") as unit:
                 for number in numbers:

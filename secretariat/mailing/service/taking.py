@@ -22,7 +22,7 @@ from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.reads import PAGE, TEXT, content, present_addresses
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.mailing.rows import File, OutgoingMessage
-from secretariat.mailing.rules import BY_A_PERSON, BY_ITSELF, STILL_HERE, MessageState, Moot
+from secretariat.mailing.rules import BY_A_PERSON, BY_ITSELF, COPY, STILL_HERE, MessageState, Moot
 from secretariat.mailing.rules.replies import MISSPELT, TOO_HEAVY, trouble_of
 from secretariat.mailing.service.base import OutboxPart, names_of, row_of
 from secretariat.members.rules import Channel
@@ -33,7 +33,6 @@ from secretariat.store.undo import UndoLog
 from secretariat.store.units import WriteUnit
 
 _BACK = "mailing.take_back"
-_COPY = "copy"
 _BLOCK = 250
 
 
@@ -65,7 +64,7 @@ class TakingActions(OutboxPart):
             with self._store.write(N_("“{title}” given to the outbox"), title=command.title) as unit:
                 held_until = unit.now + timedelta(seconds=command.held_s)
                 mailing = Mailing(**Mailing.told_by(command), created_at=unit.now, held_until=held_until)
-                mailing.created_by, mailing.seat = unit.actor, unit.seat
+                mailing.created_by, mailing.seat, mailing.written_in = unit.actor, unit.seat, self._file_mark()
                 unit.add(mailing)
                 self._when_taken(unit, mailing, command.stamp)
                 for start in range(0, count, _BLOCK):
@@ -122,7 +121,7 @@ class TakingActions(OutboxPart):
             unit.label(N_("The rest of “{title}” will not be sent"), title=mailing.title)
             for message in rest:
                 message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, Moot.GIVEN_UP
-            mailing.is_paused = False
+            unit.is_undoable = False  # its readers may be written to anew: they would get two
             self._tell_if_left(unit, mailing_id)
 
     def send_copy(self, message_id: int, sender: str) -> int:
@@ -134,9 +133,12 @@ class TakingActions(OutboxPart):
             message = unit.get(Message, message_id)
             mailing = unit.get(Mailing, message.mailing_id)
             address = present_addresses(unit.session, [(message, mailing.kind)], self._today(unit))[message_id]
-            copy = replace(content(unit.session, message), address=address or message.address, replaces_id=None)
+            sharing = unit.session.scalar(select(func.count()).where(Message.number == message.number)) or 0
+            if not address or (message.number and sharing > 1):  # it holds the papers of others who read there
+                address = message.address
+            copy = replace(content(unit.session, message), address=address, replaces_id=None)
             title = _("Copy: {title}", title=mailing.title)
-        return self.take(TakeMailing(kind=_COPY, title=title, sender=sender, messages=[copy]))
+        return self.take(TakeMailing(kind=COPY, title=title, sender=sender, messages=[copy]))
 
     def _hold(self, mailing_id: int, said: str, *, is_paused: bool) -> None:
         with self._store.write(said) as unit:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -26,7 +26,7 @@ from secretariat.ui.dues.campaign_tasks import campaign_tasks, is_promised
 from secretariat.ui.dues.campaign_year import YearActions
 from secretariat.ui.dues.card import CampaignCard
 from secretariat.ui.dues.columns import Setting, due_columns, totals
-from secretariat.ui.dues.invoices import invoice_offers
+from secretariat.ui.dues.invoices import Offer, invoice_offers
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.payment import WIDTH, PaymentPanel
 from secretariat.ui.dues.side import ListWithSide, SideForm, adjust_form, cancel_due_form, follow_form
@@ -111,6 +111,7 @@ class CampaignView(QWidget):
         card.sent_asked.connect(self.year.mark_sent)
         card.year_chosen.connect(self._show_year)
         card.write_asked.connect(self._context.go_to)
+        card.invoice_offers = lambda: self._invoice_offers(self.list.model.shown_rows())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
@@ -310,7 +311,7 @@ class CampaignView(QWidget):
         if row is None:
             return menu
         show = partial(self._context.go_to, OneMember(row.party_id))
-        offers: list[tuple[str, Callable[[], object]]] = [(_("Open the member"), show)]
+        offers: list[Offer] = [(_("Open the member"), show)]
         if not row.is_cancelled:
             code, drafts = self.setting.currency, self._context.drafts
             offers = [
@@ -323,11 +324,13 @@ class CampaignView(QWidget):
             if row.standing is Standing.LATE:
                 late = tuple({each.party_id: None for each in rows if each.standing is Standing.LATE})
                 offers.insert(-1, (pgettext("dues", "Remind"), lambda: self._context.go_to(Reminding(late))))
-        if self._invoices is not None:
-            offers[-1:-1] = invoice_offers(rows, self._invoices, self._context, self._open)
+        offers[-1:-1] = self._invoice_offers(rows)
         for text, call in offers:
             menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         return menu
+
+    def _invoice_offers(self, rows: Sequence[DueRow]) -> list[Offer]:
+        return invoice_offers(rows, self._invoices, self._context, self._open) if self._invoices is not None else []
 
     def _cancel_rows(self, rows: object) -> None:
         chosen = [row for row in rows if not row.is_cancelled] if isinstance(rows, (tuple, list)) else []

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
+
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
@@ -56,6 +58,8 @@ class CampaignCard(Card):
         super().__init__(margins=(16, 12, 16, 13), spacing=8, parent=parent)
         self._sheet: CampaignSheet | None = None
         self._letters: Place | None = None
+        self.invoice_offers: Callable[[], Sequence[tuple[str, Callable[[], object]]]] = tuple
+        """What may be done about the invoices of the dues that are listed."""
         self.title = label("", "title")
         self.pill = Pill()
         self.years = icon_button("down", _("Another year"), on=self._show_years, compact=True)
@@ -155,6 +159,8 @@ class CampaignCard(Card):
                 (_("Certificates of membership and payment"), Certifying(campaign.year)),
             ):
                 menu.addAction(text).triggered.connect(lambda _checked=False, to=place: self.write_asked.emit(to))
+            for text, call in self.invoice_offers():
+                menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         if campaign is not None and campaign.is_open:
             menu.addSeparator()
             if campaign.sent_on is None:

@@ -101,6 +101,7 @@ def due_columns(setting: Setting) -> tuple[Column, ...]:
                min_width=150, stretch=1),
         Column(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
         Column(key="reference", title=lambda: _("Reference"), width=128, kind="muted"),
+        Column(key="invoice", title=lambda: _("Invoice"), width=128, kind="muted", is_hidden=True),
         Column(key="category", title=lambda: _("Category"), width=120, kind="muted", is_hidden=True),
         Column(key="bracket", title=lambda: _("Bracket"), text=lambda row: bracket_text(row.bracket),
                sort=lambda row: row.headcount, width=66, kind="muted"),

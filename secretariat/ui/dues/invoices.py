@@ -36,7 +36,7 @@ def invoice_offers(
     invoiced = {row.due_id for row in standing}
     offers: list[Offer] = []
     if wanted := [due for due in dues if due.called and not due.is_cancelled and due.id not in invoiced]:
-        text = ngettext("Issue the invoice…", "Issue {count} invoices…", len(wanted))
+        text = ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", len(wanted))
         offers.append((text, lambda: open_form(issue_form(wanted, book, context.drafts))))
     if len(dues) > 1:
         text = ngettext("Send or print the invoice", "Send or print {count} invoices", len(standing))

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
-from secretariat.directory.places import OneMember, PageBefore, Place, Writing, WritingToMembers
+from secretariat.directory.places import OneMember, PageBefore, Place, Rewording, Writing, WritingToMembers
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.mailing import desk_drafts
@@ -75,7 +75,7 @@ class WritingPage(LettersPage):
         """Ctrl+Entrée: keep the text that is being changed, else send it."""
         if self.rewriting.is_open:
             self.rewriting.editor.accept()
-        else:
+        elif not self.is_of_model:
             self.send()
 
     # What the window asks
@@ -126,7 +126,7 @@ class WritingPage(LettersPage):
             self.rewriting.leave()
             return
         self.keep_draft()
-        if may_add(self.place) and not self.sending.is_under_way:
+        if (may_add(self.place) or self.is_of_model) and not self.sending.is_under_way:
             self.place = None  # its draft tells it whole, and may be discarded meanwhile
         self.context.go_to(PageBefore())
 
@@ -188,8 +188,14 @@ class WritingPage(LettersPage):
             self.list.find_by_name()
         elif before is None:
             self.list.table.setFocus()
-        if before is None and may_add(self.place) and drafts.get(desk_drafts.typed_name(self.draft_name())):
+        is_begun = may_add(self.place) and drafts.get(desk_drafts.typed_name(self.draft_name()))
+        if before is None and (is_begun or self.is_of_model):
             self.rewriting.open()
+
+    @property
+    def is_of_model(self) -> bool:
+        """Whether one came to change a model, and to send nothing."""
+        return isinstance(self.place, Rewording)
 
     def draft_name(self) -> str:
         """What is changed here is kept under this name."""
@@ -200,7 +206,7 @@ class WritingPage(LettersPage):
     def keep_draft(self) -> None:
         """Keep what was changed by hand."""
         text, ticks = self.text, self.options.ticks()
-        if text is None or self.place is None:
+        if text is None or self.place is None or self.is_of_model:
             return
         files = [path for name, path in self.choices.files.items() if ticks.get(name)]
         kept = {**self.readers.kept(), "ticks": ticks, "files": files, "text": self.rewriting.kept()}
@@ -318,7 +324,8 @@ class WritingPage(LettersPage):
         has_message = self.rewriting.show_editor(is_narrow=is_narrow)
         for part, is_shown in (
             *((each, not is_writing and not self._is_alone()) for each in (self.list, self._edge)),
-            (self.foot, not is_writing), (self.foot.send, not is_read_only), (self.list.add, not is_read_only),
+            (self.foot, not is_writing and not self.is_of_model),
+            (self.foot.send, not is_read_only), (self.list.add, not is_read_only),
             (self.options, has_options),
             (self.message, has_message), (self.message.options, is_narrow and not is_writing),
             (self.message.place, not is_writing),
@@ -332,7 +339,7 @@ class WritingPage(LettersPage):
         self.foot.key.setVisible(not is_narrow and not is_read_only)
         self.options.set_read_only(is_read_only)
         self.foot.trial.setVisible(not self.senders.prefers_drafts)
-        self.header.back.setText(_("Mailing") if is_writing else self._page_before)
+        self.header.back.setText(_("Mailing") if is_writing and not self.is_of_model else self._page_before)
         if self.text is not None and is_writing:
             self.header.show_texts(_(self.text.wording.label), _("The same for the e-mail and the letter"))
         elif self.text is not None and self._is_alone():

@@ -9,7 +9,7 @@ from hashlib import sha256
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.base.i18n import _, ngettext
-from secretariat.directory.places import Place, WritingToMembers
+from secretariat.directory.places import Place, Rewording, WritingToMembers
 from secretariat.mailing.printing import Correspondence
 from secretariat.ui.context import UiContext
 from secretariat.ui.drafts import Draft, Drafts
@@ -20,12 +20,14 @@ _SENT, _MOST_SENT = "writing-sent:", 10
 
 
 def named_readers(place: Place | None) -> list[int]:
-    """The ids of the members, or of the payments, that a place names."""
-    return sorted(getattr(place, "party_ids", None) or getattr(place, "payment_ids", None) or ())
+    """The ids of the members, the payments or the invoices that a place names."""
+    return sorted(each for ids in ("party_ids", "payment_ids", "invoice_ids") for each in getattr(place, ids, ()))
 
 
 def name_of(place: Place | None, text: Correspondence) -> str:
     """The name of a draft: what was written for one member is never offered for another."""
+    if isinstance(place, Rewording):
+        return f"model:{text.kind}"
     name, ids = f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}", named_readers(place)
     return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}" if ids else name + getattr(place, "draft", "")
 

@@ -27,6 +27,7 @@ _LINE = 130  # per cent
 _WIDEST = 480
 _GAP, _INDENT, _LABEL, _DAY = 10, 28, 144, 100
 _BOLD = re.compile(r"<b>(.*?)</b>", re.S)
+_NARROW, _FEW = 420, 3  # pixels, and the columns that fit into them
 
 
 class LetterText(QTextBrowser):
@@ -35,6 +36,7 @@ class LetterText(QTextBrowser):
     def __init__(self) -> None:
         super().__init__()
         self._letter: Letter | None = None
+        self._is_narrow = False
         self.setProperty("bare", True)
         self.setFrameShape(QFrame.Shape.NoFrame)
         self.setOpenLinks(False)
@@ -52,6 +54,9 @@ class LetterText(QTextBrowser):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
+        if self._is_narrow != (self.width() < _NARROW):
+            self._is_narrow = not self._is_narrow
+            self._write()
         self._grow()
 
     def _grow(self) -> None:
@@ -78,6 +83,10 @@ class LetterText(QTextBrowser):
             for number, point in enumerate(part.points, start=1):
                 is_last = number == len(part.points)
                 self._line(cursor, f"{number}.\t{point.title}", gap=_GAP if is_last else 0, indent=_INDENT)
+        elif isinstance(part, Table) and self._is_narrow and len(part.titles) > _FEW:  # its words would break
+            for cells in (*part.rows, *filter(None, [part.total])):
+                lines = tuple(filter(all, zip(part.titles[1:], cells[1:], strict=True)))
+                self._add(cursor, Settling(title=cells[0], lines=lines))
         elif isinstance(part, Table):
             rows = [part.titles, *part.rows, *((part.total,) if part.total else ())]
             self._table(cursor, rows, part.figures, has_total=bool(part.total))

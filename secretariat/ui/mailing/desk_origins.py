@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from secretariat.application import Application
+from secretariat.application.wordings import specimen
 from secretariat.association.rows import AssociationSheet
 from secretariat.directory.places import (
     Acknowledging,
@@ -22,6 +23,7 @@ from secretariat.directory.places import (
     OneMember,
     Place,
     Reminding,
+    Rewording,
     Writing,
     WritingToGuests,
     WritingToMembers,
@@ -39,6 +41,8 @@ Read = Callable[[Application, tuple[int, ...]], Correspondence]
 def reading(place: Writing) -> Read:
     """Who makes the text, and of what."""
     match place:
+        case Rewording(name):
+            return lambda app, _added: specimen(app, name)
         case Convening(meeting_id, is_erratum):
             return lambda app, _added: app.meetings.convocation_letters(meeting_id, is_erratum=is_erratum)
         case CallingDues(year):

@@ -132,7 +132,7 @@ class Rewriting(QObject):
             text.wording, str(draft.get("subject", text.subject)), str(draft.get("text", text.body)),
             text.values(reader.addressee) if reader is not None else {}, people,
         )  # fmt: skip
-        self.editor.offer_next(is_model=text.kind == LETTER.name)
+        self.editor.offer_next(is_model=text.kind == LETTER.name, is_asked=not desk.is_of_model)
         self._offer_original()
         self._before = text
         desk.show_parts()
@@ -168,7 +168,8 @@ class Rewriting(QObject):
         text = self._desk.text
         if text is None or not self.editor.fault.isHidden():
             return
-        is_kept, is_model = self.editor.for_next.isChecked(), text.kind == LETTER.name
+        is_kept = self.editor.for_next.isChecked()
+        is_model = text.kind == LETTER.name and not self._desk.is_of_model
         if is_kept and is_model and text.known_as == text.title:
             self.editor.show_fault(_("Give it a subject first: the model is called by it."))
             self.editor.subject.setFocus()
@@ -219,14 +220,20 @@ class Rewriting(QObject):
         """Show the readers again with the text that stands; the draft is no longer needed."""
         if self._before is not None:
             self._context.drafts.forget(self._draft_name())
-        self._show_readers()
+        self._go_back()
 
     def leave(self) -> None:
         """Échap: back to the readers with the text as it was; what is typed stays a draft."""
         if self._before is not None and self.editor.texts() != (self._before.subject, self._before.body):
+            self._typed()  # the last keys too, whose pause is not over
             self._context.notify(_("What you typed is put aside: it leaves only after “Keep this text”."))
         self._bring_back()
+        self._go_back()
+
+    def _go_back(self) -> None:
         self._show_readers()
+        if self._desk.is_of_model:
+            self._desk.leave()
 
     def _show_readers(self) -> None:
         desk, self._before = self._desk, None
@@ -244,6 +251,7 @@ class Rewriting(QObject):
     def _see_newer(self) -> None:
         self._in_force = self._newer
         self.editor.rewrite(*self._newer)
+        self.editor.sheet.focus_text()
         self.editor.changed.forget()
 
     def _offer_original(self) -> None:

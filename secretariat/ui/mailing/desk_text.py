@@ -126,9 +126,10 @@ class TextEditor(QFrame):
         self.preview.setVisible(is_narrow)
         self.key.setVisible(not is_narrow)
 
-    def offer_next(self, *, is_model: bool) -> None:
-        """The text can be kept for the next ones too, or as a new model, which it is not unless told."""
-        self.for_next.setChecked(False)
+    def offer_next(self, *, is_model: bool, is_asked: bool) -> None:
+        """The text can be kept for the next ones too, or as a new model: not unless told, where that ``is_asked``."""
+        self.for_next.setChecked(not is_asked)
+        self.for_next.setVisible(is_asked)
         self.for_next.setText(_("As a model too") if is_model else _("For the next ones too"))
 
     def rewrite(self, subject: str, body: str) -> None:

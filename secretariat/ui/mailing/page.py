@@ -12,9 +12,10 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import LettersToPost, MailToRedo, OneMailing, Place, WeeklyLetter, Writing
+from secretariat.directory.places import LettersToPost, MailToRedo, OneMailing, Place, Rewording, WeeklyLetter, Writing
 from secretariat.mailing.rows import MailingRow
 from secretariat.mailing.rules import TO_REDO, MessageState
+from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.mailing import words
@@ -131,7 +132,7 @@ class MailPage(Page):
     @cached_property
     def wordings(self) -> WordingList:
         """The texts that are delivered, built when they are first looked at."""
-        made = WordingList(self.context, self._open_wording, partial(self._open_wording, is_copied=True))
+        made = WordingList(self.context, self._open_wording, partial(self._open_in_settings, is_copied=True))
         add_page(self._parts, made)
         return made
 
@@ -259,8 +260,19 @@ class MailPage(Page):
         self.panel.fill_menu(menu, rows[0])
         menu.popup(place)
 
-    def _open_wording(self, name: str, *, is_copied: bool = False) -> None:
-        """Change a text where all of them are changed."""
+    def _open_wording(self, name: str) -> None:
+        """Change a text beside the message of a real reader; among the settings while nobody could get one."""
+        from secretariat.application.wordings import specimen
+
+        app = self.context.opened
+        if app.store.is_read_only:
+            self._open_in_settings(name)
+            return
+        act(self.context, lambda _progress: specimen(app, name), owner=self,
+            on_done=lambda _text: self.context.go_to(Rewording(name)),
+            on_refused=lambda _nobody: self._open_in_settings(name))  # fmt: skip
+
+    def _open_in_settings(self, name: str, *, is_copied: bool = False) -> None:
         from secretariat.ui.settings.dialog import open_settings
         from secretariat.ui.settings.letters import LettersSection
 

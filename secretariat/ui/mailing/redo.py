@@ -31,6 +31,17 @@ from secretariat.ui.widgets.recording import point_at, recorded_command
 _SHOWN = 12
 
 
+def _offer_decision(below: QWidget, actions: MailingActions, messages: Sequence[MessageRow]) -> None:
+    """Ask whether uncertain messages of one mailing came through."""
+    menu, ids = PlainMenu(below), [each.id for each in messages]
+    menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    again = ngettext("It did not arrive: send it again", "They did not arrive: send them again", len(ids))
+    menu.addAction(again, lambda: actions.send_again(messages))
+    arrived = ngettext("It arrived", "They arrived", len(ids))
+    menu.addAction(arrived, lambda: actions.record_left(messages[0].mailing_id, message_ids=ids))
+    menu.popup(below.mapToGlobal(QPoint(0, below.height())))
+
+
 class RedoLine(QWidget):
     """One message that did not reach its reader; « Corriger » opens the address alone, in place."""
 
@@ -62,12 +73,7 @@ class RedoLine(QWidget):
 
     def _decide(self) -> None:
         """Only a person can tell whether the message came through."""
-        actions, message = self._actions, self.message
-        menu = PlainMenu(self)
-        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        menu.addAction(_("It did not arrive: send it again"), lambda: actions.send_again([message]))
-        menu.addAction(_("It arrived"), lambda: actions.record_left(message.mailing_id, message_ids=[message.id]))
-        menu.popup(self.mend.mapToGlobal(QPoint(0, self.mend.height())))
+        _offer_decision(self.mend, self._actions, [self.message])
 
     def _open(self, detail: MemberDetail) -> None:
         if self.message.channel is not Channel.EMAIL and detail.addresses:
@@ -141,7 +147,9 @@ class RedoSection(Section):
         self._lines = column(spacing=8)
         self.again = button("", "primary", icon="send", on=self._send_again)
         self.returned = button(_("Letter returned"), icon="undo", on=self.returned_asked.emit)
-        self.add(self._lines, row(self.again, None), row(self.returned, None))
+        self.decide = button("", on=lambda: _offer_decision(self.decide, actions, self._uncertain()))
+        self.decide.hide()
+        self.add(self._lines, row(self.again, None), row(self.decide, None), row(self.returned, None))
 
     def show_messages(self, messages: Sequence[MessageRow], *, has_letters: bool) -> None:
         """Show other messages; a letter can come back where some were posted."""
@@ -152,12 +160,17 @@ class RedoSection(Section):
         if tuple(messages) == self._messages:
             return
         self._messages = tuple(messages)
+        self.decide.setText(_("Decide of the {count} uncertain ones", count=len(self._uncertain())))
+        self.decide.setVisible(len(self._uncertain()) > 1)
         clear(self._lines)
         for each in messages[:_SHOWN]:
             self._lines.addWidget(RedoLine(self._context, self._actions, each))
         if len(messages) > _SHOWN:
             rest = len(messages) - _SHOWN
             self._lines.addWidget(ElidedLabel(ngettext("and {count} more", "and {count} more", rest), "small"))
+
+    def _uncertain(self) -> list[MessageRow]:
+        return [each for each in self._messages if each.state is MessageState.UNCERTAIN]
 
     def _send_again(self) -> None:
         self._actions.send_again([each for each in self._messages if each.is_ready])

@@ -26,6 +26,7 @@ from secretariat.ui.letters.fields import FieldList
 from secretariat.ui.letters.paragraph_text import ParagraphText
 from secretariat.ui.letters.replacing import ChangedStrip, may_replace
 from secretariat.ui.letters.sheet import LetterSheet
+from secretariat.ui.live import Live
 from secretariat.ui.settings.section import Section
 from secretariat.ui.widgets.basics import Pill, boxed, button, column, fill, label, line, named, row, set_shown
 from secretariat.ui.widgets.fields import ComboField
@@ -63,6 +64,7 @@ class LettersSection(Section):
         sides = row((_titled(_("Text"), self.text, 1), 3), (_titled(_("Insert into the letter"), self.fields, 1), 1),
                     spacing=16)
         self.changed = ChangedStrip(self._see_newer)
+        self._watch, self._newer = Live(self, context), ("", "")  # it goes on reading while one types
         self.body.add(self.changed, self.about, (sides, 1))
         self.bundled = button(_("Take the text of the program again"), "quiet", on=self._bundled)
         self.record = button(_("Save"), "primary", on=self.save)
@@ -79,9 +81,10 @@ class LettersSection(Section):
             return name, subject, texts.wording(source), texts.changed_wordings(), texts.wording_changed(name)
 
         self.read(read, self._show)
+        self._watch.ask(read, self._tell_newer)
 
     def _show(self, found: _Read) -> None:
-        name, subject, text, changed, by = found
+        name, subject, text, changed, _by = found
         kind = self._kind
         if name != kind.name:
             return
@@ -90,13 +93,11 @@ class LettersSection(Section):
         self.which.set_options([*offered, (OWN, _("New model"))] if name == OWN else offered)
         self.which.set_value(name)
         self.bundled.setText(_("Delete this model") if self._is_own() else _("Take the text of the program again"))
+        set_shown(self.bundled, name != OWN)
         set_shown(self.about, self._is_own() or bool(delivered_subject(name)))
         draft = self.context.drafts.get(wording_draft(name))
-        self.changed.forget()
         if draft is not None:
             subject, text = str(draft.get("subject", subject)), str(draft["text"])
-            if name != OWN and self._recorded not in (tuple(self._typed_over()), (subject, text)):
-                self.changed.tell(self.context, by)
         self.text.set_kind(kind)
         self.fields.offer(kind)
         if (subject, text) != self._texts():
@@ -119,10 +120,21 @@ class LettersSection(Section):
         self._choose(OWN)
         self.subject.setFocus()
 
+    def _tell_newer(self, found: _Read) -> None:
+        name, subject, text, _changed, by = found
+        self._newer = subject, text
+        is_typed = name != OWN and self.context.drafts.get(wording_draft(name)) is not None
+        if is_typed and self._newer not in (tuple(self._typed_over()), self._texts()):
+            self.changed.tell(self.context, by)
+        else:
+            self.changed.forget()
+
     def _see_newer(self) -> None:
         self._forget()
-        self.subject.show_nodes(parse(self._recorded[0]), example(self._kind))
-        self.text.rewrite(self._recorded[1])
+        self._recorded = self._newer
+        self.subject.show_nodes(parse(self._newer[0]), example(self._kind))
+        self.text.rewrite(self._newer[1])
+        self.text.focus_text()
         self.changed.forget()
 
     def _is_own(self) -> bool:

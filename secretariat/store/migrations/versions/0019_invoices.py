@@ -1,4 +1,4 @@
-"""Invoices and credit notes of dues, each with all that it says."""
+"""Invoices and credit notes; which of them a message bears, and the file in which a mailing was written."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -12,6 +12,8 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 
 
 def upgrade() -> None:
+    op.add_column("mailing", sa.Column("written_in", sa.String(), nullable=False, server_default=""))
+    op.add_column("message", sa.Column("paper", sa.String(), nullable=False, server_default=""))
     op.create_table(
         "invoice",
         sa.Column("id", _ID, primary_key=True),
@@ -25,7 +27,6 @@ def upgrade() -> None:
         sa.Column("taxation", sa.String(32), nullable=False),
         sa.Column("net", sa.BigInteger(), nullable=False),
         sa.Column("tax", sa.BigInteger(), nullable=False),
-        sa.Column("paid", sa.BigInteger(), nullable=False),
         sa.Column("order_reference", sa.String(), nullable=False),
         sa.Column("reason", sa.String(), nullable=False),
         sa.Column("particulars", sa.Text(), nullable=False),
