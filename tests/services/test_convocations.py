@@ -241,6 +241,21 @@ def test_withdrawing_a_second_issue_leaves_the_meeting_convened(app: Application
     assert (sheet.state, sheet.issued_count) == (MeetingState.CONVENED, 6)
 
 
+@pytest.mark.parametrize("left", [0, 1])
+def test_a_meeting_whose_convocations_are_given_up_is_not_convened(app: Application, left: int) -> None:
+    sample = prepare(app)
+    text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
+    chosen = {row.id: (Channel.EMAIL,) for row in text.draft.recipients if row.email}
+    mailing = app.write_out(text, chosen, enclosures=(), sender="bureau@asso.example", held_s=0)
+    under_way = [app.outbox.next_message("bureau@asso.example") for _each in range(left)]
+    app.outbox.give_up(mailing)
+    for due in under_way:
+        assert due is not None
+        app.outbox.end(due.number, MessageState.ACCEPTED, "250 ok")
+    assert app.meetings.sheet(sample.meeting_id).state is MeetingState.DRAFT
+    assert app.meetings.recipient_count(sample.meeting_id) == 6 - left
+
+
 def test_what_changed_meanwhile_is_refused_and_leaves_no_file(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     text = app.meetings.convocation_letters(sample.meeting_id)

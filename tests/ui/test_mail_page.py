@@ -394,7 +394,7 @@ def test_letters_whose_window_was_closed_are_printed_from_the_copies_that_were_k
 
 
 def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given_up(desk: Desk) -> None:
-    calls = write_to(desk.app, EMAIL, EMAIL, EMAIL)
+    calls = write_to(desk.app, EMAIL, EMAIL, EMAIL, PAPER)
     answer(desk.app, calls, members(desk.app, 1)[0][1], "250 ok")
     page = desk.open()
     assert not page.card.give_up.isVisible()
@@ -406,7 +406,8 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     desk.hands.double_click(desk.open().card.give_up)
     assert not page.card.isVisible()
     assert desk.app.outbox.next_message(SENDER) is None
-    assert [row.reply for row in desk.app.outbox.messages(calls)] == ["250 ok", Moot.GIVEN_UP, Moot.GIVEN_UP]
+    assert [row.reply for row in desk.app.outbox.messages(calls)] == ["250 ok", *[Moot.GIVEN_UP] * 3]
+    assert words.standing(desk.app.outbox.mailings()[0]).text == "1 parti sur 4"
     assert desk.app.undo_log.next_undo() is None, "its readers may be written to anew: they would get two"
 
 

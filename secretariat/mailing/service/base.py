@@ -17,10 +17,11 @@ from secretariat.members.rules import Channel
 from secretariat.store.store import Store
 from secretariat.store.units import WriteUnit
 
-# The last ones leave last: whatever still waits is found at once.
+# The last ones leave last: whatever still waits is found at once. What was given up has not left either.
 _TO_LEAVE = (
     select(Message.id)
-    .where(Message.mailing_id == bindparam("mailing"), Message.state.in_(ON_THE_WAY | BY_A_PERSON))
+    .where(Message.mailing_id == bindparam("mailing"))
+    .where(Message.state.in_(ON_THE_WAY | BY_A_PERSON) | (Message.reply == Moot.GIVEN_UP.value))
     .order_by(Message.id.desc())
     .limit(1)
 )

@@ -22,7 +22,7 @@ from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.reads import PAGE, TEXT, content, present_addresses
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.mailing.rows import File, OutgoingMessage
-from secretariat.mailing.rules import BY_A_PERSON, BY_ITSELF, COPY, STILL_HERE, MessageState, Moot
+from secretariat.mailing.rules import BY_A_PERSON, COPY, STILL_HERE, MessageState, Moot
 from secretariat.mailing.rules.replies import MISSPELT, TOO_HEAVY, trouble_of
 from secretariat.mailing.service.base import OutboxPart, names_of, row_of
 from secretariat.members.rules import Channel
@@ -112,17 +112,16 @@ class TakingActions(OutboxPart):
         self._hold(mailing_id, N_("“{title}” goes on leaving"), is_paused=False)
 
     def give_up(self, mailing_id: int) -> None:
-        """« Ne pas envoyer le reste »: the e-mails that still wait stay here for good. Raises ``NothingToSend``."""
+        """« Ne pas envoyer le reste »: what still waits stays here for good, letters too. Raises ``NothingToSend``."""
         with self._store.write(N_("Mailing given up")) as unit:
             mailing = unit.get(Mailing, mailing_id)
-            waiting = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(BY_ITSELF))
+            waiting = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(STILL_HERE))
             if not (rest := unit.session.scalars(waiting.with_for_update()).all()):
                 raise NothingToSend(N_("All of this mailing has left already."))
             unit.label(N_("The rest of “{title}” will not be sent"), title=mailing.title)
             for message in rest:
                 message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, Moot.GIVEN_UP
             unit.is_undoable = False  # its readers may be written to anew: they would get two
-            self._tell_if_left(unit, mailing_id)
 
     def send_copy(self, message_id: int, sender: str) -> int:
         """« Je n’ai rien reçu »: the very e-mail once more, to the address of today, as a mailing of its own; its id.

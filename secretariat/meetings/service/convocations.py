@@ -207,7 +207,8 @@ def convocations_left(unit: WriteUnit, mailing: Mailing) -> None:
     is_open = meeting.state is MeetingState.DRAFT and meeting.minutes_state not in LOCKED_MINUTES
     if is_open and not waiting_records(unit.session, meeting.id):
         left = unit.session.execute(convocations(meeting.id, Mailing.created_at, Message.sent_on)).all()
-        convene(unit, meeting, max(row.sent_on for row in left), made=min(row.created_at for row in left))
+        if left:  # all may have been held back
+            convene(unit, meeting, max(row.sent_on for row in left), made=min(row.created_at for row in left))
 
 
 def convene(unit: WriteUnit, meeting: Meeting, on: date, *, made: datetime) -> None:

@@ -39,6 +39,9 @@ def standing(row: MailingRow) -> PillSpec:
     if row.count(ON_THE_WAY):
         later = row.count(ON_THE_WAY)
         return PillSpec(text=ngettext("{count} to retry", "{count} to retry", later), tone="info", sign="wait")
+    if (left := row.count(REACHED)) and (kept := row.count(_LEFT_OUT)):
+        return PillSpec(text=ngettext("{count} sent of {total}", "{count} sent of {total}", left, total=left + kept),
+                        sign="part")
     if row.count(REACHED):
         return PillSpec(text=_("Delivered") if all_of(row.emails) else _("Posted"), tone="ok", sign="done")
     return PillSpec(text=_("Taken back"), sign="none")
