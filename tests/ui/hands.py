@@ -20,6 +20,7 @@ from secretariat.ui.jobs import JobRunner
 
 GAPS_MS = (200, 120, 300, 160, 240)
 DOUBLE_CLICK_MS = 150
+_ONE_GESTURE_MS = 60_000
 _LEFT = Qt.MouseButton.LeftButton
 _PLAIN = Qt.KeyboardModifier.NoModifier
 _MODIFIERS = {
@@ -27,6 +28,18 @@ _MODIFIERS = {
     Qt.KeyboardModifier.ControlModifier: Qt.Key.Key_Control,
     Qt.KeyboardModifier.ShiftModifier: Qt.Key.Key_Shift,
 }
+
+
+@contextmanager
+def _as_one_gesture() -> Iterator[None]:
+    """However long the machine takes between two strokes, they are quick."""
+    hints = QGuiApplication.styleHints()
+    usual = hints.mouseDoubleClickInterval()
+    hints.setMouseDoubleClickInterval(_ONE_GESTURE_MS)
+    try:
+        yield
+    finally:
+        hints.setMouseDoubleClickInterval(usual)
 
 
 class Hands:
@@ -81,10 +94,7 @@ class Hands:
         window, place = self._aim(on, at)
         pointed = window.mapToGlobal(place)
         behind = [on.window(), *(each for each in QApplication.topLevelWidgets() if isinstance(each, QMainWindow))]
-        hints = QGuiApplication.styleHints()
-        usual = hints.mouseDoubleClickInterval()
-        hints.setMouseDoubleClickInterval(60_000)
-        try:
+        with _as_one_gesture():
             for _twice in range(2):
                 # The first click may have opened a dialog there, or closed one.
                 tops = [QApplication.activePopupWidget(), QApplication.activeModalWidget(), *behind]
@@ -97,8 +107,12 @@ class Hands:
                 QTest.mousePress(under, _LEFT, _PLAIN, place)
                 QTest.mouseRelease(under, _LEFT, _PLAIN, place)
                 self.wait(DOUBLE_CLICK_MS)
-        finally:
-            hints.setMouseDoubleClickInterval(usual)
+
+    def press_twice(self, key: str) -> None:
+        """Strike a key twice in one gesture, and wait until that is long over."""
+        with _as_one_gesture():
+            self.press(key, key)
+        self.wait(_ONE_GESTURE_MS)
 
     def wait(self, ms: int = 0) -> None:
         """Let time pass: every clock that falls due rings, in order, and every job comes to its end."""

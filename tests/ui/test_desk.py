@@ -170,10 +170,10 @@ def test_a_letter_is_written_to_members_and_can_be_held_back(
     desk.rewriting.open()
     hands.wait(200)
     hands.type("Bonjour. ")
-    hands.press("Ctrl+Return")
-    hands.wait(200)
-    app = opened.context.app
-    assert app is not None
+    before = opened.context.opened.outbox.mailings()
+    hands.press_twice("Ctrl+Return")
+    app = opened.context.opened
+    assert app.outbox.mailings() == before, "a key struck twice keeps the text and sends nothing"
     assert "Bonjour" not in app.association.wording("letter")  # it was for this once
     hands.press("Ctrl+Return")
     hands.wait(300)
@@ -235,6 +235,11 @@ def test_a_proof_shows_the_letters_that_are_printed(
     assert 0 < count < len(names(desk))
     desk.sending.proof()
     assert str(count) in titles[0].split("\u00a0")[0].split()
+
+
+def test_on_a_small_window_a_second_reader_can_be_added(opened: MainWindow, hands: Hands) -> None:
+    opened.resize(911, 512)
+    assert write_to(opened, hands, 2).list.add.isVisible()
 
 
 def test_to_one_member_there_is_no_list(opened: MainWindow, hands: Hands) -> None:

@@ -17,6 +17,7 @@ from secretariat.ui.dues.campaign import CampaignView
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.gestures import SecondClicks
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.widgets.fields import ComboField
 from tests.ui.hands import Hands
 from tests.ui.windows import settle
 
@@ -254,6 +255,18 @@ def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(opened: MainW
     QTest.mouseClick(window, Qt.MouseButton.LeftButton, pos=place)
     hands.wait()
     assert choice.currentText() == "Invitation"
+
+
+def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_filled_again(opened: MainWindow) -> None:
+    choice = ComboField([(1, "Rappel"), (2, longest := "La cotisation et ce qui reste dû")], parent=opened)
+    choice.setFixedWidth(80)
+    choice.show()
+    choice.showPopup()
+    assert choice.view().width() > choice.fontMetrics().horizontalAdvance(longest)
+    QTest.keyClick(choice.view(), Qt.Key.Key_Down)
+    choice.set_value(1)
+    assert choice.view().currentIndex().row() == 1
+    choice.hidePopup()
 
 
 def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoices(

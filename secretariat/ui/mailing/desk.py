@@ -8,8 +8,8 @@ from functools import partial
 from pathlib import Path
 from uuid import uuid4
 
-from PySide6.QtCore import Qt
-from PySide6.QtGui import QResizeEvent
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtGui import QGuiApplication, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.base.errors import Refusal
@@ -58,6 +58,7 @@ class WritingPage(LettersPage):
         self.setLayout(column(self.header, (self.middle, 1), self.below, spacing=0))
         self.reading = Live(self, context)
         self.rewriting, self.choices = Rewriting(self), Choices(self)
+        self._just_kept = QTimer(self, singleShot=True)
         self._connect()
 
     def _connect(self) -> None:
@@ -75,7 +76,8 @@ class WritingPage(LettersPage):
         """Ctrl+Entrée: keep the text that is being changed, else send it."""
         if self.rewriting.is_open:
             self.rewriting.editor.accept()
-        elif not self.is_of_model:
+            self._just_kept.start(QGuiApplication.styleHints().mouseDoubleClickInterval())
+        elif not self.is_of_model and not self._just_kept.isActive():  # a key struck twice is one gesture
             self.send()
 
     # What the window asks
@@ -335,7 +337,7 @@ class WritingPage(LettersPage):
         self._lay_over(is_narrow)
         self.message.setMaximumWidth(PREVIEW_WIDTH if is_writing and not is_narrow else _NO_LIMIT)
         self.message.set_brief(is_narrow or is_writing)
-        self.list.set_narrow(is_narrow)
+        self.list.set_narrow(is_narrow, is_picked=may_add(self.place))
         self.foot.key.setVisible(not is_narrow and not is_read_only)
         self.options.set_read_only(is_read_only)
         self.foot.trial.setVisible(not self.senders.prefers_drafts)

@@ -79,10 +79,11 @@ class ReadersColumn(QFrame):
         self._filter()
         self.say_counts()
 
-    def set_narrow(self, is_narrow: bool) -> None:
-        """On a small window the names come first: the title goes, and who is left out is one line."""
+    def set_narrow(self, is_narrow: bool, *, is_picked: bool) -> None:
+        """On a small window the names come first: who is left out is one line, and the title goes, unless the readers
+        are picked one by one with its « Ajouter »."""
         self._is_narrow = is_narrow
-        self._head.setVisible(not is_narrow)
+        self._head.setVisible(not is_narrow or is_picked)
         self._look.setVisible(not is_narrow)
         self.aside.set_low(is_narrow)
         self.setFixedWidth(NARROW_WIDTH if is_narrow else WIDTH_WITH_DETAIL if self._has_detail else WIDTH)

@@ -23,6 +23,7 @@ from secretariat.ui.widgets.basics import (
     icon_button,
     label,
     line,
+    named,
     row,
     set_shown,
     stacked,
@@ -64,7 +65,8 @@ class Versions(QWidget):
         clear(self._choice)
         options = [(name, f"{name} {count}") for name, count in counts.items()]
         if len(counts) > _MOST_SEGMENTS:
-            combo = ComboField(options)
+            combo = named(ComboField(options), _("Versions of the text"))
+            combo.setMinimumContentsLength(16)
             combo.activated.connect(lambda _at: self.chosen.emit(combo.value()))
             self._part = combo
         elif options:

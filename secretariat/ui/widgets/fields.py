@@ -222,9 +222,17 @@ class ComboField(QComboBox):
         """Choose the option of that value; nothing is chosen when there is none."""
         for at in range(self.count()):
             if self.itemData(at) == value:
-                self.setCurrentIndex(at)
+                if at != self.currentIndex():  # else an open list would jump back under the hand
+                    self.setCurrentIndex(at)
                 return
         self.setCurrentIndex(-1 if value is not None else (0 if self.count() else -1))
+
+    def showPopup(self) -> None:
+        """The list is as wide as its longest line, however narrow the field is."""
+        view = self.view()
+        longest = view.sizeHintForColumn(0) + view.verticalScrollBar().sizeHint().width() + 2 * view.frameWidth()
+        view.setMinimumWidth(min(longest, self.screen().availableGeometry().width() // 2))
+        super().showPopup()
 
     def wheelEvent(self, event: Any) -> None:
         # A wheel over a form scrolls the form and never changes a value by accident.
