@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 import pytest
@@ -17,6 +18,7 @@ from secretariat.ui.dues.campaign import CampaignView
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.gestures import SecondClicks
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.widgets.basics import boxed, button, column
 from secretariat.ui.widgets.fields import ComboField
 from tests.ui.hands import Hands
 from tests.ui.windows import settle
@@ -255,6 +257,17 @@ def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(opened: MainW
     QTest.mouseClick(window, Qt.MouseButton.LeftButton, pos=place)
     hands.wait()
     assert choice.currentText() == "Invitation"
+
+
+def test_enter_presses_the_button_that_one_went_to_by_tab_and_no_other(opened: MainWindow, hands: Hands) -> None:
+    pressed: list[str] = []
+    first, second = (button(name, on=partial(pressed.append, name)) for name in ("Relancer", "Convoquer"))
+    both = boxed(column(first, second))
+    both.setParent(opened)
+    both.show()
+    first.setFocus()
+    hands.press("Return", "Tab", "Return")
+    assert pressed == ["Convoquer"]
 
 
 def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_filled_again(opened: MainWindow) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QDialog, QMenu, QPushButton
 
 _KEYPAD = Qt.KeyboardModifier.KeypadModifier
@@ -16,6 +16,7 @@ class PlainButton(QPushButton):
 
     def __init__(self, text: str = "") -> None:
         super().__init__(_shown(text))
+        self._is_aimed_at = False
 
     def setText(self, text: str) -> None:
         super().setText(_shown(text))
@@ -23,10 +24,21 @@ class PlainButton(QPushButton):
     def text(self) -> str:
         return super().text().replace("&&", "&")
 
+    def keyReleaseEvent(self, event: QKeyEvent) -> None:
+        # Not by the reason of the focus: Qt says « Tab » too when it hands on that of something that is hidden.
+        self._is_aimed_at |= event.key() in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
+        super().keyReleaseEvent(event)
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        self._is_aimed_at = False
+        super().focusOutEvent(event)
+
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Entrée on « Annuler » cancels: in a dialog, Qt would press the main button instead."""
+        """Entrée presses the button that one went to by Tab, not one that was clicked a while ago. On « Annuler » it
+        cancels: in a dialog, Qt would press the main button instead."""
         is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.isAutoRepeat()
-        if is_enter and not event.modifiers() & ~_KEYPAD and isinstance(self.window(), QDialog):
+        is_meant = self._is_aimed_at or isinstance(self.window(), QDialog)
+        if is_enter and is_meant and not event.modifiers() & ~_KEYPAD:
             self.click()
         else:
             super().keyPressEvent(event)
