@@ -16,6 +16,9 @@ from secretariat.ui.widgets.basics import button, column, icon_button, label, li
 from secretariat.ui.widgets.draft_pill import DraftPill
 from secretariat.ui.widgets.form import Form
 
+LOW = 600
+"""In a window that is less high, every line counts."""
+
 
 class Veil(QWidget):
     """Dims the window behind a dialog; decoration only."""
@@ -113,7 +116,8 @@ class SheetDialog(QDialog):
         super().showEvent(event)
         window = self.parentWidget()
         if window is not None and window.isVisible():
-            room = window.size() - QSize(48, 48)
+            is_low = window.height() < theme.current().px(LOW)
+            room = window.size() - QSize(48, 12 if is_low else 48)
             hint = self._wanted or self.sizeHint().expandedTo(QSize(440, 0))
             self.resize(hint.boundedTo(room).expandedTo(self.minimumSizeHint().boundedTo(room)))
             self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())

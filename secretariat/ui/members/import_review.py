@@ -15,6 +15,7 @@ from secretariat.base.i18n import _
 from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.members.transfer.rows import STATUS_LABELS, Choice, ImportLine, ImportReport, LineStatus
 from secretariat.ui import theme
+from secretariat.ui.dialogs.base import LOW
 from secretariat.ui.members.import_line import LinePanel
 from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, label, line, row
 from secretariat.ui.widgets.chips import ChipBar
@@ -26,7 +27,7 @@ from secretariat.ui.widgets.rows_view import RowsView
 
 ALL = "all"
 _NAMED = 5
-_LOW, _NARROW = 600, 900
+_NARROW = 900
 _NOBODY = "nobody"  # the chip of titles and totals
 _KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, figures need the shift key
 _TONES = {
@@ -148,10 +149,10 @@ class ReviewStep(QWidget):
         right.setMaximumWidth(theme.current().px(376))
         self.question = DuesQuestion()
         self.question.answered.connect(self.dues_answered)
-        self._left = column(self.chips, (framed(self.view), 1), spacing=10)
+        self._left = column((framed(self.view), 1), spacing=10)
         self._aside.addWidget(self.notes)  # until it is known that the list has room for them
         both = row((self._left, 2), line(vertical=True), (right, 1), spacing=14)
-        self.setLayout(column((both, 1), self.question, spacing=10, margins=(0, 8, 0, 0)))
+        self.setLayout(column(self.chips, (both, 1), self.question, spacing=10, margins=(0, 8, 0, 0)))
         self.chips.chosen.connect(self._filter)
         self.view.current_changed.connect(self._show_line)
         self.panel.chosen.connect(self._choose)
@@ -164,7 +165,7 @@ class ReviewStep(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """On a low screen the list comes first: what is said of the whole file then stands beside it."""
         super().resizeEvent(event)
-        is_low = self.window().height() < theme.current().px(_LOW)
+        is_low = self.window().height() < theme.current().px(LOW)
         self.question.set_brief(is_low)
         for key in ("line", "detail"):  # the panel beside tells both
             self.view.layout_of_columns.set_shown(key, self.width() >= theme.current().px(_NARROW))
