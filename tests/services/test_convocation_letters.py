@@ -123,9 +123,9 @@ def test_each_e_mail_brings_the_letter_of_its_reader_the_documents_and_the_date(
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport moral"))
     letters = app.meetings.convocation_letters(sample.meeting_id)
     assert [each.label for each in letters.enclosures] == [
-        "Convocation et pouvoir", "Comptes 2026", "Date pour l’agenda"
+        "Convocation et pouvoir", "Comptes 2026", "Date pour l’agenda", "Carte de membre 2027"
     ]  # fmt: skip
-    keys = [each.key for each in letters.enclosures]
+    keys = [each.key for each in letters.enclosures[:-1]]
     for name, other in (("Abeille", "Tramontane"), ("Tramontane", "Abeille")):
         own, accounts, entry = letters.files(reader(letters, name), keys)
         text = text_of(BytesIO(own.content))

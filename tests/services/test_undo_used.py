@@ -12,12 +12,14 @@ from sqlalchemy import Column, inspect
 
 from secretariat.application import Application
 from secretariat.dues.commands import RecordPayment
+from secretariat.dues.records import Invoice
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.events.rules import EventKind
 from secretariat.members.commands import AddContact, AddMember, NewContact, SaveCategory
 from secretariat.store.base import Base, Record
 from secretariat.store.faults import StillUsed
 from secretariat.store.types import Json, Word
+from secretariat.store.undo import NothingToUndo
 from secretariat.store.units import WriteUnit
 from tests.helpers.tables import tables_of
 
@@ -65,20 +67,35 @@ def make(unit: WriteUnit, kind: type[Record], **given: int) -> int:
     return unit.add(kind(**values)).id
 
 
+def created_and_used(app: Application, kind: type[Record], column: str, table: str) -> int | None:
+    """Make a row, and in a second action one that refers to it; the entry of the first."""
+    with app.store.write("Created") as unit:
+        owner = make(unit, KINDS[table])
+    created = app.undo_log.next_undo()
+    with app.store.write("Used") as unit:
+        make(unit, kind, **{column: owner})
+    return created
+
+
 def test_no_creation_is_undone_while_something_refers_to_it(app: Application) -> None:
     """Every link between two tables, whichever actions write them."""
     assert len(LINKS) > 80
-    for kind, column, table in LINKS:
-        with app.store.write("Created") as unit:
-            owner = make(unit, KINDS[table])
-        created = app.undo_log.next_undo()
-        with app.store.write("Used") as unit:
-            make(unit, kind, **{column: owner})
+    for link in (each for each in LINKS if each[0] is not Invoice):
+        created = created_and_used(app, *link)
         with pytest.raises(StillUsed, match="sert maintenant ailleurs" if app.store.is_server else "Used"):
             app.undo(created)
         app.undo()
         app.undo(created)
     assert not any(tables_of(app.store).values())
+
+
+def test_no_undo_erases_an_invoice_nor_what_it_refers_to(app: Application) -> None:
+    for kind, column, table in (each for each in LINKS if each[0] is Invoice):
+        created = created_and_used(app, kind, column, table)
+        with pytest.raises(NothingToUndo if table == Invoice.__tablename__ else StillUsed):
+            app.undo(created)
+        with pytest.raises(NothingToUndo, match="ne s’efface pas"):
+            app.undo()
 
 
 def test_a_refused_undo_leaves_everything_as_it_was_and_the_next_action_works(app: Application) -> None:
