@@ -147,13 +147,15 @@ class MinutesRow:
 class Leaving:
     """Convocations on their way: how many e-mails there are and how many of them left, and the letters still here.
 
-    A person says of ``to_note`` that they left; of the others a server does.
+    A person says of ``to_note`` that they left; of the others a server does. The e-mails of the mailing
+    ``sending_id`` are leaving by themselves.
     """
 
     emails: int
     emails_left: int
     letters_here: int
     to_note: int
+    sending_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -208,6 +210,11 @@ class MeetingSheet:
     leaving: Leaving | None = None
     last_sent_on: date | None = None
     unconvened: tuple[str, ...] = ()
+
+    @property
+    def sending_id(self) -> int | None:
+        """The mailing whose convocations are leaving by themselves, if there is one."""
+        return self.leaving.sending_id if self.leaving is not None else None
 
     @property
     def provided(self) -> tuple[str, ...]:

@@ -16,7 +16,7 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QLineEdit
 
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
-from secretariat.directory.places import Convening, Place
+from secretariat.directory.places import Convening, OneMailing, Place
 from secretariat.meetings.commands import SaveDocument
 from secretariat.meetings.rules import MeetingState, MinutesState, Presence
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
@@ -353,6 +353,23 @@ def test_noting_once_more_what_was_just_noted_says_nothing(
     settle()
     assert app.meetings.sheet(sample.meeting_id).to_send_count == 0
     assert not [text for text in said if "Aucune convocation" in text]
+
+
+def test_a_meeting_whose_e_mails_are_leaving_says_so_and_leads_to_them(
+    page: MeetingsPage, app: Application, settle: Settle, sample: Sample
+) -> None:
+    text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
+    chosen = {party_id: (channel,) for party_id, channel in usual(app, sample.meeting_id).items()}
+    mailing = app.write_out(text, chosen, enclosures=(), sender="bureau@asso.example")
+    settle()
+    assert (page.view.pill.text, page.view.main.text()) == ("Envoi en cours", "Suivre l’envoi")
+    gone_to: list[object] = []
+    page.context.go_to = gone_to.append
+    page.view.main.click()
+    assert gone_to == [OneMailing(mailing)]
+    app.outbox.pause(mailing)
+    settle()
+    assert page.view.pill.text == "5 convocations à envoyer"
 
 
 def test_the_meeting_is_convened_once_the_sending_is_noted(

@@ -19,7 +19,7 @@ from secretariat.base.text import search_key
 from secretariat.bodies.records import Body
 from secretariat.bodies.rules import BodyKind
 from secretariat.mailing.records import Mailing, Message
-from secretariat.mailing.rules import BY_A_PERSON
+from secretariat.mailing.rules import BY_A_PERSON, ON_THE_WAY
 from secretariat.meetings.reads.announcing import announcements
 from secretariat.meetings.reads.convened import joined_after, unconvened
 from secretariat.meetings.reads.convocations import convocations, written
@@ -186,6 +186,7 @@ def _leaving(made: Sequence[Any]) -> Leaving:
         emails_left=sum(row.sent_on is not None for row in emails),
         letters_here=sum(row.sent_on is None and row.channel is not Channel.EMAIL for row in made),
         to_note=sum(row.state in BY_A_PERSON for row in made),
+        sending_id=next((row.mailing_id for row in emails if row.state in ON_THE_WAY and not row.is_paused), None),
     )
 
 
@@ -264,7 +265,7 @@ def _meetings() -> Query:
 def _convocations(meeting_id: int) -> Query:
     return convocations(
         meeting_id, Message.party_id, Message.mailing_id, Message.channel, Message.state, Message.sent_on,
-        Mailing.is_erratum,
+        Mailing.is_erratum, Mailing.is_paused,
     )  # fmt: skip
 
 

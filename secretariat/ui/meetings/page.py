@@ -22,6 +22,7 @@ from secretariat.directory.places import (
     MeetingStep,
     MinutesRegister,
     NewMeeting,
+    OneMailing,
     OneMeeting,
     Place,
     Sitting,
@@ -269,6 +270,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         if step is MeetingStep.PREPARE:
             self.view.show_side(None)
             self.view.agenda.items.setFocus()
+        elif step is MeetingStep.CONVENE and sheet.sending_id:
+            self.context.go_to(OneMailing(sheet.sending_id))
         elif step is MeetingStep.CONVENE and sheet.to_send_count:
             self.go(MeetingStep.REGISTER)
         elif step is MeetingStep.CONVENE:

@@ -122,6 +122,8 @@ class MeetingView(QFrame):
             self._main, text = MeetingStep.MINUTES, _("Read the minutes") if is_written else _("Write the minutes")
         elif sheet.held_on == sheet.today:
             self._main, text = MeetingStep.SITTING, _("Open the sitting")
+        elif sheet.sending_id:
+            self._main, text = MeetingStep.CONVENE, _("Follow the sending")
         elif sheet.leaving is not None:
             text = _("Note the sending") if sheet.leaving.to_note else _("See the sending")
             self._main = MeetingStep.REGISTER

@@ -76,6 +76,8 @@ def list_pill(row: MeetingRow, today: date) -> PillSpec | None:
 def state_pill(sheet: MeetingSheet) -> PillSpec:
     """The pill beside a meeting's title."""
     is_urgent = sheet.sending.days_left <= 2
+    if sheet.sending_id and sheet.held_on >= sheet.today:
+        return PillSpec(text=_("Sending under way"), tone="info", sign="part")
     if sheet.to_send_count and sheet.held_on >= sheet.today:
         return PillSpec(text=to_send_text(sheet.to_send_count), tone="bad" if is_urgent else "warn", sign="act")
     if sheet.state is MeetingState.DRAFT and sheet.held_on >= sheet.today:
@@ -194,6 +196,8 @@ def _state(is_done: bool | None, is_current: bool) -> StepState:
 def _convening(sheet: MeetingSheet, is_convened: bool) -> str:
     if is_convened:
         return _("on {date}", date=day_month(sheet.convened_on)) if sheet.convened_on else ""
+    if sheet.sending_id:
+        return _("sending under way")
     if sheet.to_send_count:
         return _("{count} to send", count=sheet.to_send_count)
     if sheet.unconvened:
