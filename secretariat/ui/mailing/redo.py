@@ -24,7 +24,7 @@ from secretariat.ui.widgets.basics import Picture, Pill, boxed, button, clear, c
 from secretariat.ui.widgets.draft_pill import DraftPill
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.form import Form, judged
-from secretariat.ui.widgets.panels import Section
+from secretariat.ui.widgets.panels import Section, SectionTitle
 from secretariat.ui.widgets.plain import PlainMenu
 from secretariat.ui.widgets.recording import point_at, recorded_command
 
@@ -141,7 +141,8 @@ class RedoSection(Section):
     returned_asked = Signal()
 
     def __init__(self, context: UiContext, actions: MailingActions, parent: QWidget | None = None) -> None:
-        super().__init__(_("To redo"), parent=parent)
+        super().__init__(parent=parent)
+        self._title = SectionTitle(_("To redo"))
         self._context, self._actions = context, actions
         self._messages: tuple[MessageRow, ...] = ()
         self._lines = column(spacing=8)
@@ -149,7 +150,7 @@ class RedoSection(Section):
         self.returned = button(_("Letter returned"), icon="undo", on=self.returned_asked.emit)
         self.decide = button("", on=lambda: _offer_decision(self.decide, actions, self._uncertain()))
         self.decide.hide()
-        self.add(self._lines, row(self.again, None), row(self.decide, None), row(self.returned, None))
+        self.add(self._title, self._lines, row(self.again, None), row(self.decide, None), row(self.returned, None))
 
     def show_messages(self, messages: Sequence[MessageRow], *, has_letters: bool) -> None:
         """Show other messages; a letter can come back where some were posted."""
@@ -157,6 +158,8 @@ class RedoSection(Section):
         self.again.setText(ngettext("Send again to the one ready", "Send again to the {count} ready", ready))
         self.again.setVisible(bool(ready))
         self.returned.setVisible(has_letters)
+        self.returned.setText(_("Letter returned") if messages else _("Note a letter that came back…"))
+        self._title.setVisible(bool(messages))  # else it would read as if one had
         if tuple(messages) == self._messages:
             return
         self._messages = tuple(messages)
