@@ -17,7 +17,7 @@ from secretariat.documents.letter_parts import Letter, Words
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.mailing.rows import Addressee, Enclosure
 from secretariat.members.rules import Channel
-from secretariat.ui.mailing import desk_sending
+from secretariat.ui.mailing import account_drafts, desk_sending
 from secretariat.ui.mailing.account import AccountSheet
 from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.mailing.desk_mail import MailView
@@ -351,7 +351,7 @@ def test_who_is_ticked_and_unknown_to_the_text_stops_the_sending(
 def test_the_first_sending_asks_for_an_address_and_then_goes_on(
     opened: MainWindow, hands: Hands, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(desk_sending, "ask_folder", lambda *_asked: tmp_path)
+    monkeypatch.setattr(account_drafts, "documents_folder", lambda: tmp_path)
     desk = write_to(opened, hands, 2)
     opened.settings.ui.pop("sender")
     desk.begin(Writing(), read_text)
@@ -367,6 +367,7 @@ def test_the_first_sending_asks_for_an_address_and_then_goes_on(
     app = opened.context.app
     assert app is not None
     assert app.outbox.mailings()
+    assert list((tmp_path / "Secrétariat" / "Brouillons").glob("*.eml")), "the folder is not asked for again"
     hands.wait(200)
 
 

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLabel
 
 from secretariat.directory.places import Mail, Writing, WritingToMembers
 from secretariat.members.rules import Channel
-from secretariat.ui.mailing import desk_sending
+from secretariat.ui.mailing import account_drafts, desk_sending
 from secretariat.ui.mailing.account import open_account
 from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.main_window import MainWindow
@@ -147,10 +147,19 @@ def test_drafts_that_cannot_be_written_leave_no_mailing(office: Office, monkeypa
     assert any("e-mail seulement" in each.text() for each in office.desk.options.findChildren(QLabel))
 
 
-def test_drafts_that_are_chosen_for_want_of_a_password_are_drafts(office: Office) -> None:
+def test_drafts_that_are_chosen_for_want_of_a_password_are_drafts(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
     office.window.settings.ui["sender"] = "bureau@asso.example"
     sheet = open_account(office.window, office.window.context)
     sheet.way.choose("drafts")
+    (office.folder / "pris").touch()
+    chosen = iter((office.folder / "pris", office.folder))
+    monkeypatch.setattr(account_drafts, "ask_folder", lambda *_asked: next(chosen))
+    office.hands.click(sheet.drafts.choose)
+    office.hands.click(sheet.prefer)
+    assert "pris" in sheet.drafts.fields["folder"].message, "a file is no folder"
+    office.hands.click(sheet.drafts.choose)
     office.hands.click(sheet.prefer)
     assert office.window.settings.ui["sender"] == "drafts"
 

@@ -30,6 +30,7 @@ from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.icons import set_icon
+from secretariat.ui.mailing.account_drafts import DraftsFolder
 from secretariat.ui.mailing.account_help import Checks
 from secretariat.ui.mailing.desk_senders import DRAFTS, Senders
 from secretariat.ui.widgets.basics import add_page, boxed, button, column, label, line, row, set_shown, spaced, stacked
@@ -85,9 +86,10 @@ class AccountSheet(SheetDialog):
         self.refusals = QCheckBox(_("Read the refusals in this mailbox"))
         is_known = account is not None and account.has_password and context.postman.halt is not Halt.PASSWORD
         self.form = self._made_form(has_password=is_known)
-        drafts = Panel("surface", margins=(0,))
+        self.drafts = DraftsFolder(Senders(context.settings))
+        drafts = Panel("surface", margins=(0,), spacing=12)
         drafts.add(label(_("Without a password: Secrétariat writes the messages, your mail program sends them."),
-                         wrap=True), None)
+                         wrap=True), self.drafts, None)
         fields = Panel("surface", margins=(0, 0, 4, 0))
         fields.add(self.form)
         self._ways = stacked(ScrollColumn(fields))
@@ -107,14 +109,14 @@ class AccountSheet(SheetDialog):
         self.reveal = button(_("Show"), "link", compact=True)
         field.add_link(self.reveal)
         form.add("name", _("Name that readers see"), QLineEdit(), missing=missing)
-        form.add_widget(boxed(column(self.refusals, label(_(
-            "Only the reports of e-mails that did not arrive are opened, and the answers of who wants no more letters. "
-            "Of the others, who wrote and about what is looked at. Nothing is deleted, moved or marked as read."),
-            "small", wrap=True), spacing=2)))
         form.add("server", _("Outgoing server"), QLineEdit(), 8)
         form.add("port", _("Port"), CountEdit(figures=5), 4, help="465")
         form.add("encryption", _("Encryption"), ComboField([(each, _(each.label)) for each in Encryption]), 6)
         form.add("username", _("User name"), QLineEdit(), 6)
+        form.add_widget(boxed(column(self.refusals, label(_(
+            "Only the reports of e-mails that did not arrive are opened, and the answers of who wants no more letters. "
+            "Of the others, who wrote and about what is looked at. Nothing is deleted, moved or marked as read."),
+            "small", wrap=True), spacing=2)))
         form.add("incoming", _("Incoming server"), QLineEdit(),
                  help=_("To read the refusals; empty: it is looked for."))
         form.finish()
@@ -204,8 +206,9 @@ class AccountSheet(SheetDialog):
         if provider is None:
             self._show_server(True)
             self.form.fields["server"].set_state("help", _("Your host gives it under the name “outgoing server”."))
-            self.checks.begin()
-            self.checks.stop(self._not_found())
+            if self._line("address").isModified():  # what she has not typed is not held against her
+                self.checks.begin()
+                self.checks.stop(self._not_found())
             if is_wanted:
                 self.try_it()
             return
@@ -315,7 +318,8 @@ class AccountSheet(SheetDialog):
         self._context.postman.refusals.look()
 
     def _use_drafts(self) -> None:
-        self._done(DRAFTS)
+        if self.drafts.keep():
+            self._done(DRAFTS)
 
     def _done(self, sender: str) -> None:
         Senders(self._context.settings).choose(sender)

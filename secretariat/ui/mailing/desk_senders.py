@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime
+from pathlib import Path
 from typing import Any
 
 from secretariat.association.rows import AssociationSheet
 from secretariat.base.i18n import _
+from secretariat.base.paths import ensure_folder
 from secretariat.mailing.accounts import Account, kept_accounts
 from secretariat.mailing.rules.providers import host_at
 from secretariat.ui.mailing.desk_words import duration
 
-DRAFTS, _CHOICE = "drafts", "sender"
+DRAFTS, _CHOICE, _FOLDER = "drafts", "sender", "drafts_folder"
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +45,16 @@ class Senders:
     @property
     def prefers_drafts(self) -> bool:
         return self._settings.ui.get(_CHOICE) == DRAFTS
+
+    @property
+    def folder(self) -> Path | None:
+        """Where drafts are written, if that was said and is still there; else each sending asks."""
+        kept = self._settings.ui.get(_FOLDER)
+        return Path(kept) if kept and Path(kept).is_dir() else None
+
+    def keep_folder(self, folder: Path) -> None:
+        """Write drafts there from now on. Refuses a folder that cannot be made."""
+        self._settings.ui[_FOLDER] = str(ensure_folder(folder))
 
     @property
     def is_ready(self) -> bool:

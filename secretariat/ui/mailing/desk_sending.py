@@ -80,8 +80,9 @@ class Sending(QObject):
         if emails and not self._has_address(self.send):
             return
         app, keys, sender = self._context.opened, desk.keys(), desk.senders.sender().key
-        folder = ask_folder(desk, _("Folder for the drafts")) if emails and not sender else None
-        if emails and not sender and folder is None:
+        has_drafts = bool(emails) and not sender
+        folder = (desk.senders.folder or ask_folder(desk, _("Folder for the drafts"))) if has_drafts else None
+        if has_drafts and folder is None:
             return
         pages = passing(passing_folder("letters") / safe_file_name(f"{text.known_as}.pdf")) if letters else None
 
