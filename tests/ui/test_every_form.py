@@ -257,6 +257,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
 ELSEWHERE = {
     "home/assistant_steps.py": "below: there is no association yet",
     "mailing/account.py": "test_mail_account.py: kept by this computer, in no association",
+    "mailing/account_drafts.py": "test_desk_drafts.py: kept by this computer, in no association",
     "meetings/meeting_papers.py": "below: gives a paper, and records nothing",
     "members/sheets_dialog.py": "below: gives a paper, and records nothing",
     "settings/seat.py": "no button: each field holds as soon as it is chosen",
