@@ -46,6 +46,6 @@ def _convene(app: Application, sender: str, when_listed: Callable[[], object] = 
     """Read who is convened, and give the convocations of all who have an address to the outbox."""
     text = app.meetings.convocation_letters(app.meetings.find(app.next_assembly_reference()))
     chosen = {each.party_id: (Channel.EMAIL,) for each in text.addressees if each.email and each.aside is None}
-    keys = [each.key for each in text.enclosures if each.is_own]
+    keys = [each.key for each in text.enclosures if each.is_own and each.is_on]  # no card: the baseline has none
     when_listed()
     app.write_out(text, chosen, enclosures=keys, sender=sender, held_s=0)
