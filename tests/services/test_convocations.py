@@ -23,6 +23,7 @@ from secretariat.bodies.rules import BodyKind
 from secretariat.documents.target import CannotWrite
 from secretariat.mailing.phrases.wordings import Wording, WrongWording, check_wording
 from secretariat.mailing.rules import MessageState
+from secretariat.mailing.service.taking import NothingToSend
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.phrases.wordings import CONVOCATION
@@ -254,6 +255,8 @@ def test_a_meeting_whose_convocations_are_given_up_is_not_convened(app: Applicat
         app.outbox.end(due.number, MessageState.ACCEPTED, "250 ok")
     assert app.meetings.sheet(sample.meeting_id).state is MeetingState.DRAFT
     assert app.meetings.recipient_count(sample.meeting_id) == 6 - left
+    with pytest.raises(NothingToSend):
+        app.outbox.give_up(mailing)
 
 
 def test_what_changed_meanwhile_is_refused_and_leaves_no_file(app: Application, tmp_path: Path) -> None:
