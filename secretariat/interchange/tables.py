@@ -9,7 +9,7 @@ from itertools import zip_longest
 from pathlib import Path
 from typing import Any
 
-from secretariat.base.databases import read_chosen
+from secretariat.base.databases import is_database, read_chosen
 from secretariat.base.errors import EnvironmentFault
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.progress import Progress
@@ -163,6 +163,8 @@ def read_bytes(source: Path, progress: Progress | None = None) -> bytes:
     Raises :class:`UnreadableFile`, :class:`EnvironmentFault` and, when the user stops it, ``Cancelled``.
     """
     try:
+        if source.stat().st_size > FILE_LIMIT and not is_database(source):
+            raise _too_large(source.name)
         content = read_chosen(source, FILE_LIMIT, progress)
     except FileNotFoundError:
         raise UnreadableFile(

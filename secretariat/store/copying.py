@@ -16,17 +16,7 @@ from secretariat.base.writing import put_in_place, writing_fault
 from secretariat.store.engine import is_sound, make_private
 from secretariat.store.faults import WrongFile, is_damage, obstacle_of
 from secretariat.store.plain import raw_connection
-from secretariat.store.seal import (
-    HEADER,
-    alone,
-    digest_in,
-    digest_of,
-    image_of,
-    is_to_seal,
-    is_unaltered,
-    mark_altered,
-    seal,
-)
+from secretariat.store.seal import digest_in, digest_of, is_to_seal, is_unaltered, make_alone, mark_altered, seal
 
 _ALTERED = N_(
     "“{name}” is damaged, or another program changed it: nothing was copied, and the earlier copies stay. Open it in"
@@ -93,24 +83,20 @@ def put_database(ready: Path, target: Path) -> None:
 
 def _copy(source: Path, partial: Path, *, is_checked: bool, seals: bool) -> int:
     """Copy one moment of the source; the digest of its pages. What is sealed now is not read a second time."""
-    image = seal(source) if seals else b""
-    expected = digest_of(image)
-    if not image:
+    expected = seal(source, into=partial) if seals else 0
+    if not expected:
         with raw_connection(source) as origin:
             origin.isolation_level = None
             origin.execute("BEGIN")
-            image = image_of(origin)
-            expected = digest_of(image)
+            expected = digest_of(origin, into=partial)
             if is_checked and not is_unaltered(origin, expected):
                 raise AlteredFile(_ALTERED, name=source.name)
-            if not image:
+            if not expected:
                 with contextlib.closing(sqlite3.connect(partial)) as copy:
                     origin.backup(copy)
                     copy.execute("PRAGMA journal_mode=DELETE")
                 return 0
-    with partial.open("wb") as file:  # written at once, it is there in half the time
-        file.write(alone(image, expected if is_checked else 0))
-        file.write(memoryview(image)[HEADER:])
+    make_alone(partial, expected if is_checked else 0)
     return expected
 
 

@@ -2,20 +2,23 @@
 
 The header has a number for the program that owns the file (``user_version``). A positive one is the digest of the
 whole file. The first change makes it negative, so that until the next rest it tells which file the journal belongs
-to. Zero was never sealed. Only SQLite reads the pages: the file may be open. See decision 022.
+to. Zero was never sealed. Only SQLite or another process reads the pages: the file may be open.
+See decision 022.
 """
 
 from __future__ import annotations
 
 import sqlite3
+import sys
 import zlib
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import nullcontext, suppress
 from enum import Enum
 from io import BytesIO
 from pathlib import Path
 from typing import Any, BinaryIO
 
+from secretariat.base.apart import Perished, ask
 from secretariat.store.plain import raw_connection
 
 # What SQLite writes into the header by itself, and the seal: version of writing and reading, change counter, schema
@@ -23,7 +26,8 @@ from secretariat.store.plain import raw_connection
 _UNSEALED = ((18, 20), (24, 28), (40, 44), (60, 64), (92, 100))
 HEADER = 100
 _ALTERED = -1
-_LARGEST = 1 << 30  # the pages are read into memory
+_LARGEST = 1 << 30
+_HELD = 1 << 26  # SQLite gives its pages all at once, and twice: a larger file is read piece by piece
 _PIECE = 1 << 18
 
 
@@ -35,61 +39,94 @@ class Condition(Enum):
     UNKNOWN = "unknown"  # somebody is at work, or was when the computer stopped
 
 
-def image_of(connection: sqlite3.Connection) -> bytes:
-    """All pages as the connection sees them; nothing of a file too large to be sealed."""
-    pages, size = (connection.execute(f"PRAGMA {name}").fetchone()[0] for name in ("page_count", "page_size"))
-    return connection.serialize() if pages * size <= _LARGEST else b""
+def digest_of(connection: sqlite3.Connection, into: Path | None = None) -> int:
+    """A digest of all pages as the connection sees them, from 2 to 2³¹ − 1; 0 for a file too large to be sealed.
+
+    The pages are also written ``into`` a file, if one is given. Raises ``sqlite3.Error`` and ``OSError``.
+    """
+    size = _size(connection)
+    if size > _LARGEST:
+        return 0
+    file = connection.execute("PRAGMA database_list").fetchone()[2]
+    if size > _HELD and _is_journal_empty(file):  # then the file stays as it is for as long as this look lasts
+        with suppress(Perished, OSError):
+            (found,) = ask(f"{__name__}:digest_apart", b"", file=file, size=size, into=into and str(into))
+            return int(found)
+    return digest_in(BytesIO(connection.serialize()), size, into)
 
 
-def digest_of(content: sqlite3.Connection | bytes) -> int:
-    """A digest of all pages, from 2 to 2³¹ − 1; 0 for a file too large to be sealed."""
-    image = content if isinstance(content, bytes) else image_of(content)
-    return digest_in(BytesIO(image)) if image else 0
+def digest_apart(_data: bytes, file: str, size: int, into: str | None) -> Iterator[int]:
+    """The digest of an open file, in a process that holds no lock on it and so can lose none."""
+    with open(file, "rb") as pages:
+        yield digest_in(pages, size, Path(into) if into else None)
 
 
-def digest_in(file: BinaryIO) -> int:
-    """The digest of a file that nobody else has open, read piece by piece."""
-    header = bytearray(file.read(HEADER))
-    for start, end in _UNSEALED:
-        header[start:end] = bytes(end - start)
-    found = zlib.crc32(header)
-    while piece := file.read(_PIECE):
-        found = zlib.crc32(piece, found)
+def digest_in(file: BinaryIO, size: int = sys.maxsize, into: Path | None = None) -> int:
+    """The digest of the first ``size`` bytes of a file, read piece by piece and written ``into`` another."""
+    with into.open("wb") if into else nullcontext() as copy:
+        header = bytearray(piece := file.read(HEADER))
+        for start, end in _UNSEALED:
+            header[start:end] = bytes(end - start)
+        found = zlib.crc32(header)
+        while piece:
+            if copy:
+                copy.write(piece)
+            size -= len(piece)
+            found = zlib.crc32(piece := file.read(min(_PIECE, size)), found)
     return max(found & 0x7FFFFFFF, 2)
 
 
-def alone(image: bytes, digest: int) -> bytes:
-    """The header of a copy that has no journal beside it, sealed with its digest when one is given."""
-    header = bytearray(image[:HEADER])
-    header[18:20] = b"\x01\x01"
-    if digest:
-        header[60:64] = digest.to_bytes(4, "big")
-    return bytes(header)
+def _size(connection: sqlite3.Connection) -> int:
+    pages, size = (connection.execute(f"PRAGMA {name}").fetchone()[0] for name in ("page_count", "page_size"))
+    return int(pages * size)
 
 
-def seal(file: Path) -> bytes:
+def _is_journal_empty(file: str) -> bool:
+    try:
+        return Path(f"{file}-wal").stat().st_size == 0
+    except FileNotFoundError:
+        return True
+
+
+def make_alone(copy: Path, digest: int) -> None:
+    """Say in the header of a copy that it has no journal beside it, and seal it with its digest when one is given."""
+    with copy.open("rb+") as file:
+        file.seek(18)
+        file.write(b"\x01\x01")
+        if digest:
+            file.seek(60)
+            file.write(digest.to_bytes(4, "big"))
+
+
+def seal(file: Path, into: Path | None = None) -> int:
     """Seal a file that was changed, without keeping anybody from writing; whoever writes meanwhile seals it later.
 
-    All its pages as they were sealed, nothing when there was nothing to seal.
+    The digest of its pages, which are also written ``into`` a file if one is given; 0 when nothing was sealed.
     """
-    image = b""
+    digest = 0
     with raw_connection(file, mode="rw") as connection:
         connection.isolation_level = None
         connection.execute("PRAGMA wal_autocheckpoint=0")
         try:
+            if _size(connection) > _HELD:
+                _empty_journal(connection)
             connection.execute("BEGIN")
             if (mark := _mark(connection)) <= 0 and mark != _ALTERED:
-                image = image_of(connection)
+                digest = digest_of(connection, into)
                 # Refused by SQLite when anybody wrote since this look.
-                connection.execute(f"PRAGMA user_version={digest_of(image)}")
+                connection.execute(f"PRAGMA user_version={digest}")
             connection.execute("COMMIT")
         except sqlite3.OperationalError:
-            image = b""
+            digest = 0
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
-        with suppress(sqlite3.OperationalError):  # on a full disk all stays in the journal, and can be copied elsewhere
-            connection.execute("PRAGMA wal_checkpoint(FULL)")
-    return image
+        _empty_journal(connection)
+    return digest
+
+
+def _empty_journal(connection: sqlite3.Connection) -> None:
+    with suppress(sqlite3.OperationalError):  # on a full disk all stays in the journal, and can be copied elsewhere
+        connection.execute(f"PRAGMA wal_checkpoint({'TRUNCATE' if _size(connection) > _HELD else 'FULL'})")
 
 
 def break_seal(execute: Callable[[str], Any], file: Path) -> None:

@@ -56,6 +56,7 @@ OPENERS = {
     "store/copying.py": "a file that does not exist yet",
     "store/engine.py": "a file that does not exist yet",
     "store/restoring.py": "a file that nobody has open",
+    "store/seal.py": "a new copy; the file itself only in another process",
     "ui/drafts.py": "the drafts of the seat",
     "ui/home/help.py": "the help of the program, and the licences",
     "ui/home/safer_place.py": "the drafts of the seat",
