@@ -285,9 +285,10 @@ def _searched_beside(session: Session, on: date) -> tuple[dict[int, str], dict[i
         }
         found[id_] = "\n".join((found.get(id_, ""), name, *ways))
     noted = select(person.id, person.notes, person.extra).where((person.notes != "") | (person.extra != {}))
-    for id_, notes, extra in session.execute(noted).all():
+    for id_, notes, extra in session.execute(noted).yield_per(_BLOCK):
         found[id_] = f"{found.get(id_, '')}\n{search_key(notes, *map(extra_text, extra.values()))}"
-        extras[id_] = extra
+        if extra:
+            extras[id_] = extra
     return found, extras
 
 
