@@ -161,6 +161,7 @@ class Header(QFrame):
 
     def _fit(self) -> None:
         """Give up the search, then the words of the tabs; a search asked for takes the place of the association."""
+        self.search.fit_hint()
         steps = ((True, True), (True, False)) if self._is_searching else ((True, True), (False, True), (False, False))
         for at, (has_search, has_words) in enumerate(steps):
             yields = self._is_searching and at > 0

@@ -82,7 +82,7 @@ def test_a_list_that_is_too_large_is_refused_unread(tmp_path: Path, monkeypatch:
     (tmp_path / "a.csv").write_bytes(b"x" * (SIZE + 1))
 
     def read() -> None:
-        with pytest.raises(Refusal, match="trop gros|too large"):
+        with pytest.raises(Refusal, match="trop gros"):
             tables.read_bytes(tmp_path / "a.csv")
 
     assert most_held(read) < SIZE / 4

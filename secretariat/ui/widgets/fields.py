@@ -131,6 +131,10 @@ class SearchField(QLineEdit):
         self.setPlaceholderText(hint)
         self.setAccessibleName(hint)
 
+    def fit_hint(self) -> None:
+        """Never be so narrow that the hint is cut."""
+        self.setMinimumWidth(self.fontMetrics().horizontalAdvance(self.placeholderText()) + _AROUND_HINT)
+
     def serve(self, table: Any) -> None:
         """Look through a ``RowsView``, and leave for it."""
         self.searched.connect(table.rows_model().set_search)
