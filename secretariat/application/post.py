@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from contextlib import closing
 from contextvars import Context
 from datetime import datetime, timedelta
+from urllib.parse import quote
 
 from secretariat.application.sent import Sent
 from secretariat.base.clock import Clock
@@ -17,7 +18,7 @@ from secretariat.interchange.messages import Attachment, Mail, WrongAddress, mai
 from secretariat.interchange.smtp import Answer, Fault, Line, LineFault, Outcome
 from secretariat.mailing.accounts import Account, refusal_of
 from secretariat.mailing.rows import DueMessage, Round
-from secretariat.mailing.rules import Halt, MessageState
+from secretariat.mailing.rules import COPY, Halt, MessageState
 from secretariat.mailing.rules.providers import host_at
 from secretariat.mailing.rules.replies import MISSPELT
 from secretariat.mailing.service import OutboxService
@@ -159,12 +160,13 @@ class _Delivery:
 
 def as_mail(due: DueMessage, account: Account | None = None, at: datetime | None = None) -> Mail:
     """A message of the outbox as it leaves from an account, or as a draft."""
-    content = due.content
+    content, leaving = due.content, _("No more letters")
+    may_leave = due.kind in _MAY_LEAVE or (due.kind == COPY and f"subject={quote(leaving)}" in content.page)
     return Mail(
         name=content.name, email=content.address, subject=content.subject, text=content.text, page=content.page,
         attachments=tuple(
             Attachment(name=each.name, content=each.content, kind=each.media_type) for each in content.files
         ),
         sender=account.address if account else "", sender_name=account.name if account else "", number=due.number,
-        at=at, leaving=_("No more letters") if due.kind in _MAY_LEAVE else "",
+        at=at, leaving=leaving if may_leave else "",
     )  # fmt: skip

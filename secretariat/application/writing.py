@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     from secretariat.application.core import Application
 
 _TOGETHER = 500
+_PRINTED = frozenset(Channel) - {Channel.EMAIL}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,7 +64,7 @@ class WritingOut:
                 yield from self._emails(readers)
                 done += len(readers)
                 progress.update(done, total)
-        letters = self._readers({Channel.PAPER, Channel.HAND})
+        letters = self._readers(_PRINTED)
         for start in range(0, len(letters), _TOGETHER):
             self.text.make_ahead(letters[start : start + _TOGETHER], {self.text.own})
             for each in letters[start : start + _TOGETHER]:
@@ -73,23 +74,22 @@ class WritingOut:
 
     def write_pages(self, target: Path, progress: Progress) -> None:
         """All letters in one PDF, in the order of the envelopes."""
-        readers = [
-            replace(each, channel=Channel.HAND if Channel.HAND in self.chosen[each.party_id] else Channel.PAPER)
-            for each in self._readers({Channel.PAPER, Channel.HAND})
-        ]
-        self.text.write_pages(target, readers, self.enclosures, progress)
+        self.text.write_pages(target, self._readers(_PRINTED), self.enclosures, progress)
 
-    def _readers(self, channels: set[Channel]) -> list[Addressee]:
-        return [each for each in self.text.addressees if channels.intersection(self.chosen.get(each.party_id, ()))]
+    def _readers(self, channels: Collection[Channel]) -> list[Addressee]:
+        """Those who are written to by one of these channels, each with that one."""
+        return [
+            replace(each, channel=channel)
+            for each in self.text.addressees
+            for channel in self.chosen.get(each.party_id, ())
+            if channel in channels
+        ]
 
     def _emails(self, readers: Sequence[Addressee]) -> Iterator[OutgoingMessage]:
         """Who shares an address gets one message where the text is the same, else one for each, which says for whom."""
         emails = [self.email(each) for each in readers]
-        first = emails[0]
         if len({(each.subject, each.text) for each in emails}) == 1:
-            files = {file.content: file for each in emails for file in each.files}
-            others = tuple((each.party_id, each.name) for each in emails[1:])
-            yield replace(first, files=tuple(files.values()), also_for=others)
+            yield replace(emails[0], also_for=tuple(emails[1:]))
         else:
             yield from (replace(each, subject=f"{each.subject} – {each.name}") for each in emails)
 
@@ -105,14 +105,15 @@ class WritingOut:
 
     def _printed(self, reader: Addressee) -> OutgoingMessage:
         (own,) = self.text.enclosed(reader, {self.text.own})
+        is_handed = reader.channel is Channel.HAND
         if any(is_pdf(each.content) for each in self.text.files(reader, self.text.behind(self.enclosures))):
             pages = io.BytesIO()
-            self.text.write_pages(pages, (replace(reader, channel=Channel.PAPER),), self.enclosures)
+            self.text.write_pages(pages, (replace(reader, channel=Channel.PAPER) if is_handed else reader,),
+                                  self.enclosures)  # fmt: skip
             own = replace(own, content=pages.getvalue())
         files = (replace(own, name=f"{self.text.known_as}.pdf"),)
-        is_handed = Channel.HAND in self.chosen[reader.party_id]
         return OutgoingMessage(
-            party_id=reader.party_id, name=reader.name, channel=Channel.HAND if is_handed else Channel.PAPER,
+            party_id=reader.party_id, name=reader.name, channel=reader.channel,
             address="" if is_handed else "\n".join(reader.address_lines),
             subject=self.text.printed_subject(reader), files=files, digest=_digest(files), paper=reader.paper,
         )  # fmt: skip
@@ -187,7 +188,7 @@ def try_out(
     account = next((each for each in app.accounts() if each.address == sender), None)
     if account is None:
         raise Refusal(N_("Choose an address to send from first."))
-    found = WritingOut(text=text, chosen={}, enclosures=enclosures).email(reader)
+    found = WritingOut(text=text, chosen={}, enclosures=enclosures).email(replace(reader, channel=Channel.EMAIL))
     trial = replace(found, address=account.address, subject=_("Trial: {subject}", subject=found.subject))
     due = DueMessage(number=new_number(account.address), kind=text.kind, content=trial)
     with account.line() as line:
@@ -196,7 +197,7 @@ def try_out(
 
 
 def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Progress | None = None) -> list[Path]:
-    """Write the drafts of a mailing for the mail program, one file for each reader, in the order of names; the files.
+    """Write the drafts of a mailing for the mail program, one file for each e-mail, in the order of names; the files.
 
     They never lie among those of another mailing. Unless all are written none stays, and the mailing is taken back.
     """
@@ -206,11 +207,15 @@ def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Prog
         if drafts and any(folder.glob("*.eml")):
             folder = free_file(folder / safe_file_name(drafts[0].title))
         ensure_folder(folder)
+        shared = defaultdict(list)
         for row in drafts:
-            file = free_file(folder / f"{safe_file_name(row.name)}.eml")
-            write_mail(file, as_mail(DueMessage(number="", kind="", content=app.outbox.content(row.id))))
+            shared[row.address.casefold(), row.subject].append(row.id)
+        for first, *others in ([app.outbox.content(each) for each in ids] for ids in shared.values()):
+            file = free_file(folder / f"{safe_file_name(first.name)}.eml")
+            content = replace(first, files=replace(first, also_for=tuple(others)).all_files)
+            write_mail(file, as_mail(DueMessage(number="", kind="", content=content)))
             files.append(file)
-            progress.update(len(files), len(drafts))
+            progress.update(len(files), len(shared))
     except (SecretariatError, Cancelled):
         hold_back(app, mailing_id, files)
         raise

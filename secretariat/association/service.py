@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import fields
 from datetime import date
 from typing import Any
@@ -14,10 +15,11 @@ from sqlalchemy.orm import Session
 from secretariat.association import reads
 from secretariat.association.actions import Actions, reading
 from secretariat.association.commands import CreateAssociation, SaveSignatory, SetStatute, SetWording, UpdateAssociation
+from secretariat.association.phrases import delivered_subject, delivered_wording
 from secretariat.association.records import Association, Signatory, StatuteParameter, Wording
 from secretariat.association.rules import PARAMETERS, Period, membership_period
 from secretariat.base.apart import Perished
-from secretariat.base.errors import Refusal
+from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.fields import KEPT, made_from
 from secretariat.base.i18n import N_, _
 from secretariat.documents.pictures import clean_picture
@@ -139,11 +141,14 @@ class AssociationService(Actions):
     def set_wording(self, command: SetWording) -> None:
         """Change the text of a letter and its subject; what is empty is as it was delivered."""
         body, subject = (text if text.strip() else "" for text in (command.body, command.subject))
+        with suppress(NotFound):  # a model of the association's own was never delivered
+            if body == delivered_wording(command.name) and subject in ("", delivered_subject(command.name)):
+                body = subject = ""
         with self._store.write(N_("Wording of the letters changed")) as unit:
             row = unit.session.scalar(select(Wording).where(Wording.name == command.name))
             if command.over is not None and row is not None:
                 now = reads.subject(unit.session, row.name), reads.wording(unit.session, row.name)
-                if now not in (command.over, (subject, body)):
+                if now not in (command.over, (command.subject, command.body)):
                     raise WordingChanged(N_("This model was changed since you began"))
             if not body and not subject:
                 if row is not None:

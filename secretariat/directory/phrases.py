@@ -28,6 +28,7 @@ COPIED = (LETTER, WELCOME, CERTIFICATE)
 """The texts that a model of the association's own may begin with: they can be written to any member as they are."""
 OWN = f"{LETTER.name}:"
 """What the name of a letter begins with that the association keeps as a model; its title follows."""
+NEW_MODEL = WordingKind(name=OWN, label=N_("New model"), fields=_FIELDS, hint=LETTER.hint)
 
 
 @cache

@@ -207,9 +207,13 @@ class WritingToMembers(Writing):
 
 @dataclass(frozen=True)
 class Rewording(Writing):
-    """The model of a kind of letter, changed beside the message of a real reader; nothing is sent from there."""
+    """The model of a kind of letter, changed beside the page of a reader; nothing is sent from there.
+
+    A new model of the association's own may begin as a copy of it.
+    """
 
     name: str = "letter"
+    is_copy: bool = False
 
 
 @dataclass(frozen=True)

@@ -41,7 +41,8 @@ class Correspondence(ABC):
     desk, ``called`` is its name among what was written. ``detail_title`` heads the details of the addressees,
     ``versions_title`` the names of the versions. Nothing leaves while there is an ``obstacle``, a sentence. An erratum
     replaces what was written before. The files ``joined`` on the desk are the same for all. What it
-    speaks of has another ``stamp`` once it changed. ``own`` is the key of the letter itself.
+    speaks of has another ``stamp`` once it changed. ``own`` is the key of the letter itself, ``page`` the one that
+    its text stands on, and a ``remark`` is said to whoever changes that text.
     """
 
     own: ClassVar[str] = LETTER
@@ -63,6 +64,8 @@ class Correspondence(ABC):
     is_erratum: bool = False
     stamp: str = ""
     joined: tuple[File, ...] = ()
+    page: int = 1
+    remark: str = ""
 
     @property
     def kind(self) -> str:
@@ -170,7 +173,7 @@ class WrittenLetters(Correspondence):
         values = known(self.wording, values)
         return Letter(
             subject=one_line(self.subject, values),
-            subtitle=self.subtitle_of(addressee),
+            subtitle=" · ".join(filter(None, (self.subtitle_of(addressee), addressee.mention))),
             parts=self._parts(addressee, values),
             signatories=tuple(
                 Signatory(role=each.title, name=each.name, image=each.signature)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from hashlib import sha256
 from typing import Any
@@ -38,7 +39,7 @@ def _stands() -> ColumnElement[bool]:
 
 
 def mailings(session: Session, search: str = "", mailing_id: int | None = None) -> tuple[MailingRow, ...]:
-    """What was written, the latest first; with a search what has all its words in its title, or in a reader's name."""
+    """What was written, the latest first; with a search what has all its words in its title, a subject or a name."""
     counted = _stands() if mailing_id is None else _stands() & (Message.mailing_id == mailing_id)
     counts: dict[int, dict[bool, dict[MessageState, int]]] = defaultdict(lambda: {True: {}, False: {}})
     by_state = select(Message.mailing_id, Message.channel, Message.state, func.count()).where(counted)
@@ -49,7 +50,7 @@ def mailings(session: Session, search: str = "", mailing_id: int | None = None) 
     readers = select(Message.mailing_id, func.min(Message.name), func.count(distinct(reader))).where(counted)
     who = {row[0]: row[1:] for row in session.execute(readers.group_by(Message.mailing_id))}
     words = fold(search).split()
-    among = _written_to(session, words) if words else frozenset()
+    among = _written_to(session, words) | _about(session, words) if words else frozenset()
     query = select(Mailing).order_by(Mailing.created_at.desc(), Mailing.id.desc())
     return tuple(
         made_from(
@@ -75,6 +76,12 @@ def _written_to(session: Session, words: Iterable[str]) -> frozenset[int]:
     """The mailings to readers whose name or address has all these words."""
     query = select(Message.mailing_id).distinct().outerjoin(Party, Party.id == Message.party_id)
     return frozenset(session.scalars(query.where(*map(_goes_to, words))))
+
+
+def _about(session: Session, words: Collection[str]) -> frozenset[int]:
+    """The mailings that have all these words in the subject of a message."""
+    subjects = session.execute(select(Message.mailing_id, Message.subject).distinct())
+    return frozenset(of for of, subject in subjects if all(map(fold(subject).__contains__, words)))
 
 
 def _goes_to(word: str) -> ColumnElement[bool]:
@@ -182,7 +189,7 @@ _PARTS = select(*_FILE).where(_FILE.message_id == bindparam("message")).order_by
 
 
 def files_of(session: Session, message: Message) -> Sequence[Any]:
-    """The parts of a message; an e-mail for several members has them once, with the first of them."""
+    """The parts of a message; at first an e-mail for several members had them all with the first of them."""
     found = session.execute(_PARTS, {"message": message.id}).all()
     if found or not message.number:
         return found
@@ -190,20 +197,27 @@ def files_of(session: Session, message: Message) -> Sequence[Any]:
     return session.execute(_PARTS, {"message": session.scalar(first)}).all()
 
 
-def content(session: Session, message: Message) -> OutgoingMessage:
-    """The exact message that somebody got, from the copy that was kept; of older ones only who and where."""
+def sharing(session: Session, message: Message) -> Sequence[Message]:
+    """The other members whom the same e-mail serves."""
+    query = select(Message).where(Message.number == message.number, Message.id != message.id).order_by(Message.id)
+    return session.scalars(query).all() if message.number else ()
+
+
+def content(session: Session, message: Message, others: Iterable[Message] = ()) -> OutgoingMessage:
+    """What somebody got, with the files of ``others``, from the copy that was kept; of older ones who and where."""
     parts = [(each, joined(session, each.pieces)) for each in files_of(session, message)]
     said = {part.media_type: kept.decode() for part, kept in parts if not part.name}
     files = tuple(File(name=part.name, content=kept, media_type=part.media_type) for part, kept in parts if part.name)
-    return made_from(
+    own = made_from(
         OutgoingMessage,
         message,
         party_id=message.party_id or 0,
         text=said.get(TEXT, ""),
         page=said.get(PAGE, ""),
         files=files,
-        also_for=(),
+        also_for=tuple(content(session, each) for each in others),
     )
+    return replace(own, files=own.all_files, also_for=()) if own.also_for else own
 
 
 def own_paper(session: Session, message_id: int) -> File | None:

@@ -38,9 +38,9 @@ class Mailing(Record):
 class Message(Record):
     """What one reader was written: an e-mail or a letter, at the address that was used. A guest is no party.
 
-    ``sent_on`` is the day on which it left, as a server or a person said; ``reply`` is what the server answered, and
-    ``number`` the ``Message-ID``. ``digest`` is that of the reader's own document, ``paper`` its number if it has
-    one, as an invoice does.
+    ``sent_on`` is the day on which it left, as a server or a person said; ``reply`` is what the server answered, or
+    the number that the post gave a registered letter; ``number`` is the ``Message-ID``. ``digest`` is that of the
+    reader's own document, ``paper`` its number if it has one, as an invoice does.
     """
 
     __tablename__ = "message"

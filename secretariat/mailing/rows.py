@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 
 from secretariat.base.formats import date_text
-from secretariat.base.i18n import N_, Reason
+from secretariat.base.i18n import N_, Reason, _
 from secretariat.mailing.rules import Halt, MessageState, Trouble
 from secretariat.members.rows import Reader
 from secretariat.members.rules import Channel
@@ -34,6 +34,11 @@ class Addressee:
     aside: Reason | None = None
     may_be_included: bool = True
 
+    @property
+    def mention(self) -> str:
+        """What a letter says of the way that it takes."""
+        return _("Registered letter with acknowledgement of receipt") if self.channel is Channel.REGISTERED else ""
+
 
 def addressee(
     reader: Reader, detail: str = "", aside: Reason | None = None, *, is_registered: bool = False
@@ -50,7 +55,7 @@ def addressee(
         person=reader.representative,
         email="" if is_registered else reader.email,
         address_lines=reader.address_lines,
-        channel=Channel.PAPER if is_registered else reader.channel,
+        channel=Channel.REGISTERED if is_registered else reader.channel,
         detail=detail,
         aside=aside,
         may_be_included=not is_out_of_reach,
@@ -87,7 +92,7 @@ class OutgoingMessage:
     """A finished message for the outbox; ``address`` is an e-mail address, or the lines of an envelope.
 
     ``text`` and ``page`` (HTML) are what an e-mail says; a letter has its pages among ``files``. One e-mail may serve
-    several members, who share an address and a text: the ids and names of the others are ``also_for``.
+    several members, who share an address and a text: what the others get in it is ``also_for``.
     """
 
     party_id: int
@@ -101,7 +106,14 @@ class OutgoingMessage:
     digest: str = ""
     paper: str = ""
     replaces_id: int | None = None
-    also_for: tuple[tuple[int, str], ...] = ()
+    also_for: tuple[OutgoingMessage, ...] = ()
+
+    @property
+    def all_files(self) -> tuple[File, ...]:
+        """Those of all whom it serves, each once."""
+        if not self.also_for:
+            return self.files
+        return tuple({file.content: file for each in (self, *self.also_for) for file in each.files}.values())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

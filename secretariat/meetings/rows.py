@@ -55,6 +55,7 @@ class MeetingRow:
     is_past: bool
     search_key: str
     to_send_count: int = 0
+    is_sending: bool = False
     unconvened_count: int = 0
 
 

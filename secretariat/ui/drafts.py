@@ -61,11 +61,6 @@ def is_of_new(name: str) -> bool:
     return "new" in name.split(":")
 
 
-def wording_draft(name: str) -> str:
-    """The draft of a model, the text that the next letters of a kind begin with."""
-    return f"letters:{name}"
-
-
 def drafts_file(target: str) -> Path:
     """Where this seat keeps the drafts of one association, told apart by its full name."""
     return drafts_folder() / f"{hashlib.sha256(target.encode()).hexdigest()[:16]}.json"

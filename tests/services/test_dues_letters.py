@@ -155,7 +155,7 @@ def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
     letters = app.dues_letters.notices()
     assert aside(letters, members["Nuage"]) == "n’a pas encore reçu les trois relances"
     company = addressee(letters, members["Horizon"])
-    assert (company.aside, company.channel, company.email) == (None, Channel.PAPER, "")
+    assert (company.aside, company.channel, company.email) == (None, Channel.REGISTERED, "")
     text, _email = read(letters, members["Horizon"])
     assert "Mise en demeure de payer Lettre recommandée avec avis de réception" in text
     assert (

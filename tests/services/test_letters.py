@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from datetime import date, time
 from decimal import Decimal
+from io import BytesIO
+from pathlib import Path
 
 import pytest
+from pypdf import PdfReader
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation, SaveSignatory
@@ -226,3 +229,16 @@ def test_those_who_share_an_address_get_one_message(app: Application, members: d
     assert app.outbox.content(others[0].id).text.startswith("Madame, Monsieur, cher adhérent,")
     (alone,) = app.member_letters.to([members[WOMAN]]).addressees
     assert "Madame, cher adhérent" in said(app.member_letters.to([members[WOMAN]]), alone)[1]
+
+
+def test_a_registered_letter_says_so_on_the_paper_and_in_the_copy_that_is_kept(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    ways = {members[WOMAN]: (Channel.REGISTERED,), members[MAN]: (Channel.PAPER,)}
+    text = app.member_letters.to(ways, "welcome")
+    mailing = app.write_out(text, ways, enclosures=(), letters_to=tmp_path / "all.pdf")
+    letters = app.outbox.messages(mailing)
+    assert [each.channel for each in letters] == [Channel.REGISTERED, Channel.PAPER]
+    kept = [PdfReader(BytesIO(app.outbox.content(each.id).files[0].content)).pages[0] for each in letters]
+    for pages in (PdfReader(tmp_path / "all.pdf").pages, kept):
+        assert ["recommandée" in page.extract_text() for page in pages] == [True, False]

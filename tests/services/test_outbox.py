@@ -201,15 +201,64 @@ def test_a_letter_that_came_back_is_printed_again_for_the_address_of_today(app: 
 def test_members_who_share_an_e_mail_each_have_it_in_their_sheet(app: Application) -> None:
     ids = [company(app, name, "siege@asso.example") for name in ("Abeille", "Balise")]
     file = File(name="a.pdf", content=b"%PDF")
-    shared = OutgoingMessage(
-        party_id=ids[0], name="Abeille", channel=Channel.EMAIL, address="siege@asso.example", subject="Lettre",
-        text="Bonjour", files=(file,), also_for=((ids[1], "Balise"),),
-    )  # fmt: skip
+    first = to(ids[0], "Abeille", "siege@asso.example", files=(file,))
+    shared = replace(first, also_for=(replace(first, party_id=ids[1], name="Balise"),))
     mailing = take(app, shared)
     for party_id in ids:
         (row,) = app.outbox.to_party(party_id)
         assert app.outbox.content(row.id).files == (file,)
     assert app.outbox.mailing(mailing).reader_count == 2
+
+
+def _shared(app: Application, sender: str = USER) -> tuple[int, list[int]]:
+    """One e-mail with the papers of two members; its mailing and the members."""
+    ids = {name: company(app, name, "siege@asso.example") for name in ("Abeille", "Balise")}
+    first, second = (
+        to(each, name, "siege@asso.example", files=(File(name=f"{name}.pdf", content=name.encode()),))
+        for name, each in ids.items()
+    )
+    shared = replace(first, also_for=(replace(second, subject=first.subject),))
+    return take(app, shared, sender=sender), list(ids.values())
+
+
+def _leaving(app: Application, state: MessageState) -> list[tuple[str, list[str]]]:
+    """Where each e-mail that is due goes, and with which files."""
+    found = []
+    while (due := app.outbox.next_message(USER)) is not None:
+        app.outbox.end(due.number, state, "550 5.1.1" if state is MessageState.REFUSED else "250 ok")
+        found.append((due.content.address, [each.name for each in due.content.files]))
+    return found
+
+
+@pytest.mark.parametrize("moved", [0, 1])
+def test_who_shared_an_address_gets_only_his_own_papers_at_a_new_one(app: Application, moved: int) -> None:
+    mailing, ids = _shared(app)
+    names = ["Abeille.pdf", "Balise.pdf"]
+    assert _leaving(app, MessageState.REFUSED) == [("siege@asso.example", names)]
+    version = app.members.member(ids[moved]).version
+    app.members.edit_member(EditMember(party_id=ids[moved], version=version, email="ailleurs@asso.example"))
+    app.outbox.send_again([row.id for row in app.outbox.messages(mailing)], held_s=0)
+    assert dict(_leaving(app, MessageState.ACCEPTED)) == {
+        "ailleurs@asso.example": [names[moved]], "siege@asso.example": [names[1 - moved]],
+    }  # fmt: skip
+
+
+def test_members_who_share_an_address_have_one_draft_with_the_papers_of_both(app: Application, tmp_path: Path) -> None:
+    (draft,) = app.write_drafts(_shared(app, sender="")[0], tmp_path)
+    assert all(name in draft.read_text() for name in ("Abeille.pdf", "Balise.pdf"))
+
+
+def test_a_mailing_is_found_by_the_subject_of_its_messages(app: Application) -> None:
+    message = to(company(app, "Abeille", "a@asso.example"), "Abeille", "a@asso.example")
+    mailing = take(app, replace(message, subject="Déménagement du siège"))
+    assert [row.id for row in app.outbox.mailings("siege demenagement")] == [mailing]
+    assert not app.outbox.mailings("siege social")
+
+
+def test_only_a_registered_letter_takes_the_number_of_the_post(app: Application) -> None:
+    (plain,) = app.outbox.messages(take(app, letter(company(app, "Abeille", ""), "Abeille")))
+    with pytest.raises(Refusal, match="recommand"):
+        app.outbox.record_tracking(plain.id, "1A 123")
 
 
 BOUNCE = """From: MAILER-DAEMON@mx.example

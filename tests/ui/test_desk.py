@@ -25,6 +25,7 @@ from secretariat.ui.mailing.desk_readers import BOTH
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.printing import PrintPreview
+from tests.helpers.reading import pages_of
 from tests.ui.hands import Hands
 from tests.ui.some_text import read_text
 
@@ -75,10 +76,10 @@ def test_space_leaves_somebody_out_and_one_click_puts_him_back(desk: WritingPage
 def test_enter_goes_through_the_ways_that_lead_to_somebody(desk: WritingPage, hands: Hands) -> None:
     reader = desk.list.table.current_row()
     found = []
-    for _way in range(4):
+    for _way in range(5):
         hands.press("Return")
         found.append(desk.readers.ways(reader))
-    assert found == [(Channel.PAPER,), BOTH, (Channel.HAND,), (Channel.EMAIL,)]
+    assert found == [(Channel.PAPER,), BOTH, (Channel.REGISTERED,), (Channel.HAND,), (Channel.EMAIL,)]
 
 
 def test_nobody_ticked_reaches_nobody(desk: WritingPage, hands: Hands) -> None:
@@ -274,7 +275,7 @@ def test_who_is_added_just_before_the_text_is_changed_gets_it_too(opened: MainWi
     hands.type("Bonjour. ")
     desk.ask()  # and an answer that comes while one types
     hands.wait(600)
-    assert "Bonjour" in desk.message.mail.text.toPlainText()
+    assert "Bonjour" in pages_of(desk.message.pages._opened())
     hands.press("Ctrl+Return")
     hands.wait(200)
     assert desk.text is not None

@@ -27,6 +27,7 @@ from secretariat.ui.mailing import desk_sending
 from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.printing import PrintPreview
 from secretariat.ui.theme import Theme
+from tests.helpers.reading import pages_of
 from tests.services.meetings_sample import Sample, prepare
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
@@ -199,7 +200,7 @@ def test_a_text_that_is_kept_for_the_next_ones_too_is_used_from_then_on(
     open_text(desk, hands)
     hands.type("Chers amis, ")
     hands.wait(600)
-    assert "Chers amis" in desk.message.mail.text.toPlainText()
+    assert "Chers amis" in pages_of(desk.message.pages._opened())
     hands.click(desk.rewriting.editor.for_next)
     hands.press("Ctrl+Return")
     hands.wait(200)

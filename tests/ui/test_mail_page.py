@@ -10,10 +10,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.application.wordings import WORDINGS, specimen
-from secretariat.association.commands import SetWording
 from secretariat.association.rules.codes import card_code
-from secretariat.base.errors import NotFound
 from secretariat.directory.places import LettersToPost, Mail, MailToRedo, OneMailing, OneMember
 from secretariat.documents.page import Paper
 from secretariat.mailing.commands import TakeMailing
@@ -21,7 +18,6 @@ from secretariat.mailing.rows import File, OutgoingMessage
 from secretariat.mailing.rules import MessageState, Moot, ReturnReason
 from secretariat.members.rules import Channel
 from secretariat.ui.mailing import words
-from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.mailing.left import LeftDialog
 from secretariat.ui.mailing.message import MessageDialog
 from secretariat.ui.mailing.messages import MessagesDialog
@@ -29,7 +25,6 @@ from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.mailing.redo import RedoLine
 from secretariat.ui.mailing.returned import ReturnedDialog
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.settings.letters import LettersSection
 from tests.services.mail_sample import account_at, states
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
@@ -403,7 +398,13 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     desk.hands.wait()
     lines = desk.window.current_page().today.shown_lines()  # type: ignore[attr-defined]
     assert "2 e-mails ne sont pas encore partis" in [line.title for line in lines]
-    desk.hands.double_click(desk.open().card.give_up)
+    asked: list[str] = []
+    desk.window.context.ask = lambda _parent, _title, said, **_words: asked.append(said) or len(asked) > 1
+    desk.hands.click(desk.open().card.give_up)
+    assert page.card.isVisible(), "its letter may lie in the letter box"
+    assert asked[0].startswith("1 lettre n’est pas notée")
+    desk.hands.wait(600)
+    desk.hands.click(page.card.give_up)
     assert not page.card.isVisible()
     assert desk.app.outbox.next_message(SENDER) is None
     assert [row.reply for row in desk.app.outbox.messages(calls)] == ["250 ok", *[Moot.GIVEN_UP] * 3]
@@ -425,65 +426,6 @@ def test_who_says_that_nothing_came_is_sent_a_copy_and_the_first_stays_the_proof
     assert desk.app.outbox.content(copy.id) == desk.app.outbox.content(first.id)
 
 
-def test_a_new_model_begins_as_a_copy_and_is_called_by_its_subject(desk: Desk) -> None:
-    page = desk.open()
-    page.tabs.choose("wordings")
-    desk.hands.wait()
-    page.wordings.table.select_id(next(row.id for row in page.wordings.model.rows if row.name == "welcome"))
-    desk.hands.click(page.wordings.new)
-    (section,) = desk.window.findChildren(LettersSection)
-    desk.hands.click(section.record)
-    assert not desk.app.association.changed_wordings(), "it has no name yet"
-    desk.hands.type("Retour")
-    desk.hands.double_click(section.record)
-    assert desk.app.association.changed_wordings() == {"letter:Retour"}
-    assert desk.app.association.wording("letter:Retour") == desk.app.association.wording("welcome")
-    assert section.which.currentText() == "Retour"
-    section.text.focus_text()
-    desk.hands.type("Le mien. ")
-    desk.app.association.set_wording(SetWording(name="letter:Retour", subject="Retour", body="Le sien."))
-    desk.hands.wait(600)
-    desk.hands.click(section.changed.see)
-    assert section.text.template().strip() == "Le sien."
-    desk.hands.press("Ctrl+Z")
-    assert "Le mien" in section.text.template()
-    section.window().close()
-
-
-def test_every_model_that_somebody_could_get_has_a_real_reader(desk: Desk) -> None:
-    unread = set()
-    for kind in WORDINGS:
-        try:
-            text = specimen(desk.app, kind.name)
-        except NotFound:
-            unread.add(kind.name)
-        else:
-            assert text.letter(text.addressees[0], by_email=True).subject
-    assert unread == {"proxy", "cancellation", "invoice", "credit_note"}
-
-
-@pytest.mark.parametrize("name", ["reminder", "letter"])
-def test_a_model_is_changed_beside_a_real_message_and_nothing_is_sent(desk: Desk, name: str) -> None:
-    page, hands = desk.open(), desk.hands
-    page.tabs.choose("wordings")
-    hands.wait()
-    page.wordings.table.select_id(next(row.id for row in page.wordings.model.rows if row.name == name))
-    before = desk.app.outbox.mailings()
-    for last_key in ("Esc", "Ctrl+Return"):
-        page.wordings.table.setFocus()
-        hands.press("Return")
-        writing = desk.window.current_page()
-        assert isinstance(writing, WritingPage)
-        assert (writing.rewriting.is_open, writing.message.isVisible(), writing.foot.isVisible()) == (True, True, False)
-        assert not desk.app.association.changed_wordings()
-        hands.type("Oh! ")
-        hands.press(last_key)
-        assert desk.window.current_page() is page
-    assert desk.app.association.changed_wordings() == {name}
-    assert desk.app.association.wording(name).count("Oh!") == 2, "what was typed before Échap was still there"
-    assert desk.app.outbox.mailings() == before
-
-
 def test_one_decision_serves_all_that_are_uncertain(desk: Desk) -> None:
     calls = write_to(desk.app, EMAIL, EMAIL, EMAIL)
     desk.app.outbox.doubt_waiting()
@@ -491,3 +433,19 @@ def test_one_decision_serves_all_that_are_uncertain(desk: Desk) -> None:
     desk.hands.click(desk.open(OneMailing(calls)).panel.redo.decide)
     desk.choose("Pas arrivés\u00a0: renvoyer")
     assert [row.state for row in desk.app.outbox.messages(calls)] == [MessageState.WAITING] * 3
+
+
+def test_the_number_of_a_registered_letter_is_typed_later_and_kept_however_the_sheet_is_left(desk: Desk) -> None:
+    letters = write_to(desk.app, Channel.REGISTERED)
+    desk.app.outbox.record_left(letters)
+    page = desk.open(OneMailing(letters))
+    desk.hands.click(page.panel.readers.lines()[0])
+    dialog = desk.dialog(MessageDialog)
+    assert isinstance(dialog, MessageDialog)
+    desk.hands.click(dialog.tracking)
+    desk.hands.type("1a 123 456 7890 1")
+    desk.hands.press("Esc")
+    (letter,) = desk.app.outbox.messages(letters)
+    said = words.what_became(letter, desk.window.context.local, desk.app.today)
+    assert said.startswith("Recommandé posté le ")
+    assert said.endswith(" · 1A 123 456 7890 1")

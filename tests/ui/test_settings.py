@@ -16,11 +16,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLineEdit, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.association.commands import SetWording
 from secretariat.association.rules import PARAMETERS, MeetingKind, Parameter, ParameterType, Statutes
 from secretariat.base.i18n import _ as _label
 from secretariat.base.i18n import set_language
-from secretariat.directory.places import Mail
 from secretariat.directory.rows import DirectoryCounts
 from secretariat.meetings.phrases.wordings import MERGE_FIELDS
 from secretariat.meetings.printing.example import example_values
@@ -28,7 +26,6 @@ from secretariat.members.commands import EditMember, SaveCollege
 from secretariat.store.faults import ChangedSince
 from secretariat.ui.home.demonstration import delete_demonstration
 from secretariat.ui.home.welcome import WelcomePage
-from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.association import IdentitySection
 from secretariat.ui.settings.backups import BackupsSection
@@ -36,12 +33,10 @@ from secretariat.ui.settings.cards import RowCard
 from secretariat.ui.settings.categories import CategoriesSection, CategoryCard
 from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog, open_settings
 from secretariat.ui.settings.history import HistorySection
-from secretariat.ui.settings.letters import LettersSection
 from secretariat.ui.settings.seat import SeatSection
 from secretariat.ui.settings.signatories import SignatoriesSection
 from secretariat.ui.settings.statute_meanings import sentence
 from secretariat.ui.settings.statutes import RuleCard, StatutesSection
-from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.windows import settle, until
 
@@ -178,7 +173,7 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
         section.kind.set_value(MeetingKind.ORDINARY)
         section._show_rules()
     elif way == "section":
-        _section(dialog, opened, "letters")
+        _section(dialog, opened, "history")
     else:
         dialog.close()
         dialog = open_settings(opened, opened.context, "statutes")
@@ -394,83 +389,6 @@ def test_an_image_cut_short_is_refused_in_the_settings(
     settle(opened)
     assert QImage.fromData(opened.context.app.association.logo() or b"") == image
     assert not section.too_small.isVisibleTo(section)
-
-
-def test_a_letter_is_shown_as_it_reads_and_a_wrong_field_is_not_recorded(
-    opened: MainWindow, settings: SettingsDialog
-) -> None:
-    section: LettersSection = _section(settings, opened, "letters")
-    app = opened.context.app
-    assert app is not None
-    assert section.text.editors()[1].toPlainText().startswith("Vous êtes convoqué")
-    good = section.text.template()
-    section.text.rewrite(good.replace("{{ salutation }}", "{{ salutations }}"))
-    section.save()
-    settle(opened)
-    assert section.strip.isVisible()
-    assert app.association.wording("convocation") == good
-    section.text.rewrite(good.replace("{{ salutation }}", "Bonjour,"))
-    section.save()
-    settle(opened)
-    assert app.association.wording("convocation").startswith("Bonjour,")
-
-
-def test_a_convocation_without_its_day_hour_and_place_is_not_recorded(
-    opened: MainWindow, settings: SettingsDialog
-) -> None:
-    section: LettersSection = _section(settings, opened, "letters")
-    app = opened.context.app
-    assert app is not None
-    good = section.text.template()
-    first = next(each for each in good.splitlines() if "{{ day }}" in each)
-    section.text.rewrite(good.replace(first, "Venez nombreux !"))
-    section.save()
-    settle(opened)
-    assert "jour de la réunion, heure de la réunion et lieu" in section.strip.text.text()
-    assert app.association.wording("convocation") == good
-
-
-def test_her_own_text_of_a_letter_is_replaced_only_once_she_agreed(
-    opened: MainWindow, settings: SettingsDialog
-) -> None:
-    section: LettersSection = _section(settings, opened, "letters")
-    app = opened.context.app
-    assert app is not None
-    bundled = app.association.wording("convocation")
-    assert not section.draft.isVisibleTo(section)
-    QTest.keyClicks(section.text.editors()[0], "A")
-    assert section.draft.isVisibleTo(section)
-    section.save()
-    settle(opened)
-    assert not section.draft.isVisibleTo(section)
-    hers = app.association.wording("convocation")
-    opened.context.ask = lambda *_arguments, **_more: False
-    section.bundled.click()
-    settle(opened)
-    assert app.association.wording("convocation") == hers != bundled
-    opened.context.ask = lambda *_arguments, **_more: True
-    section.bundled.click()
-    settle(opened)
-    assert app.association.wording("convocation") == section.text.template() == bundled
-
-
-def test_a_text_is_opened_from_the_list_of_models(opened: MainWindow, hands: Hands) -> None:
-    opened.go_to(Mail())
-    page = opened.current_page()
-    assert isinstance(page, MailPage)
-    page.tabs.choose("wordings")
-    settle(opened)
-    row = next(each for each in page.wordings.model.shown_rows() if each.name == "invoice")  # none was issued
-    assert (row.label, row.used_for, row.is_changed) == ("Facture", "Cotisations", False)
-    page.wordings.table.setFocus()
-    page.wordings.table.select_id(row.id)
-    hands.press("Return")
-    settle(opened)
-    (dialog,) = opened.findChildren(SettingsDialog)
-    section = dialog.section("letters")
-    assert isinstance(section, LettersSection)
-    assert section.subject.source().endswith("{{ invoice }}")
-    dialog.close()
 
 
 def test_the_example_of_a_letter_has_every_field_that_is_offered() -> None:
@@ -720,20 +638,3 @@ def test_the_colleges_say_whether_their_weights_make_the_whole(
     card.save()
     settle(opened)
     assert section.weights.text() == "Les poids font l’entier."
-
-
-@pytest.mark.parametrize("is_heard_of", [True, False])
-def test_a_model_that_a_colleague_saved_meanwhile_is_replaced_only_once_she_agreed(
-    opened: MainWindow, settings: SettingsDialog, is_heard_of: bool
-) -> None:
-    section, texts = _section(settings, opened, "letters"), opened.context.opened.association
-    if not is_heard_of:
-        section.subject.setFocus()  # nothing is read again under the cursor
-    QTest.keyClicks(section.text.editors()[0], "Mien")
-    texts.set_wording(SetWording(name="convocation", body="Sien" + texts.wording("convocation")))
-    for agrees, words in ((False, "Sien"), (True, "Mien")):
-        settle(opened)
-        opened.context.ask = lambda *_question, answer=agrees, **_words: answer
-        section.save()
-        settle(opened)
-        assert words in texts.wording("convocation")

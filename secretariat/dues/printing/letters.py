@@ -126,9 +126,6 @@ class NoticeLetters(ReminderLetters):
     def version(self, addressee: Addressee) -> str:
         return ""
 
-    def subtitle_of(self, addressee: Addressee) -> str:
-        return _("Registered letter with acknowledgement of receipt")
-
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         return {
             **super().own_values(addressee),

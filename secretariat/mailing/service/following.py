@@ -14,6 +14,7 @@ from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.fields import made_from
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_
+from secretariat.base.text import squeeze
 from secretariat.interchange.reports import read_report
 from secretariat.mailing import reads
 from secretariat.mailing.records import Mailing, Message, MessageFile
@@ -27,6 +28,7 @@ from secretariat.store.units import WriteUnit
 _LEFT = {
     Channel.EMAIL: MessageState.ACCEPTED,
     Channel.PAPER: MessageState.POSTED,
+    Channel.REGISTERED: MessageState.POSTED,
     Channel.HAND: MessageState.HANDED,
 }
 
@@ -43,7 +45,7 @@ class FollowingActions(OutboxPart):
     """The list of what was written, and what became of it where only a person knows."""
 
     def mailings(self, search: str = "") -> tuple[MailingRow, ...]:
-        """What was written, the latest first; a search looks for people as well as for titles."""
+        """What was written, the latest first; a search looks for people as well as for titles and subjects."""
         with self._store.read() as unit:
             return reads.mailings(unit.session, search)
 
@@ -72,7 +74,8 @@ class FollowingActions(OutboxPart):
     def content(self, message_id: int) -> OutgoingMessage:
         """The exact message that somebody got, with its files."""
         with self._store.read() as unit:
-            return reads.content(unit.session, unit.get(Message, message_id))
+            message = unit.get(Message, message_id)
+            return reads.content(unit.session, message, reads.sharing(unit.session, message))
 
     def posted_letters(self, text: str) -> tuple[MessageRow, ...]:
         """Letters that may have come back: to the member of a code that was scanned, else to those so named."""
@@ -124,6 +127,14 @@ class FollowingActions(OutboxPart):
             message.state = MessageState.REFUSED if message.channel is Channel.EMAIL else MessageState.RETURNED
             message.state_at, message.returned_on = unit.now, self._past(unit, on)
             message.return_reason = reason.strip()
+
+    def record_tracking(self, message_id: int, number: str) -> None:
+        """Note the number that the post gave a registered letter. Raises ``NothingToSay``."""
+        with self._store.write(N_("Number of a registered letter noted")) as unit:
+            message = unit.get(Message, message_id)
+            if message.channel is not Channel.REGISTERED or message.state is MessageState.WITHDRAWN:
+                raise NothingToSay(N_("Only a registered letter has such a number."))
+            message.reply = squeeze(number).upper()
 
     def _past(self, unit: WriteUnit, on: date | None) -> date:
         today = self._today(unit)
@@ -193,7 +204,6 @@ def _write_again(
     again = unit.add(Message(**row, mailing_id=mailing.id, state_at=unit.now, next_at=next_at))
     if message.number and (known := written.get((message.number, address))):
         again.number = known
-        return
     written[message.number, address] = again.number
     for part in reads.files_of(unit.session, message):
         unit.add(MessageFile(**MessageFile.told_by(part) | {"message_id": again.id}))

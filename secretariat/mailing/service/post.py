@@ -51,7 +51,9 @@ class PostActions(OutboxPart):
                 if not (claimed := _become(unit, number, BY_ITSELF, MessageState.SENDING, more=1)):
                     continue  # somebody had it first
                 if not (moot := self._when_due(unit, mailing, [each.party_id for each in claimed])):
-                    return DueMessage(number=number, kind=mailing.kind, content=reads.content(unit.session, message))
+                    others = reads.sharing(unit.session, message) if len(claimed) > 1 else ()
+                    content = reads.content(unit.session, message, others)
+                    return DueMessage(number=number, kind=mailing.kind, content=content)
                 _become(unit, number, {MessageState.SENDING}, MessageState.WITHDRAWN, more=-1, reply=moot)
             if before is not None:
                 self._tell_if_left(unit, before)

@@ -117,7 +117,7 @@ class TakingActions(OutboxPart):
             mailing = unit.get(Mailing, mailing_id)
             waiting = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(STILL_HERE))
             if not (rest := unit.session.scalars(waiting.with_for_update()).all()):
-                raise NothingToSend(N_("All of this mailing has left already."))
+                raise NothingToSend(N_("Nothing of this mailing is waiting any more."))
             unit.label(N_("The rest of “{title}” will not be sent"), title=mailing.title)
             for message in rest:
                 message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, Moot.GIVEN_UP
@@ -132,10 +132,7 @@ class TakingActions(OutboxPart):
             message = unit.get(Message, message_id)
             mailing = unit.get(Mailing, message.mailing_id)
             address = present_addresses(unit.session, [(message, mailing.kind)], self._today(unit))[message_id]
-            sharing = unit.session.scalar(select(func.count()).where(Message.number == message.number)) or 0
-            if not address or (message.number and sharing > 1):  # it holds the papers of others who read there
-                address = message.address
-            copy = replace(content(unit.session, message), address=address, replaces_id=None)
+            copy = replace(content(unit.session, message), address=address or message.address, replaces_id=None)
             title = _("Copy: {title}", title=mailing.title)
         return self.take(TakeMailing(kind=COPY, title=title, sender=sender, messages=[copy]))
 
@@ -208,11 +205,7 @@ def _put_by(command: TakeMailing, waiting: IO[bytes], progress: Progress | None)
         reply = _obstacle(message)
         can_leave = can_leave or not reply
         fresh: dict[str, tuple[int, bytes]] = {}
-        files = []
-        for position, part in enumerate(_parts(message, with_files=reply != TOO_HEAVY)):
-            pieces, new = packer.pack(part.content, like=part.media_type)
-            fresh |= new
-            files.append({"position": position, "name": part.name, "media_type": part.media_type, "pieces": pieces})
+        files = [_packed(each, packer, fresh, with_files=reply != TOO_HEAVY) for each in (message, *message.also_for)]
         pickle.dump((_rows(message, command.sender, reply), files, fresh), waiting)
         count += 1
         if progress is not None:
@@ -232,30 +225,34 @@ def _obstacle(message: OutgoingMessage) -> str:
         check_email(message.address)
     except WrongIdentifier:
         return MISSPELT
-    return TOO_HEAVY if sum(len(each.content) for each in message.files) > LARGEST else ""
+    return TOO_HEAVY if sum(len(each.content) for each in message.all_files) > LARGEST else ""
 
 
-def _parts(message: OutgoingMessage, *, with_files: bool) -> list[File]:
+def _packed(
+    message: OutgoingMessage, packer: Packer, fresh: dict[str, tuple[int, bytes]], *, with_files: bool
+) -> list[dict[str, Any]]:
+    """The rows of its parts; the pieces that were not packed before are added to ``fresh``."""
     said = ((message.text, TEXT), (message.page, PAGE))
     words = [File(name="", content=text.encode(), media_type=kind) for text, kind in said if text]
-    return [*words, *(message.files if with_files else ())]
+    rows = []
+    for position, part in enumerate([*words, *(message.files if with_files else ())]):
+        pieces, new = packer.pack(part.content, like=part.media_type)
+        fresh |= new
+        rows.append({"position": position, "name": part.name, "media_type": part.media_type, "pieces": pieces})
+    return rows
 
 
 def _rows(message: OutgoingMessage, sender: str, reply: str) -> list[dict[str, Any]]:
-    """A row for each member whom the message serves; the files hang on the first."""
-    row = row_of(message, sender)
-    if reply:
-        row |= {"state": MessageState.REFUSED, "reply": reply}
-    others = ({"party_id": party_id if party_id > 0 else None, "name": name} for party_id, name in message.also_for)
-    return [row, *(row | other for other in others)]
+    """A row for each member whom the message serves, all with its number."""
+    first, *others = (row_of(each, sender) for each in (message, *message.also_for))
+    refused = {"state": MessageState.REFUSED, "reply": reply} if reply else {}
+    return [row | {"number": first["number"]} | refused for row in (first, *others)]
 
 
 def _store(unit: WriteUnit, mailing_id: int, block: Sequence[tuple[Any, Any, Any]]) -> None:
     rows = [{**row, "mailing_id": mailing_id, "state_at": unit.now} for own, _files, _fresh in block for row in own]
-    ids = iter(unit.insert_rows(Message, rows))
+    ids = unit.insert_rows(Message, rows)
     keep_pieces(unit.session, {digest: piece for _own, _parts, fresh in block for digest, piece in fresh.items()})
-    files = []
-    for own, parts, _fresh in block:
-        first, *_others = [next(ids) for _row in own]
-        files += [{**part, "message_id": first} for part in parts]
+    owned = zip(ids, (parts for _own, files, _fresh in block for parts in files), strict=True)
+    files = [{**part, "message_id": message_id} for message_id, parts in owned for part in parts]
     unit.insert_rows(MessageFile, files)

@@ -111,8 +111,8 @@ class Letters:
             participation=self._participation(neutral),
         )
 
-    def letter(self, row: RecipientRow, note: str = "") -> Recipient:
-        """What one letter says, ``note`` among its references; its pouvoir carries the token of decision 25."""
+    def letter(self, row: RecipientRow, *notes: str) -> Recipient:
+        """What one letter says, ``notes`` among its references; its pouvoir carries the token of decision 25."""
         values = self.values(row)
         votes = votes_text(row.votes)
         number = _("No. {number}", number=row.number) if row.number else ""
@@ -125,7 +125,7 @@ class Letters:
             closing=self._letter.paragraphs("closing", values),
             reference_lines=(
                 *((_("Member no. {number} · {votes}", number=row.number, votes=votes),) if row.number else ()),
-                *((note,) if note else ()),
+                *filter(None, notes),
             ),
             giver="\n".join(giver),
             number_text=number,

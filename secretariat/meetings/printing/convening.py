@@ -92,7 +92,7 @@ class ConvocationLetters(Correspondence):
     def make_ahead(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         if _OWN in keys:
             letters = self._letters(by_email=False)
-            made = [letters.letter(self._rows[each.party_id]) for each in addressees]
+            made = [letters.letter(self._rows[each.party_id], each.mention) for each in addressees]
             pages = each_convocation(letters.shared, made)
             self._ahead.update(zip((each.party_id for each in addressees), pages, strict=True))
 
@@ -105,6 +105,7 @@ class ConvocationLetters(Correspondence):
 
         letters, on_recto = self._letters(by_email=False), self.draft.association.letters_on_recto
         by_hand = {each.party_id: each.channel is Channel.HAND for each in addressees}
+        mentions = {each.party_id: each.mention for each in addressees}
         rows = [row for row in self.draft.recipients if row.id in by_hand]
         handed = [row for row in rows if by_hand[row.id]]
         posted = [row for row in rows if not by_hand[row.id]]
@@ -117,7 +118,7 @@ class ConvocationLetters(Correspondence):
             count = len(envelope)
             for at, row in enumerate(envelope, start=1):
                 note = _("Envelope {rank}: letter {at} of {count}", rank=rank, at=at, count=count) if count > 1 else ""
-                made.append(letters.letter(row, note))
+                made.append(letters.letter(row, mentions[row.id], note))
                 behind.append(joined if at == count else [])
         if handed:
             receipts = io.BytesIO()

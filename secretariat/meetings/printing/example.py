@@ -47,19 +47,21 @@ _MEETING = MeetingSheet(
 _MEMBER = RecipientRow(
     id=1, number="0042", name="Caillou & Fils", sort_key="", civility="Madame", first_name="Claire",
     last_name="Caillou", is_organisation=True, function="", representative="Claire Caillou", channel=Channel.PAPER,
-    email="", address=PostalAddress(street="1 place du Marché", postcode="79200", city="Prévert"), address_lines=(),
+    email="", address=PostalAddress(street="1 place du Marché", postcode="79200", city="Prévert"),
+    address_lines=("Caillou & Fils", "Mme Claire CAILLOU", "1 PLACE DU MARCHE", "79200 PREVERT"),
     address_problem=None, votes=1, may_vote=True, reasons=(), is_candidate=False, made_on=None, sent_on=None,
 )  # fmt: skip
 _QUORUM = QuorumFigures(
     member_count=178, voter_count=178, vote_count=178, without_vote_count=0, base=178, threshold=45,
     fraction=_STATUTES.quorum, is_strict=False, counts_represented=True, article="art.\u00a012",
 )  # fmt: skip
+DRAFT = ConvocationDraft(
+    meeting=_MEETING, association=_ASSOCIATION, logo=None, signatories=(), quorum=_QUORUM, reference_on=_DAY,
+    recipients=(_MEMBER,), wordings={}, issued_on=_TODAY, actor="", stamp="",
+)  # fmt: skip
+"""An invented assembly with one member."""
 
 
 def example_values() -> Mapping[str, Any]:
     """The merge fields of an invented member's letter, in the language of the moment."""
-    draft = ConvocationDraft(
-        meeting=_MEETING, association=_ASSOCIATION, logo=None, signatories=(), quorum=_QUORUM, reference_on=_DAY,
-        recipients=(_MEMBER,), wordings={}, issued_on=_TODAY, actor="", stamp="",
-    )  # fmt: skip
-    return {**common_values(draft, LetterOptions(), allows_proxies=True), **member_values(_MEMBER)}
+    return {**common_values(DRAFT, LetterOptions(), allows_proxies=True), **member_values(_MEMBER)}

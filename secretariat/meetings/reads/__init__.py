@@ -57,12 +57,13 @@ def meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
             last_sending_on=_last_sending(meeting, rules, territory, today),
             is_past=meeting.held_on < today or meeting.state in _HELD,
             to_send_count=to_send,
+            is_sending=bool(sending),
             unconvened_count=len(unconvened(session, meeting, today)),
             search_key=search_key(
                 meeting.reference, meeting.title, body, meeting.room, meeting.city, *titles.get(meeting.id, ())
             ),
         )
-        for meeting, body, count, to_send in session.execute(_meetings())
+        for meeting, body, count, to_send, sending in session.execute(_meetings())
     ]
     coming = sorted((row for row in rows if not row.is_past), key=lambda row: (row.held_on, row.starts, row.id))
     past = sorted((row for row in rows if row.is_past), key=lambda row: (row.held_on, row.starts, row.id), reverse=True)
@@ -247,14 +248,16 @@ def has_papers(session: Session, meeting_id: int) -> bool:
 def _meetings() -> Query:
     counts = select(AgendaItem.meeting_id, func.count().label("n")).group_by(AgendaItem.meeting_id).subquery()
     held = select(Meeting.id).where(Meeting.state != MeetingState.CANCELLED)
+    leaves = func.count().filter(Message.state.in_(ON_THE_WAY), Mailing.is_paused.is_(False)).label("leaving")
+    members = func.count(func.distinct(Message.party_id)).label("n")
     waiting = (
-        convocations(None, Mailing.about_id.label("meeting_id"), func.count(func.distinct(Message.party_id)).label("n"))
+        convocations(None, Mailing.about_id.label("meeting_id"), members, leaves)
         .where(Message.sent_on.is_(None), Mailing.about_id.in_(held))
         .group_by(Mailing.about_id)
         .subquery()
     )
     return (
-        select(Meeting, Body.name, func.coalesce(counts.c.n, 0), func.coalesce(waiting.c.n, 0))
+        select(Meeting, Body.name, func.coalesce(counts.c.n, 0), func.coalesce(waiting.c.n, 0), waiting.c.leaving)
         .join(Body, Body.id == Meeting.body_id)
         .outerjoin(counts, counts.c.meeting_id == Meeting.id)
         .outerjoin(waiting, waiting.c.meeting_id == Meeting.id)

@@ -114,7 +114,7 @@ def reader_of(
         address=address,
         address_lines=() if refusal is not None else address_lines(address, home),
         address_problem=(
-            (refusal.message, dict(refusal.values)) if refusal is not None and channel is Channel.PAPER else None
+            (refusal.message, dict(refusal.values)) if refusal is not None and channel.is_posted else None
         ),
         facts=_facts_of(party),
     )

@@ -83,7 +83,13 @@ class Channel(Labelled):
 
     EMAIL = "email", N_("E-mail")
     PAPER = "paper", N_("Paper")
+    REGISTERED = "registered", N_("Registered letter")
     HAND = "hand", N_("Handed over")
+
+    @property
+    def is_posted(self) -> bool:
+        """Whether it needs a postal address."""
+        return self in (Channel.PAPER, Channel.REGISTERED)
 
 
 class Purpose(Labelled):

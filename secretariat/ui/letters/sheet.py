@@ -40,12 +40,12 @@ class LetterSheet(ScrollColumn):
 
     def __init__(self, parent: QWidget | None = None, *, is_small: bool = False) -> None:
         """A small one is as high as its text, to stand in a field."""
-        self._is_small, self._paper = is_small, QFrame()
-        super().__init__(self._paper, parent)
-        self._paper.setProperty("panel", "surface")
+        self._is_small, self.paper = is_small, QFrame()
+        super().__init__(self.paper, parent)
+        self.paper.setProperty("panel", "surface")
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._rows = column(spacing=0) if is_small else column(margins=(16, 12, 16, 16))
-        self._paper.setLayout(self._rows)
+        self.paper.setLayout(self._rows)
         self._held: list[LetterRow] = []
         self._values: Mapping[str, Any] = {}
         self._people: Sequence[Mapping[str, Any]] = ()
@@ -166,7 +166,7 @@ class LetterSheet(ScrollColumn):
         if not QGuiApplication.mouseButtons():
             QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
             line = text.cursorRect()
-            place = text.viewport().mapTo(self._paper, line.center())
+            place = text.viewport().mapTo(self.paper, line.center())
             self.ensureVisible(place.x(), place.y(), 0, line.height())
 
     def _connect(self, held: LetterRow) -> None:
@@ -230,8 +230,8 @@ class LetterSheet(ScrollColumn):
             self.changed.emit()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        if self._is_small and watched is self._paper and event.type() == QEvent.Type.LayoutRequest:
-            self.setFixedHeight(self._paper.sizeHint().height())
+        if self._is_small and watched is self.paper and event.type() == QEvent.Type.LayoutRequest:
+            self.setFixedHeight(self.paper.sizeHint().height())
         if isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
             is_undo = event.matches(QKeySequence.StandardKey.Undo)
             if is_undo or event.matches(QKeySequence.StandardKey.Redo):

@@ -8,9 +8,10 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.base.i18n import _
+from secretariat.base.i18n import _, ngettext
 from secretariat.mailing.rows import MailingRow, MessageRow
 from secretariat.mailing.rules import HELD_S, MessageState
 from secretariat.members.commands import EditContact, EditMember
@@ -28,9 +29,9 @@ if TYPE_CHECKING:
 class MailingActions(QObject):
     """Each is one call of a service; what it did is said by the notice bar."""
 
-    def __init__(self, context: UiContext, parent: QObject) -> None:
-        super().__init__(parent)
-        self._context = context
+    def __init__(self, context: UiContext, page: QWidget) -> None:
+        super().__init__(page)
+        self._context, self._page = context, page
 
     def _ask(self, work: Callable[[Application], Any]) -> Job:
         app = self._context.opened
@@ -44,9 +45,17 @@ class MailingActions(QObject):
         """« Reprendre »."""
         self._ask(lambda app: app.outbox.go_on(mailing_id))
 
-    def give_up(self, mailing_id: int) -> None:
-        """What was suspended never leaves."""
-        self._ask(lambda app: app.outbox.give_up(mailing_id))
+    def give_up(self, mailing: MailingRow) -> None:
+        """What was suspended never leaves; letters may lie in the letter box already, which is asked."""
+        letters = mailing.letters.get(MessageState.PRINTED, 0)
+        said = ngettext(
+            "{count} letter is not noted as posted: it is given up too. If it is in the letter box, note that first.",
+            "{count} letters are not noted as posted: they are given up too. If they are in the letter box, note that"
+            " first.", letters,
+        )  # fmt: skip
+        title = _("Do not send the rest of “{title}”?", title=mailing.title)
+        if not letters or self._context.ask(self._page, title, said, verb=_("Do not send the rest")):
+            self._ask(lambda app: app.outbox.give_up(mailing.id))
 
     def take_back(self, mailing_id: int) -> None:
         """What has not left stays here."""
@@ -62,7 +71,7 @@ class MailingActions(QObject):
         """The same text and files, to the address of today, after a moment; letters are shown, to be printed."""
         job = self._ask(lambda app: _send_again(app, messages))
         job.finished.connect(self._say_held)
-        letters = [each for each in messages if each.channel is Channel.PAPER]
+        letters = [each for each in messages if each.channel.is_posted]
         if letters:
             job.finished.connect(partial(self._print_again, letters[0]))
 

@@ -47,7 +47,7 @@ class LeavingCard(Card):
 
     pause_asked = Signal(int)
     go_on_asked = Signal(int)
-    give_up_asked = Signal(int)
+    give_up_asked = Signal(object)
     left_asked = Signal(int)
     some_left_asked = Signal(int)
     print_asked = Signal(object)
@@ -61,7 +61,7 @@ class LeavingCard(Card):
         self.title = label("", "sub")
         self.pill = Pill()
         self.hold = button("", icon="pause", on=self._hold, compact=True)
-        self.give_up = button(_("Do not send the rest"), "quiet", on=lambda: self.give_up_asked.emit(self._id()),
+        self.give_up = button(_("Do not send the rest"), "quiet", on=lambda: self.give_up_asked.emit(self._row),
                               compact=True)
         self.sent = SaidLeft(_("Everything has left"), "secondary")
         self.bar = StackBar(thickness=12)
@@ -111,7 +111,7 @@ class LeavingCard(Card):
         set_icon(self.hold, "play" if leaving.is_paused else "pause")
         self.hold.setVisible(is_mine and is_leaving)
         self.give_up.setVisible(is_mine and is_leaving and leaving.is_paused)
-        self.sent.setVisible(not is_leaving)
+        self.sent.setVisible(is_mine and not is_leaving)
         self._say_progress(leaving, is_mine)
         self._say_trouble(leaving, is_mine)
 

@@ -15,12 +15,14 @@ from PySide6.QtWidgets import QWidget
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
 from secretariat.directory.places import OneMember, PageBefore, Place, Rewording, Writing, WritingToMembers
+from secretariat.mailing.printing import Correspondence
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.mailing import desk_drafts
 from secretariat.ui.mailing.desk_aside import reason_text
 from secretariat.ui.mailing.desk_check import Checked
 from secretariat.ui.mailing.desk_choices import Choices
+from secretariat.ui.mailing.desk_compose import Wanted
 from secretariat.ui.mailing.desk_head import DeskHeader
 from secretariat.ui.mailing.desk_list import ReadersColumn
 from secretariat.ui.mailing.desk_message import HEAD
@@ -273,6 +275,11 @@ class WritingPage(LettersPage):
     def _is_alone(self) -> bool:
         return len(self.readers.all) == 1 and is_for_one(self.place)
 
+    def wanted(self, text: Correspondence, reader: Reader) -> Wanted:
+        """While the text is changed, its whole page alone, whichever way it leaves."""
+        found = super().wanted(text, reader)
+        return replace(found, by_email=False, keys=(), is_whole=True) if self.rewriting.is_open else found
+
     def look_at(self, party_id: int) -> None:
         self.list.read(party_id)
 
@@ -343,7 +350,8 @@ class WritingPage(LettersPage):
         self.foot.trial.setVisible(not self.senders.prefers_drafts)
         self.header.back.setText(_("Mailing") if is_writing and not self.is_of_model else self._page_before)
         if self.text is not None and is_writing:
-            self.header.show_texts(_(self.text.wording.label), _("The same for the e-mail and the letter"))
+            said = self.text.remark or _("The same for the e-mail and the letter")
+            self.header.show_texts(_(self.text.wording.label), said)
         elif self.text is not None and self._is_alone():
             name = next(iter(self.readers.all.values())).addressee.name
             self.header.show_texts(_("Write to {name}", name=name), self.text.title)

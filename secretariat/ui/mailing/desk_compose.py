@@ -30,6 +30,7 @@ class Wanted:
     by_email: bool
     on_paper: bool
     keys: Collection[str]
+    is_whole: bool = False  # its page at once, however small
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -130,7 +130,7 @@ class MessagePane(QFrame):
         self._bar.hide()
         self.pages.page_changed.connect(self._say_page)
         self._wait = pause(self, PAUSE_MS, self._compose)
-        self._fit = pause(self, PAUSE_MS, self.pages.read)
+        self._fit = pause(self, PAUSE_MS, self._size_pages)
         self.mail.file_asked.connect(self._show_file)
         self.mail.text_asked.connect(self.text_asked)
 
@@ -184,7 +184,7 @@ class MessagePane(QFrame):
                 lane="files").stay_aside()
         elif made.pages:
             reader, before = made.wanted.addressee.party_id, self._paged
-            self._show_pages(made.pages, self.pages.page if reader == before else 1)
+            self._show_pages(made.pages, self.pages.page if reader == before else made.wanted.text.page)
             self._paged = reader
 
     def _joined(self, wanted: Wanted, files: Sequence[Joined]) -> None:
@@ -197,7 +197,10 @@ class MessagePane(QFrame):
         self._turn_to(_PAGES)
         self.pages.show_pdf(content, max(1, page))
         # Once the room is shared out anew.
-        QTimer.singleShot(0, self.pages, self.pages.read)
+        QTimer.singleShot(0, self.pages, self._size_pages)
+
+    def _size_pages(self) -> None:
+        (self.pages.fit if self._wanted is not None and self._wanted.is_whole else self.pages.read)()
 
     def _show_file(self, joined: Joined) -> None:
         """Show the pages of what is attached in the place of the message."""

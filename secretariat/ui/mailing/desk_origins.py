@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from secretariat.application import Application
-from secretariat.application.wordings import specimen
+from secretariat.application.specimens import specimen
 from secretariat.association.rows import AssociationSheet
 from secretariat.directory.places import (
     Acknowledging,
@@ -41,8 +41,8 @@ Read = Callable[[Application, tuple[int, ...]], Correspondence]
 def reading(place: Writing) -> Read:
     """Who makes the text, and of what."""
     match place:
-        case Rewording(name):
-            return lambda app, _added: specimen(app, name)
+        case Rewording(name, is_copy):
+            return lambda app, _added: specimen(app, name, is_copy=is_copy)
         case Convening(meeting_id, is_erratum):
             return lambda app, _added: app.meetings.convocation_letters(meeting_id, is_erratum=is_erratum)
         case CallingDues(year):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from secretariat.base.i18n import N_, Labelled, Reason
@@ -13,15 +13,14 @@ from secretariat.members.rules import Channel
 
 Ways = tuple[Channel, ...]
 BOTH: Ways = (Channel.EMAIL, Channel.PAPER)
-WAYS: tuple[Ways, ...] = ((Channel.EMAIL,), (Channel.PAPER,), BOTH, (Channel.HAND,))
+WAYS: tuple[Ways, ...] = ((Channel.EMAIL,), (Channel.PAPER,), BOTH, (Channel.REGISTERED,), (Channel.HAND,))
 _OPEN = {
     (has_email, has_address): [
         ways for ways in WAYS
-        if (has_email or Channel.EMAIL not in ways) and (has_address or Channel.PAPER not in ways)
+        if (has_email or Channel.EMAIL not in ways) and (has_address or not any(way.is_posted for way in ways))
     ]
     for has_email in (False, True) for has_address in (False, True)
 }  # fmt: skip
-ON_PAPER = frozenset({Channel.PAPER, Channel.HAND})
 _BY_HAND: Reason = (N_("Taken out by you"), {})
 _NO_WAY: Reason = (N_("Neither e-mail nor postal address"), {})
 
@@ -191,4 +190,9 @@ class Readers:
         return Channel.EMAIL in self.ways(reader)
 
     def on_paper(self, reader: Reader) -> bool:
-        return bool(ON_PAPER.intersection(self.ways(reader)))
+        return any(way is not Channel.EMAIL for way in self.ways(reader))
+
+    def as_sent(self, reader: Reader) -> Addressee:
+        """Somebody with the way that is chosen for him; what is handed over is shown as any letter."""
+        way = next((each for each in self.ways(reader) if each is not Channel.HAND), Channel.PAPER)
+        return replace(reader.addressee, channel=way)

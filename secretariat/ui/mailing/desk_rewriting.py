@@ -1,4 +1,4 @@
-"""Changing the text of the desk: the readers and the options make room, and the message follows what is typed."""
+"""Changing the text of the desk: the readers and the options make room, and the page follows what is typed."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject, QTimer
 
+from secretariat.application.wordings import refuse_wrong
 from secretariat.association.commands import SetWording
 from secretariat.association.phrases import delivered_subject, delivered_wording
 from secretariat.association.service import WordingChanged
@@ -133,12 +134,15 @@ class Rewriting(QObject):
             text.values(reader.addressee) if reader is not None else {}, people,
         )  # fmt: skip
         self.editor.offer_next(is_model=text.kind == LETTER.name, is_asked=not desk.is_of_model)
+        self.editor.set_read_only(self._context.opened.store.is_read_only)
         self._offer_original()
         self._before = text
+        desk.follow()
         desk.show_parts()
         desk.header.show_standing("", "")
         desk.message.say_obstacle("")  # it is being written
-        QTimer.singleShot(0, self.editor.sheet, self.editor.sheet.focus_text)  # once it is shown
+        begin = self.editor.subject.setFocus if text.kind == OWN else self.editor.sheet.focus_text
+        QTimer.singleShot(0, self.editor.sheet, begin)  # once it is shown
         if draft:
             self._typed()
 
@@ -152,6 +156,7 @@ class Rewriting(QObject):
         self._context.drafts.keep(self._draft_name(), {"subject": subject, "text": body})
         self._desk.header.show_standing(_("Draft kept"), "neutral")
         try:
+            refuse_wrong(before.wording, subject, body)
             self._desk.text = replace(before.with_body(body), subject=subject, joined=now.joined)
         except Refusal as refusal:
             self.editor.show_fault(str(refusal))
@@ -166,10 +171,10 @@ class Rewriting(QObject):
         is written for one occasion: its text becomes a model of its own, called by its subject."""
         self._typed()
         text = self._desk.text
-        if text is None or not self.editor.fault.isHidden():
+        if text is None or not self.editor.fault.isHidden() or self._context.opened.store.is_read_only:
             return
         is_kept = self.editor.for_next.isChecked()
-        is_model = text.kind == LETTER.name and not self._desk.is_of_model
+        is_model = text.kind == OWN or (text.kind == LETTER.name and not self._desk.is_of_model)
         if is_kept and is_model and text.known_as == text.title:
             self.editor.show_fault(_("Give it a subject first: the model is called by it."))
             self.editor.subject.setFocus()

@@ -55,7 +55,7 @@ class Sending(QObject):
     def proof(self) -> None:
         """Show letters as they are printed; nothing leaves."""
         desk, text, keys = self._desk, self._desk.text, self._desk.keys()
-        chosen = [each.addressee for each in desk.proofs()]
+        chosen = [desk.readers.as_sent(each) for each in desk.proofs()]
         if text is not None and chosen:
             preview_print(
                 self._context, desk, lambda target, progress: text.write_pages(target, chosen, keys, progress),

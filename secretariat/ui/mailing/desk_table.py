@@ -11,12 +11,11 @@ from PySide6.QtWidgets import QAbstractItemView
 from secretariat.base.i18n import _, pgettext
 from secretariat.members.rules import Channel
 from secretariat.ui.mailing.desk_readers import BOTH, Reader, Readers, Ways
+from secretariat.ui.mailing.words import CHANNEL_PICTURES
 from secretariat.ui.widgets.columns import Column, tick_column
 from secretariat.ui.widgets.plain import PlainMenu
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
-
-_PICTURES = {Channel.EMAIL: "mail", Channel.PAPER: "printer", Channel.HAND: "usercheck"}
 
 
 def ways_text(ways: Ways) -> str:
@@ -44,7 +43,7 @@ def columns(readers: Readers, detail_title: str) -> tuple[Column, ...]:
     )
     way = Column(
         key="ways", title=lambda: _("Channel"), text=lambda row: _brief(readers.ways(row)), kind="icon_text", width=98,
-        sign=lambda row: next((_PICTURES[each] for each in readers.ways(row)), ""),
+        sign=lambda row: next((CHANNEL_PICTURES[each] for each in readers.ways(row)), ""),
     )
     return (tick_column(readers.is_chosen), name, *((detail,) if detail_title else ()), way)
 

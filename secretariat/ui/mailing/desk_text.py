@@ -1,4 +1,4 @@
-"""The text of the desk, changed as it reads; its reader's own message stands beside it."""
+"""The text of the desk, changed as it reads; its reader's own page stands beside it."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 from secretariat.base.i18n import _, ngettext
 from secretariat.mailing.phrases.passages import parse
 from secretariat.mailing.phrases.wordings import WordingKind
+from secretariat.meetings.phrases.wordings import PROXY
 from secretariat.ui import theme
 from secretariat.ui.letters.fields import FieldList
 from secretariat.ui.letters.paragraph_text import ParagraphText
@@ -90,8 +91,9 @@ class TextEditor(QFrame):
         self.foot = Panel("surface", margins=(0,), spacing=0)  # below the message beside, too
         self.foot.add(line(), foot)
         head = row(label(_("Subject"), "small"), (self.subject, 1), spacing=12, margins=(44, 14, 24, 12))
+        self._head = boxed(column(head, row(line(), margins=(20, 0)), spacing=0))
         letter = Card(margins=(1, 1, 1, 0), spacing=0)
-        letter.add(head, row(line(), margins=(20, 0)), (self.sheet, 1))
+        letter.add(self._head, (self.sheet, 1))
         around = Panel("window", margins=(24, 16, 24, 0), spacing=0)
         around.add((letter, 1))
         both = row(self.offered, line(vertical=True), (around, 1), line(vertical=True), spacing=0)
@@ -107,6 +109,7 @@ class TextEditor(QFrame):
         """Begin with a text as it reads for somebody; ``people`` are the merge fields of all readers."""
         self.show_fault("")
         self.changed.forget()
+        self._head.setVisible(kind is not PROXY)  # it goes with another letter
         self.fields.offer(kind)
         self.fields.tell({
             name: ngettext("{count} without", "{count} without", count)
@@ -125,6 +128,14 @@ class TextEditor(QFrame):
         self.insert.setVisible(is_narrow)
         self.preview.setVisible(is_narrow)
         self.key.setVisible(not is_narrow)
+
+    def set_read_only(self, is_read_only: bool) -> None:
+        """The same sheet, without a cursor."""
+        for part in (self.sheet.paper, self.subject, self.offered):
+            part.setEnabled(not is_read_only)
+        for verb in (self.original, self.keep):
+            verb.setVisible(not is_read_only)
+        self.cancel.setText(_("Close") if is_read_only else _("Cancel"))
 
     def offer_next(self, *, is_model: bool, is_asked: bool) -> None:
         """The text can be kept for the next ones too, or as a new model: not unless told, where that ``is_asked``."""

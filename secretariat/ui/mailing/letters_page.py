@@ -170,10 +170,12 @@ class LettersPage(Page):
         self.message.say_place(reader.addressee.name, at, len(chosen))
         if self.checked is not None:
             self.message.versions.mark(self.checked.versions.get(reader.id, ""))
-        self.message.show_reader(
-            Wanted(text=text, addressee=reader.addressee, by_email=self.readers.by_email(reader),
-                   on_paper=self.readers.on_paper(reader), keys=self.keys())
-        )  # fmt: skip
+        self.message.show_reader(self.wanted(text, reader))
+
+    def wanted(self, text: Correspondence, reader: Reader) -> Wanted:
+        """What is shown of a reader."""
+        return Wanted(text=text, addressee=self.readers.as_sent(reader), by_email=self.readers.by_email(reader),
+                      on_paper=self.readers.on_paper(reader), keys=self.keys())  # fmt: skip
 
     def _show_version(self, name: str) -> None:
         assert self.checked is not None

@@ -6,7 +6,7 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QButtonGroup, QPushButton, QTextBrowser, QWidget
+from PySide6.QtWidgets import QButtonGroup, QLineEdit, QPushButton, QTextBrowser, QWidget
 
 from secretariat.base.i18n import _
 from secretariat.base.leftovers import passing, passing_folder
@@ -22,7 +22,8 @@ from secretariat.ui.handing import open_file
 from secretariat.ui.icons import set_icon
 from secretariat.ui.mailing import words
 from secretariat.ui.printing import save_pdf, send_to_printer
-from secretariat.ui.widgets.basics import add_page, line, row, stacked
+from secretariat.ui.widgets.basics import add_page, line, named, row, stacked
+from secretariat.ui.widgets.fields import FieldRow
 from secretariat.ui.widgets.panels import Panel
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 
@@ -55,10 +56,29 @@ class MessageDialog(SheetDialog):
         self.again.setToolTip(_("The very same e-mail, to the address of today"))
         has_left = message.channel is Channel.EMAIL and message.state is MessageState.ACCEPTED
         self.again.setVisible(has_left and bool(context.postman.senders()) and not context.opened.store.is_read_only)
+        self.tracking = named(QLineEdit(maxLength=40), _("Number of the registered letter"))
+        if message.channel is Channel.REGISTERED and message.state is not MessageState.WITHDRAWN:
+            self._ask_tracking(message)
         self._paper: File | None = None
         self._show_part(None)
         app = context.opened
         act(context, lambda _progress: app.outbox.content(message.id), on_done=self._show, owner=self)
+
+    def _ask_tracking(self, message: MessageRow) -> None:
+        """The number that the post gave it is kept as soon as it is typed, however the sheet is left."""
+        context, field = self._context, self.tracking
+
+        def keep() -> None:
+            if field.isModified():
+                field.setModified(False)
+                app, number = context.opened, field.text()
+                act(context, lambda _progress: app.outbox.record_tracking(message.id, number))
+
+        field.setText(message.reply)
+        field.setReadOnly(context.opened.store.is_read_only)
+        field.editingFinished.connect(keep)
+        self.finished.connect(keep)
+        self.parts.add(FieldRow(field.accessibleName(), field), 12)
 
     def _show(self, content: OutgoingMessage) -> None:
         if content.page:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
-from functools import cached_property, partial
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint
@@ -12,10 +12,9 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import LettersToPost, MailToRedo, OneMailing, Place, Rewording, WeeklyLetter, Writing
+from secretariat.directory.places import LettersToPost, MailToRedo, OneMailing, Place, WeeklyLetter, Writing
 from secretariat.mailing.rows import MailingRow
 from secretariat.mailing.rules import TO_REDO, MessageState
-from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.mailing import words
@@ -132,7 +131,7 @@ class MailPage(Page):
     @cached_property
     def wordings(self) -> WordingList:
         """The texts that are delivered, built when they are first looked at."""
-        made = WordingList(self.context, self._open_wording, partial(self._open_in_settings, is_copied=True))
+        made = WordingList(self.context)
         add_page(self._parts, made)
         return made
 
@@ -259,26 +258,6 @@ class MailPage(Page):
         menu = PlainMenu(self)
         self.panel.fill_menu(menu, rows[0])
         menu.popup(place)
-
-    def _open_wording(self, name: str) -> None:
-        """Change a text beside the message of a real reader; among the settings while nobody could get one."""
-        from secretariat.application.wordings import specimen
-
-        app = self.context.opened
-        if app.store.is_read_only:
-            self._open_in_settings(name)
-            return
-        act(self.context, lambda _progress: specimen(app, name), owner=self,
-            on_done=lambda _text: self.context.go_to(Rewording(name)),
-            on_refused=lambda _nobody: self._open_in_settings(name))  # fmt: skip
-
-    def _open_in_settings(self, name: str, *, is_copied: bool = False) -> None:
-        from secretariat.ui.settings.dialog import open_settings
-        from secretariat.ui.settings.letters import LettersSection
-
-        section = open_settings(self.window(), self.context, "letters").section("letters")
-        assert isinstance(section, LettersSection)
-        (section.begin_copy if is_copied else section.show_kind)(name)
 
     def _open_account(self) -> None:
         open_kept_account(self, self.context)

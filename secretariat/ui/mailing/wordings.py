@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
 
+from PySide6.QtCore import QModelIndex
+
 from secretariat.application import Application
 from secretariat.application.wordings import GROUPS
+from secretariat.association.commands import SetWording
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import _
-from secretariat.directory.phrases import own_letters
+from secretariat.directory.phrases import OWN, own_letters
+from secretariat.directory.places import Rewording
+from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
-from secretariat.ui.widgets.basics import button, label, row
+from secretariat.ui.widgets.basics import button, label, row, set_shown
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.panels import Panel, framed
 from secretariat.ui.widgets.rows_model import RowsModel
@@ -33,27 +37,53 @@ class WordingRow:
 
 
 class WordingList(Panel):
-    """``opened`` is called with the name of a text at Entrée or a double click, ``copied`` at « Nouveau »."""
+    """A text is changed on the desk, beside the page of a reader; so is a new one, which begins as a copy."""
 
-    def __init__(self, context: UiContext, opened: Callable[[str], object], copied: Callable[[str], object]) -> None:
+    def __init__(self, context: UiContext) -> None:
         super().__init__("window", margins=(16, 12, 16, 16), spacing=12)
         self._context = context
         self.model = RowsModel(_columns(), search=lambda row: row.label)
         self.table = RowsView(self.model, name=_("Models"))
         self.table.setSelectionMode(RowsView.SelectionMode.SingleSelection)
-        self.table.activated_row.connect(lambda chosen: opened(chosen.name))
-        change = button(_("Change the text"), icon="edit", on=lambda: self._open(opened))
-        self.new = button(_("New model"), icon="plus", on=lambda: self._open(copied))
+        self.table.activated_row.connect(lambda _row: self._open())
+        self.table.remove_asked.connect(lambda _rows: self._delete())
+        self.table.current_changed.connect(lambda _row: self._offer())
+        self.model.shown_changed.connect(self._offer)
+        is_read_only = context.opened.store.is_read_only
+        change = button(_("See the text") if is_read_only else _("Change the text"), icon="edit", on=self._open)
+        self.new = button(_("New model"), icon="plus", on=lambda: self._open(is_copy=True))
         self.new.setToolTip(_("Begins with the chosen letter to members, else with the free letter"))
-        self.add(row(label(_("One text serves the e-mail and the letter."), "muted"), None, self.new, change))
+        self.delete = button(_("Delete this model"), "quiet", icon="trash", on=self._delete)
+        said = label(_("One text serves the e-mail and the letter."), "muted")
+        self.add(row(said, None, self.delete, self.new, change))
         self.add((framed(self.table), 1))
+        set_shown(self.new, not is_read_only)
+        self._offer()
         self._live = Live(self, context, self._read, self.model.replace)
 
-    def _open(self, opened: Callable[[str], object]) -> None:
+    def _open(self, *, is_copy: bool = False) -> None:
         """The text that is chosen, or the first one."""
         chosen = self.table.current_row() or next(iter(self.model.shown_rows()), None)
         if chosen is not None:
-            opened(chosen.name)
+            self._context.go_to(Rewording(chosen.name, is_copy))
+
+    def _own(self) -> str:
+        """The name of the chosen model, if it is one that can be deleted."""
+        chosen = self.table.current_row()
+        name = str(chosen.name) if chosen is not None else ""
+        return name if name.startswith(OWN) and not self._context.opened.store.is_read_only else ""
+
+    def _offer(self) -> None:
+        set_shown(self.delete, bool(self._own()))
+
+    def _delete(self) -> None:
+        """« Annuler » brings it back."""
+        app = self._context.opened
+        if name := self._own():
+            self.table.clearSelection()  # a key struck twice takes no second one
+            self.table.setCurrentIndex(QModelIndex())
+            act(self._context, lambda _progress: app.association.set_wording(SetWording(name=name, body="")),
+                owner=self)  # fmt: skip
 
     def _read(self, app: Application) -> tuple[WordingRow, ...]:
         last = {row.kind: self._context.local(row.created_at).date() for row in reversed(app.outbox.mailings())}

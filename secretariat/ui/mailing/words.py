@@ -15,6 +15,9 @@ from secretariat.ui.draw import PillSpec
 
 Local = Callable[[datetime], datetime]
 
+CHANNEL_PICTURES = {
+    Channel.EMAIL: "mail", Channel.PAPER: "printer", Channel.REGISTERED: "sign", Channel.HAND: "usercheck",
+}  # fmt: skip
 LEAVING = frozenset({MessageState.WAITING, MessageState.SENDING})
 _LEFT_OUT = frozenset({MessageState.WITHDRAWN})
 
@@ -127,7 +130,7 @@ def at_hour(at: datetime, today: date) -> str:
 
 
 def icon(message: MessageRow) -> str:
-    return "mail" if message.channel is Channel.EMAIL else "printer"
+    return CHANNEL_PICTURES[message.channel]
 
 
 def what_became(message: MessageRow, local: Local, today: date) -> str:
@@ -142,12 +145,14 @@ def what_became(message: MessageRow, local: Local, today: date) -> str:
         case MessageState.LATER if message.next_at is not None:
             again = _("New attempt {at}", at=at_hour(local(message.next_at), today))
             return f"{again} · {_(message.trouble.label)}" if message.trouble is Trouble.FULL else again
+        case MessageState.POSTED if message.channel is Channel.REGISTERED:
+            return " · ".join(filter(None, (_("Registered letter posted on {day}", day=day), message.reply)))
         case MessageState.POSTED:
             return _("Letter posted on {day}", day=day)
         case MessageState.HANDED:
             return _("Handed over on {day}", day=day)
         case MessageState.PRINTED:
-            return _("Letter to post")
+            return _("Registered letter to post") if message.channel is Channel.REGISTERED else _("Letter to post")
         case MessageState.WITHDRAWN:
             return _(Moot(message.reply).label if message.reply in tuple(Moot) else N_("Taken back before it left"))
     return _(state.label)

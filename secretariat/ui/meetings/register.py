@@ -26,6 +26,7 @@ from secretariat.members.rules import Channel
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
+from secretariat.ui.mailing.words import CHANNEL_PICTURES
 from secretariat.ui.meetings import words
 from secretariat.ui.meetings.part import MeetingPart
 from secretariat.ui.widgets.basics import boxed, button, fill, label, named, named_line, row, stacked
@@ -78,7 +79,7 @@ def _columns(zone: Callable[[], ZoneInfo]) -> tuple[Column, ...]:
         Column(
             key="channel", title=lambda: _("Channel"), width=136, kind="icon_text",
             text=lambda row: words.channel_text(row.channel),
-            sign=lambda row: words.CHANNEL_PICTURES[row.channel], tone=lambda row: "neutral",
+            sign=lambda row: CHANNEL_PICTURES[row.channel], tone=lambda row: "neutral",
         ),
         Column(key="when", title=lambda: _("Issued on"), text=lambda row: _when(row, zone()), width=150,
                sort=lambda row: row.issued_at),

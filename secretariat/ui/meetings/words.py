@@ -7,7 +7,7 @@ from datetime import date
 
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.base.formats import day_month, enumeration, long_date, time_text
-from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import MeetingStep
 from secretariat.meetings.phrases import SHORT_MEETING, reasons_text, votes_text
 from secretariat.meetings.rows import Leaving, MeetingRow, MeetingSheet, RecipientRow
@@ -19,8 +19,6 @@ from secretariat.ui.widgets.steps import Step, StepState
 _BALLOT_TONES = {Ballot.OPEN: "info", Ballot.SECRET: "plum", Ballot.NONE: "neutral"}
 
 _NAMED = 5  # names that are shown before the others are counted
-_CHANNELS = {Channel.EMAIL: N_("E-mail"), Channel.PAPER: N_("Paper"), Channel.HAND: N_("By hand")}
-CHANNEL_PICTURES = {Channel.EMAIL: "mail", Channel.PAPER: "printer", Channel.HAND: "usercheck"}
 
 
 def short_title(row: MeetingRow | MeetingSheet) -> str:
@@ -54,6 +52,8 @@ def list_pill(row: MeetingRow, today: date) -> PillSpec | None:
     if row.state is MeetingState.CANCELLED:
         return None
     if not row.is_past:
+        if row.is_sending:
+            return PillSpec(text=_("Under way"), tone="info")
         if row.to_send_count:
             return PillSpec(text=_("To send"), tone="warn")
         if row.unconvened_count:
@@ -128,7 +128,7 @@ def some_names(names: Sequence[str]) -> str:
 
 def channel_text(channel: Channel) -> str:
     """« E-mail », « Papier », « En main propre »."""
-    return _(_CHANNELS[channel])
+    return _("By hand") if channel is Channel.HAND else _(channel.label)
 
 
 def ballot_pill(ballot: Ballot) -> PillSpec:

@@ -20,6 +20,7 @@ from secretariat.members.rules import Channel, Gender
 _CHANNELS: Mapping[Channel, str] = {
     Channel.EMAIL: N_("by e-mail"),
     Channel.PAPER: N_("by post"),
+    Channel.REGISTERED: N_("by registered letter"),
     Channel.HAND: N_("by hand"),
 }
 

@@ -1,0 +1,120 @@
+"""« Modèles »: every text is changed on the desk, beside a page, and nothing is sent from there."""
+
+from __future__ import annotations
+
+import pytest
+
+from secretariat.application.specimens import specimen
+from secretariat.application.wordings import WORDINGS
+from secretariat.association.commands import SetWording
+from secretariat.directory.places import Mail
+from secretariat.ui.mailing.desk import WritingPage
+from secretariat.ui.mailing.desk_text import TextEditor
+from secretariat.ui.mailing.page import MailPage
+from secretariat.ui.mailing.wordings import WordingList
+from secretariat.ui.main_window import MainWindow
+from tests.ui.hands import Hands
+from tests.ui.screens import an_app
+
+pytestmark = pytest.mark.leaves_home
+
+
+def models(window: MainWindow, hands: Hands, name: str) -> WordingList:
+    """The list, on the model of that name."""
+    window.go_to(Mail())
+    page = window.current_page()
+    assert isinstance(page, MailPage)
+    page.tabs.choose("wordings")
+    hands.wait()
+    page.wordings.table.select_id(next(row.id for row in page.wordings.model.rows if row.name == name))
+    page.wordings.table.setFocus()
+    return page.wordings
+
+
+def desk_of(window: MainWindow) -> WritingPage:
+    desk = window.current_page()
+    assert isinstance(desk, WritingPage)
+    assert (desk.rewriting.is_open, desk.message.isVisible(), desk.foot.isVisible()) == (True, True, False)
+    return desk
+
+
+def editor_of(window: MainWindow, hands: Hands, name: str) -> TextEditor:
+    models(window, hands, name)
+    hands.press("Return")
+    return desk_of(window).rewriting.editor
+
+
+@pytest.mark.parametrize("name", ["reminder", "letter", "proxy", "invoice"])
+def test_a_model_is_changed_beside_a_page_and_nothing_is_sent(opened: MainWindow, hands: Hands, name: str) -> None:
+    app = an_app(opened)
+    before = app.outbox.mailings()
+    for last_key in ("Esc", "Ctrl+Return"):
+        editor_of(opened, hands, name)
+        assert not app.association.changed_wordings()
+        hands.type("Oh! ")
+        hands.wait(600)
+        pages = desk_of(opened).message.pages
+        assert pages.isVisible()
+        assert pages.page == (pages.page_count if name == "proxy" else 1)
+        hands.press(last_key)
+        assert isinstance(opened.current_page(), MailPage)
+    assert app.association.changed_wordings() == {name}
+    assert app.association.wording(name).count("Oh!") == 2, "what was typed before Échap was still there"
+    assert app.outbox.mailings() == before
+
+
+@pytest.mark.parametrize(
+    ("name", "field", "other", "said"),
+    [
+        ("convocation", "{{ salutation }}", "{{ salutations }}", "salutations"),
+        ("convocation", "{{ day }}", "bientôt", "jour de la réunion"),
+        ("membership_certificate", "{{ member }}", "quelqu’un", "nom de l’adhérent"),
+        ("cancellation", "{{ day }}", "bientôt", "jour de la réunion"),
+    ],
+)
+def test_a_text_that_is_wrong_or_silent_on_what_it_must_say_is_not_recorded(
+    opened: MainWindow, hands: Hands, name: str, field: str, other: str, said: str
+) -> None:
+    editor = editor_of(opened, hands, name)
+    editor.sheet.rewrite(editor.sheet.template().replace(field, other))
+    hands.click(editor.keep)
+    assert said in editor.fault.text.text()
+    assert not an_app(opened).association.changed_wordings()
+
+
+def test_a_text_that_is_set_back_is_the_delivered_one_again(opened: MainWindow, hands: Hands) -> None:
+    texts = an_app(opened).association
+    delivered = texts.wording("convocation")
+    texts.set_wording(SetWording(name="convocation", body=f"Bonjour. {delivered}"))
+    editor = editor_of(opened, hands, "convocation")
+    hands.click(editor.original)
+    hands.click(editor.keep)
+    assert (texts.wording("convocation"), texts.changed_wordings()) == (delivered, frozenset())
+
+
+def test_a_new_model_begins_as_a_copy_is_called_by_its_subject_and_can_be_deleted(
+    opened: MainWindow, hands: Hands
+) -> None:
+    app = an_app(opened)
+    listed = models(opened, hands, "welcome")
+    assert not listed.delete.isVisible()
+    hands.click(listed.new)
+    editor = desk_of(opened).rewriting.editor
+    hands.click(editor.keep)
+    assert not app.association.changed_wordings(), "it has no name yet"
+    hands.type("Retour")
+    hands.double_click(editor.keep)
+    assert app.association.changed_wordings() == {"letter:Retour"}
+    assert app.association.wording("letter:Retour") == app.association.wording("welcome")
+    app.association.set_wording(SetWording(name="letter:Suite", subject="Suite", body="Bonjour"))
+    models(opened, hands, "letter:Retour")
+    hands.press("Del", "Del")
+    assert app.association.changed_wordings() == {"letter:Suite"}
+    app.undo()
+    assert app.association.changed_wordings() == {"letter:Retour", "letter:Suite"}
+
+
+def test_every_model_that_somebody_could_get_has_a_real_reader(opened: MainWindow) -> None:
+    texts = [specimen(an_app(opened), kind.name) for kind in WORDINGS]
+    assert [text.kind for text in texts] == [kind.name for kind in WORDINGS]
+    assert {text.kind for text in texts if text.remark} == {"cancellation", "invoice", "credit_note"}
