@@ -190,7 +190,7 @@ _PARTS = select(*_FILE).where(_FILE.message_id == bindparam("message")).order_by
 
 def files_of(session: Session, message: Message) -> Sequence[Any]:
     """The parts of a message; at first an e-mail for several members had them all with the first of them."""
-    found = session.execute(_PARTS, {"message": message.id}).all()
+    found = session.connection().execute(_PARTS, {"message": message.id}).all()
     if found or not message.number:
         return found
     first = select(func.min(Message.id)).where(Message.number == message.number)
@@ -205,7 +205,8 @@ def sharing(session: Session, message: Message) -> Sequence[Message]:
 
 def content(session: Session, message: Message, others: Iterable[Message] = ()) -> OutgoingMessage:
     """What somebody got, with the files of ``others``, from the copy that was kept; of older ones who and where."""
-    parts = [(each, joined(session, each.pieces)) for each in files_of(session, message)]
+    rows = files_of(session, message)
+    parts = list(zip(rows, joined(session, [each.pieces for each in rows]), strict=True))
     said = {part.media_type: kept.decode() for part, kept in parts if not part.name}
     files = tuple(File(name=part.name, content=kept, media_type=part.media_type) for part, kept in parts if part.name)
     own = made_from(

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 import zlib
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from hashlib import blake2b
 from importlib import import_module
 from typing import Any
@@ -22,11 +22,13 @@ from secretariat.store.attachments import attachment
 
 _LARGE = 4_096
 _WINDOW = 32_768  # how far a compressor looks back
-_QUICKLY = 3
+_QUICKLY = 1
 _STREAM = re.compile(rb"/Length (\d+)\b[^>]*>>\s*stream\r?\n")
 _PLAIN, _ZIPPED, _LIKE = b"p", b"z", b"l"  # what a packed piece begins with
 
-_CONTENT = select(attachment.c.content).where(attachment.c.digest == bindparam("digest"))
+_CONTENTS = select(attachment.c.digest, attachment.c.content).where(
+    attachment.c.digest.in_(bindparam("digests", expanding=True))
+)
 _recent: dict[str, bytes] = {}  # pieces that many contents share, whatever file they stand in
 _MOST, _SMALL = 64, 1 << 18
 
@@ -40,6 +42,7 @@ class Packer:
     def __init__(self) -> None:
         self._known: set[str] = set()
         self._first: dict[str, tuple[str, bytes]] = {}
+        self._last: dict[int, tuple[bytes, str]] = {}  # by their size: comparing costs less than a digest
 
     def pack(self, content: bytes, like: str) -> tuple[Pieces, dict[str, tuple[int, bytes]]]:
         """Its pieces, and the fresh ones by digest with their size; contents packed ``like`` one another are alike."""
@@ -60,7 +63,14 @@ class Packer:
     def _take(
         self, piece: bytes, fresh: dict[str, tuple[int, bytes]], first: tuple[str, bytes] | None = None
     ) -> str:
+        last, digest = self._last.get(len(piece), (None, ""))
+        if piece == last:
+            return digest
         digest = _digest(piece)
+        if len(self._last) >= _MOST:
+            self._last.clear()
+        if len(piece) <= _SMALL or digest in self._known:
+            self._last[len(piece)] = piece, digest
         if digest not in self._known:
             self._known.add(digest)
             fresh[digest] = len(piece), _packed(piece, first)
@@ -99,29 +109,34 @@ def keep_pieces(session: Session, fresh: Mapping[str, tuple[int, bytes]]) -> Non
         session.execute(dialect.insert(attachment).on_conflict_do_nothing(index_elements=["digest"]), rows)
 
 
-def joined(session: Session, pieces: Sequence[Any]) -> bytes:
-    """The content that was packed."""
-    own = _unpacked(session, pieces[0])
-    parts, end = [], 0
+def joined(session: Session, contents: Sequence[Sequence[Any]]) -> list[bytes]:
+    """The contents that were packed into these pieces. Raises ``NotFound``."""
+    found = _unpacked(session, {digest for pieces in contents for digest in pieces[::2]})
+    return [_whole(pieces, found) for pieces in contents]
+
+
+def _whole(pieces: Sequence[Any], found: Mapping[str, bytes]) -> bytes:
+    own, parts, end = found[pieces[0]], [], 0
     for place, digest in zip(pieces[1::2], pieces[2::2], strict=True):
-        parts += [own[end:place], _unpacked(session, digest)]
+        parts += [own[end:place], found[digest]]
         end = place
     return b"".join([*parts, own[end:]])
 
 
-def _unpacked(session: Session, digest: str) -> bytes:
-    if (known := _recent.get(digest)) is not None:
-        return known
-    packed = session.scalar(_CONTENT, {"digest": digest})
-    if packed is None:
+def _unpacked(session: Session, digests: Collection[str]) -> dict[str, bytes]:
+    found = {digest: piece for digest in digests if (piece := _recent.get(digest)) is not None}
+    wanted = [digest for digest in digests if digest not in found]
+    for digest, packed in session.connection().execute(_CONTENTS, {"digests": wanted}).all() if wanted else ():
+        kind, rest = packed[:1], packed[1:]
+        if kind == _LIKE:
+            (first,) = _unpacked(session, [rest[:32].hex()]).values()
+            found[digest] = zlib.decompressobj(zdict=first[-_WINDOW:]).decompress(rest[32:])
+            continue
+        found[digest] = zlib.decompress(rest) if kind == _ZIPPED else bytes(rest)
+        if len(found[digest]) <= _SMALL:
+            if len(_recent) >= _MOST:
+                _recent.clear()
+            _recent[digest] = found[digest]
+    if len(found) < len(digests):
         raise NotFound(N_("This document is no longer in the file. Add it again."))
-    kind, rest = packed[:1], packed[1:]
-    if kind == _LIKE:
-        first = _unpacked(session, rest[:32].hex())[-_WINDOW:]
-        return zlib.decompressobj(zdict=first).decompress(rest[32:])
-    piece = zlib.decompress(rest) if kind == _ZIPPED else bytes(rest)
-    if len(piece) <= _SMALL:
-        if len(_recent) >= _MOST:
-            _recent.clear()
-        _recent[digest] = piece
-    return piece
+    return found

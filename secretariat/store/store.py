@@ -49,6 +49,7 @@ class Store:
 
     def __init__(self, engine: Engine, target: str, *, clock: Clock, actor: str, seat: str, read_only: bool) -> None:
         self.engine = engine
+        self._writing = engine.execution_options(secretariat_write=True)
         # On a server each reading sees one moment, as a file's readings always do.
         self._reading = (
             engine.execution_options(isolation_level="REPEATABLE READ", postgresql_readonly=True)
@@ -160,8 +161,7 @@ class Store:
             live.stand_by(self.engine)
         operation = present_operation()
         number = operation.next_step(self._is_journaled)
-        bind = self.engine.execution_options(secretariat_write=True)
-        with self._told(), Session(bind, autoflush=True, expire_on_commit=False) as session:
+        with self._told(), Session(self._writing, autoflush=True, expire_on_commit=False) as session:
             unit = WriteUnit(session, now=self.clock.now(), actor=self.actor, seat=self.seat, own=self._own)
             unit.operation = number
             unit.label(message, **values)
@@ -235,8 +235,7 @@ class Store:
 
     def seal_history(self) -> None:
         """Make everything done so far the starting point: it can no longer be undone."""
-        bind = self.engine.execution_options(secretariat_write=True)
-        with translated_faults(self.target), Session(bind) as session:
+        with translated_faults(self.target), Session(self._writing) as session:
             session.execute(update(journal_entry).values(is_undoable=False))
             session.commit()
 

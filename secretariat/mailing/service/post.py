@@ -7,13 +7,16 @@ second time: it is found uncertain, and a person decides.
 from __future__ import annotations
 
 import time
+from collections import namedtuple
 from collections.abc import Collection, Sequence
 from datetime import date, datetime, timedelta
 from hashlib import sha256
+from operator import attrgetter
 from typing import Any
 
-from sqlalchemy import Select, and_, bindparam, func, or_, select, update
+from sqlalchemy import Select, Update, and_, bindparam, func, or_, select, update
 
+from secretariat.association.reads import time_zone
 from secretariat.mailing import reads
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import DueMessage
@@ -34,6 +37,16 @@ Ended = tuple[str, MessageState, str]
 class PostActions(OutboxPart):
     """These actions are the program's own: they are in nobody's history, and screens hear of them now and then."""
 
+    _leaving: tuple[Mailing, str] | None = None
+
+    def _under_way(self, unit: WriteUnit, mailing_id: int) -> tuple[Mailing, str]:
+        """A mailing, to be looked at, and the time zone: read once for all its e-mails of one round."""
+        found = self._leaving
+        if found is None or found[0].id != mailing_id:
+            copy = Mailing(id=mailing_id, **Mailing.told_by(unit.get(Mailing, mailing_id)))
+            found = self._leaving = copy, time_zone(unit.session)
+        return found
+
     def next_message(self, sender: str, ended: Ended | None = None) -> DueMessage | None:
         """Take the next e-mail that is due from an address: from now on nobody else sends it.
 
@@ -43,15 +56,13 @@ class PostActions(OutboxPart):
         with self._store.write("") as unit:
             self._be_quiet(unit)
             before = self._end(unit, *ended) if ended is not None else None
-            while (found := _first_due(unit, sender)) is not None:
-                message, mailing = found
+            while claimed := _claim(unit, sender):
+                message, *others = claimed
+                mailing, _zone = self._under_way(unit, message.mailing_id)
                 if before is not None and before != mailing.id:
                     self._tell_if_left(unit, before)
                 before, number = mailing.id, message.number
-                if not (claimed := _become(unit, number, BY_ITSELF, MessageState.SENDING, more=1)):
-                    continue  # somebody had it first
                 if not (moot := self._when_due(unit, mailing, [each.party_id for each in claimed])):
-                    others = reads.sharing(unit.session, message) if len(claimed) > 1 else ()
                     content = reads.content(unit.session, message, others)
                     return DueMessage(number=number, kind=mailing.kind, content=content)
                 _become(unit, number, {MessageState.SENDING}, MessageState.WITHDRAWN, more=-1, reply=moot)
@@ -83,7 +94,8 @@ class PostActions(OutboxPart):
         known = {MessageState.SENDING} | ({MessageState.UNCERTAIN} if next_at is None else set())
         if state is MessageState.LATER and next_at is None:
             state = MessageState.REFUSED
-        sent_on = self._today(unit) if state is MessageState.ACCEPTED else None
+        zone = self._leaving[1] if self._leaving else time_zone(unit.session)
+        sent_on = self._store.clock.today(zone) if state is MessageState.ACCEPTED else None
         if not (ended := _become(unit, number, known, state, reply=reply, next_at=next_at, sent_on=sent_on)):
             return None
         if time.monotonic() - self._told_at > _TELL_S:
@@ -92,7 +104,8 @@ class PostActions(OutboxPart):
         return int(ended[0].mailing_id)
 
     def tell(self) -> None:
-        """Have screens and other seats look at the messages as they are now."""
+        """Have screens and other seats look at the messages as they are now: a round is over."""
+        self._leaving = None
         with self._store.write("") as unit:
             self._be_quiet(unit)
             unit.tell(Message)
@@ -158,11 +171,16 @@ def _series(mailbox: str) -> str:
     return f"mailbox-{sha256(mailbox.encode()).hexdigest()[:32]}"
 
 
-def _first_due(unit: WriteUnit, sender: str) -> tuple[Message, Mailing] | None:
-    for query in _NEXT:
-        if (found := unit.session.execute(query, {"sender": sender, "now": unit.now}).first()) is not None:
-            return found[0], found[1]
-    return None
+def _claim(unit: WriteUnit, sender: str) -> list[Any]:
+    """Put the next e-mail that is due on its way; a row for each of its readers, none when nothing is due."""
+    execute, asked = unit.session.connection().execute, {"sender": sender, "now": unit.now}
+    for query, claim in _NEXT:
+        # On a server somebody else may have had it first.
+        while not (claimed := execute(claim, asked).all()) and execute(query, asked).first() is not None:
+            continue
+        if claimed:
+            return sorted((_Claimed(*each) for each in claimed), key=attrgetter("id"))
+    return []
 
 
 def _become(
@@ -171,7 +189,7 @@ def _become(
 ) -> Sequence[Any]:  # fmt: skip
     """Change the state of an e-mail, if it is one of these two still; ``more`` attempts were made.
 
-    Gives its mailing and the party, for each of its readers.
+    Gives its mailing, for each of its readers.
     """
     changed = unit.session.connection().execute(
         _BECOME,
@@ -186,20 +204,26 @@ def _waiting(*columns: Any) -> Select[Any]:
     return query.where(Message.state.in_(BY_ITSELF), Mailing.is_paused.is_(False))
 
 
-def _next(state: MessageState) -> Select[Any]:
+def _next(state: MessageState) -> tuple[Select[Any], Update]:
+    """What finds the next e-mail in a state that is due, and what claims it."""
     now = bindparam("now", type_=UtcDateTime())
     is_due = and_(*(or_(until.is_(None), until <= now) for until in (Mailing.held_until, Message.next_at)))
-    query = _waiting(Message, Mailing).where(Message.state == state, Mailing.sender == bindparam("sender"), is_due)
-    return query.order_by(Message.id).limit(1)
+    query = _waiting(Message.number).where(Message.state == state, Mailing.sender == bindparam("sender"), is_due)
+    query = query.order_by(Message.id).limit(1).correlate(None)
+    claim = _CHANGE.where(_COLUMNS.number == query.scalar_subquery(), _COLUMNS.state == state).values(
+        state=MessageState.SENDING, state_at=now, attempts=_COLUMNS.attempts + 1, reply="", next_at=None, sent_on=None
+    )
+    return query, claim.returning(*_COLUMNS)
 
 
+_COLUMNS = Message.__table__.c
+_Claimed = namedtuple("_Claimed", _COLUMNS.keys())  # type: ignore[misc]  # a message, to be looked at
+_CHANGE = update(Message.__table__).values(version=_COLUMNS.version + 1)  # type: ignore[arg-type]
 # One state after the other: each is found in its order without looking at all that wait.
 _NEXT = tuple(map(_next, (MessageState.WAITING, MessageState.LATER)))
-_COLUMNS = Message.__table__.c
 # Written out once: making a statement takes longer than carrying it out.
 _BECOME = (
-    update(Message.__table__)  # type: ignore[arg-type]
-    .where(_COLUMNS.number == bindparam("of"), _COLUMNS.state.in_((bindparam("either"), bindparam("other"))))
+    _CHANGE.where(_COLUMNS.number == bindparam("of"), _COLUMNS.state.in_((bindparam("either"), bindparam("other"))))
     .values(
         state=bindparam("to"),
         state_at=bindparam("at"),
@@ -207,7 +231,6 @@ _BECOME = (
         reply=bindparam("said"),
         next_at=bindparam("again"),
         sent_on=bindparam("left"),
-        version=_COLUMNS.version + 1,
     )
-    .returning(_COLUMNS.mailing_id, _COLUMNS.party_id)
+    .returning(_COLUMNS.mailing_id)
 )

@@ -182,7 +182,7 @@ def convocation_is_moot(unit: WriteUnit, mailing: Mailing) -> bool:
     is_off = mailing.kind == CANCELLATION.name
     if not (is_off or mailing.kind == CONVOCATION):
         return False
-    if (meeting := unit.session.execute(_COURSE, {"id": mailing.about_id}).first()) is None:
+    if (meeting := unit.session.connection().execute(_COURSE, {"id": mailing.about_id}).first()) is None:
         return False
     if is_off:
         return meeting.state is not MeetingState.CANCELLED
