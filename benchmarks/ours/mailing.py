@@ -8,6 +8,7 @@ from collections.abc import Callable
 from benchmarks.measure import peak_mib, resident_mib
 from secretariat.application import Application
 from secretariat.application.post import Postman
+from secretariat.base.collector import spare_loaded
 from secretariat.base.servers import keep_password
 from secretariat.base.settings import Settings
 from secretariat.bootstrap import open_association
@@ -24,6 +25,7 @@ def send(file: str, port: int) -> tuple[int, float]:
     app = open_association(file, Settings())
     app.accounts = lambda: (found,)
     app.load()
+    spare_loaded()  # as the window does
     start = time.perf_counter()
     _convene(app, found.address)
     sent = int(app.deliver().sent)

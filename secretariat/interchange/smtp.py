@@ -7,6 +7,7 @@ import smtplib
 import socket
 import ssl
 from base64 import b64encode
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from enum import Enum
@@ -154,15 +155,18 @@ class Line:
         most = smtp.esmtp_features.get("size", "")
         if most.isdecimal() and 0 < int(most) < len(content):
             return Answer(Outcome.REFUSED, f"552 5.3.4 {len(content)} > {most}")
-        code, said = smtp.mail(sender)
+        replies = self._envelope(smtp, sender, reader)
+        code, said = next(replies)
         if code == 421:
             raise smtplib.SMTPServerDisconnected
         if code != 250:
             raise self._fault(Fault.SENDER if code >= 500 else Fault.BUSY, _said(code, said))
-        for step, argument in ((smtp.rcpt, reader), (smtp.docmd, "DATA")):
-            code, said = step(argument)
+        for code, said in replies:
             if code not in (250, 251, 354):
-                smtp.rset()
+                if smtp.has_extn("pipelining") and next(replies, (0,))[0] == 354:
+                    smtp.close()  # it waits for a text for nobody
+                else:
+                    smtp.rset()
                 return self._answer(code, said)
         try:
             text = (b"\n" + content).replace(b"\n.", b"\n..")[1:] + b".\r\n"
@@ -176,6 +180,15 @@ class Line:
         except (smtplib.SMTPException, OSError):
             smtp.close()
             return Answer(Outcome.UNCERTAIN)
+
+    def _envelope(self, smtp: smtplib.SMTP, sender: str, reader: str) -> Iterator[tuple[int, bytes]]:
+        """The replies to sender, reader and « here it comes »; all are said at once where the server can (RFC 2920)."""
+        steps = (f"MAIL FROM:{smtplib.quoteaddr(sender)}", f"RCPT TO:{smtplib.quoteaddr(reader)}", "DATA")
+        if smtp.has_extn("pipelining") and all(step.isprintable() for step in steps):
+            smtp.send("".join(f"{step}\r\n" for step in steps))
+            yield from (smtp.getreply() for _step in steps)
+        else:
+            yield from map(smtp.docmd, steps)
 
     def _answer(self, code: int, said: bytes) -> Answer:
         reply = _said(code, said)

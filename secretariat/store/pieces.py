@@ -41,7 +41,7 @@ class Packer:
 
     def __init__(self) -> None:
         self._known: set[str] = set()
-        self._first: dict[str, tuple[str, bytes]] = {}
+        self._first: dict[str, tuple[str, Any]] = {}  # its digest, and a compressor that has it in mind
         self._last: dict[int, tuple[bytes, str]] = {}  # by their size: comparing costs less than a digest
 
     def pack(self, content: bytes, like: str) -> tuple[Pieces, dict[str, tuple[int, bytes]]]:
@@ -57,11 +57,11 @@ class Packer:
         first = self._first.get(like)
         digest = self._take(bytes(own), fresh, first)
         if first is None:
-            self._first[like] = digest, bytes(own[-_WINDOW:])
+            self._first[like] = digest, zlib.compressobj(_QUICKLY, zdict=bytes(own[-_WINDOW:]))
         return [digest, *pieces], fresh
 
     def _take(
-        self, piece: bytes, fresh: dict[str, tuple[int, bytes]], first: tuple[str, bytes] | None = None
+        self, piece: bytes, fresh: dict[str, tuple[int, bytes]], first: tuple[str, Any] | None = None
     ) -> str:
         last, digest = self._last.get(len(piece), (None, ""))
         if piece == last:
@@ -90,9 +90,9 @@ def _large_streams(content: bytes) -> Iterator[tuple[int, int]]:
             yield found.end(), end
 
 
-def _packed(piece: bytes, first: tuple[str, bytes] | None) -> bytes:
+def _packed(piece: bytes, first: tuple[str, Any] | None) -> bytes:
     if first is not None:
-        compressor = zlib.compressobj(_QUICKLY, zdict=first[1])
+        compressor = first[1].copy()
         return _LIKE + bytes.fromhex(first[0]) + compressor.compress(piece) + compressor.flush()
     zipped = zlib.compress(piece)
     return _ZIPPED + zipped if len(zipped) < len(piece) else _PLAIN + piece

@@ -24,6 +24,8 @@ class Behaviour:
 
     size: int = 25_000_000
     offers_tls: bool = True
+    pipelines: bool = True
+    takes_any_text: bool = False  # also when it refused its reader, as RFC 2920 warns
     refuses: dict[str, str] = field(default_factory=dict)  # on RCPT
     says: dict[str, str] = field(default_factory=dict)  # after the text
     on_sender: str = "250 ok"
@@ -72,6 +74,7 @@ class MailServer(socketserver.ThreadingTCPServer):
 
 class _Talk(socketserver.StreamRequestHandler):
     server: MailServer
+    disable_nagle_algorithm = True  # else the second of three replies in a row waits
 
     def handle(self) -> None:
         self.server.lines += 1
@@ -97,7 +100,7 @@ class _Talk(socketserver.StreamRequestHandler):
         does = self.server.behaviour
         is_encrypted = isinstance(self.request, ssl.SSLSocket)
         if verb == "EHLO":
-            offers = ["localhost", f"SIZE {does.size}"]
+            offers = ["localhost", f"SIZE {does.size}", *(["PIPELINING"] if does.pipelines else [])]
             offers += ["AUTH PLAIN LOGIN"] if is_encrypted else ["STARTTLS"] if does.offers_tls else []
             return all(self._say(f"250{' ' if each is offers[-1] else '-'}{each}") for each in offers)
         if verb == "STARTTLS":
@@ -117,7 +120,8 @@ class _Talk(socketserver.StreamRequestHandler):
             self._reader = line.partition("<")[2].partition(">")[0]
             return self._say(does.refuses.get(self._reader, "250 ok"))
         if verb == "DATA":
-            return self._take_text()
+            is_for_nobody = self._reader in does.refuses or not (self._is_known and does.on_sender.startswith("250"))
+            return self._say("554 5.5.1 no reader") if is_for_nobody and not does.takes_any_text else self._take_text()
         self._say("221 bye" if verb == "QUIT" else "250 ok")
         return verb != "QUIT"
 

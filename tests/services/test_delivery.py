@@ -131,6 +131,17 @@ def test_who_is_refused_keeps_nobody_else_waiting_and_is_written_to_again_alone(
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
+@pytest.mark.parametrize(("pipelines", "takes_any_text"), [(False, False), (True, False), (True, True)])
+def test_a_refused_reader_shifts_no_answer_to_the_next_one_however_the_server_is_spoken_to(
+    app: Application, serve: Serve, pipelines: bool, takes_any_text: bool
+) -> None:
+    server = serve(refuses={"deux@asso.example": "550 5.1.1 no"}, pipelines=pipelines, takes_any_text=takes_any_text)
+    mailing = write_to(app, "un", "deux", "trois")
+    app.deliver()
+    assert states(app.outbox.messages(mailing)) == {"un": "accepted", "deux": "refused", "trois": "accepted"}
+    assert server.readers == ["un@asso.example", "trois@asso.example"]
+
+
 def test_what_is_sent_again_is_taken_back_only_while_it_is_held(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
