@@ -100,7 +100,7 @@ class WritingOut:
         return OutgoingMessage(
             party_id=reader.party_id, name=reader.name, channel=Channel.EMAIL, address=reader.email,
             subject=letter.subject, text=plain_text(letter), page=web_page(letter), files=files, paper=reader.paper,
-            digest=_digest(files) if self.text.own in self.enclosures else "",
+            digest=_digest(files) if self.text.own in self.enclosures else "", contact_id=reader.contact_id,
         )  # fmt: skip
 
     def _printed(self, reader: Addressee) -> OutgoingMessage:
@@ -116,6 +116,7 @@ class WritingOut:
             party_id=reader.party_id, name=reader.name, channel=reader.channel,
             address="" if is_handed else "\n".join(reader.address_lines),
             subject=self.text.printed_subject(reader), files=files, digest=_digest(files), paper=reader.paper,
+            contact_id=reader.contact_id,
         )  # fmt: skip
 
 

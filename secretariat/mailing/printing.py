@@ -11,7 +11,7 @@ from itertools import chain
 from typing import Any, ClassVar, Self
 
 from secretariat.association.printing import letterhead
-from secretariat.association.rows import Stationery
+from secretariat.association.rows import SignatoryRow, Stationery
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _
 from secretariat.base.paths import safe_file_name
@@ -77,6 +77,20 @@ class Correspondence(ABC):
         """Its name once it was written: what it is ``called``, else a subject that is the same for all."""
         return self.called or ("" if "{" in self.subject else self.subject) or self.title
 
+    @property
+    def signers(self) -> Sequence[SignatoryRow]:
+        """Who may sign it; those who do are the default ones."""
+        return ()
+
+    def signed_by(self, name: str) -> Self:
+        """The same under the name of one of its signers alone; as it is for any other name."""
+        if not any(each.name == name for each in self.signers):
+            return self
+        return self.with_signers(tuple(replace(each, is_default=each.name == name) for each in self.signers))
+
+    def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
+        return self
+
     def standing(self, chosen: Collection[Addressee]) -> tuple[str, str]:
         """What the head of the desk says of a sending to these, and its tone: in time, too late, the sum asked."""
         return "", ""
@@ -134,6 +148,13 @@ class WrittenLetters(Correspondence):
 
     stationery: Stationery
     readers: Mapping[int, Reader]
+
+    @property
+    def signers(self) -> Sequence[SignatoryRow]:
+        return self.stationery.signatories
+
+    def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
+        return replace(self, stationery=replace(self.stationery, signatories=signers))
 
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """The merge fields that only this kind of letter has."""

@@ -166,11 +166,12 @@ def _row(message: Message, title: str, address: str) -> MessageRow:
 def present_addresses(session: Session, wanted: Iterable[tuple[Message, str]], on: date) -> dict[int, str]:
     """Where the readers of messages are written to today, by message id; with each message the kind of its mailing."""
     found: dict[int, str] = {}
-    by_roles: dict[tuple[Role, ...], list[Message]] = defaultdict(list)
+    by_roles: dict[tuple[tuple[Role, ...], int | None], list[Message]] = defaultdict(list)
     for message, kind in wanted:
-        by_roles[DUES_TO if kind in ABOUT_MONEY else LETTERS_TO].append(message)
-    for roles, written in by_roles.items():
-        known = readers(session, on, roles, {message.party_id for message in written if message.party_id})
+        by_roles[DUES_TO if kind in ABOUT_MONEY else LETTERS_TO, message.contact_id].append(message)
+    for (roles, contact_id), written in by_roles.items():
+        party_ids = {message.party_id for message in written if message.party_id}
+        known = readers(session, on, roles, party_ids, contact_ids=[contact_id] if contact_id else ())
         for message in written:
             reader = known.get(message.party_id or 0)
             if message.party_id is None:  # a guest

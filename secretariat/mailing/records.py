@@ -3,7 +3,7 @@
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ForeignKey, Text
+from sqlalchemy import ForeignKey, Integer, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.mailing.rules import MessageState
@@ -47,6 +47,7 @@ class Message(Record):
 
     mailing_id: Mapped[int] = mapped_column(ForeignKey("mailing.id"), index=True)
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True)
+    contact_id: Mapped[int | None] = mapped_column(Integer, default=None)  # who was chosen there; he may be gone since
     name: Mapped[str]
     channel: Mapped[Channel] = mapped_column(Word(Channel))
     address: Mapped[str] = mapped_column(Text, default="")

@@ -33,6 +33,7 @@ class Addressee:
     paper: str = ""  # the number of what he gets, as of an invoice
     aside: Reason | None = None
     may_be_included: bool = True
+    contact_id: int | None = None
 
     @property
     def mention(self) -> str:
@@ -58,6 +59,7 @@ def addressee(
         channel=Channel.REGISTERED if is_registered else reader.channel,
         detail=detail,
         aside=aside,
+        contact_id=reader.contact_id,
         may_be_included=not is_out_of_reach,
     )
 
@@ -105,6 +107,7 @@ class OutgoingMessage:
     files: tuple[File, ...] = ()
     digest: str = ""
     paper: str = ""
+    contact_id: int | None = None
     replaces_id: int | None = None
     also_for: tuple[OutgoingMessage, ...] = ()
 

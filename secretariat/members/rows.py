@@ -206,6 +206,7 @@ class Reader:
     address_lines: tuple[str, ...]
     address_problem: Reason | None
     facts: tuple[Any, ...] = ()
+    contact_id: int | None = None  # where somebody chose him
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -10,12 +10,13 @@ import pytest
 from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
-from secretariat.association.commands import SetWording
+from secretariat.association.commands import SaveSignatory, SetWording
 from secretariat.directory.phrases import OWN, own_letters
 from secretariat.directory.places import Members, Writing, WritingToGuests
 from secretariat.documents.letter_parts import Letter, Words
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.mailing.rows import Addressee, Enclosure
+from secretariat.members.commands import AddContact, NewContact
 from secretariat.members.rules import Channel
 from secretariat.ui.mailing import account_drafts, desk_sending
 from secretariat.ui.mailing.account import AccountSheet
@@ -269,7 +270,7 @@ def test_who_is_added_just_before_the_text_is_changed_gets_it_too(opened: MainWi
     app = opened.context.app
     assert app is not None
     other = app.directory.rows()[9]
-    desk.list.added.emit(other.id)
+    desk.list.added.emit(other.id, "")
     desk.rewriting.open()
     hands.wait(200)
     hands.type("Bonjour. ")
@@ -437,3 +438,39 @@ def test_a_colleagues_change_of_the_model_is_told_while_one_types(opened: MainWi
     assert (editor.texts()[1].strip(), editor.changed.isVisible()) == ("Le texte d’une collègue.", False)
     hands.press("Ctrl+Z")
     assert "Le mien" in editor.texts()[1]
+
+
+def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_does_its_copy(
+    opened: MainWindow, hands: Hands
+) -> None:
+    desk, app = write_to(opened, hands, 2), opened.context.opened
+    firm = app.directory.rows()[9]
+    contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
+    app.members.add_contact(AddContact(organisation_id=firm.id, contact=contact))
+    hands.wait(200)
+    hands.click(desk.list.add)
+    hands.type("wyzynski")
+    hands.press("Return")
+    hands.wait(200)
+    assert desk.text is not None
+    (reader,) = [each for each in desk.text.addressees if each.party_id == firm.id]
+    assert (reader.person, reader.email) == ("Zoé Wyzynski", "zw@example.org")
+    assert "WYZYNSKI" in " ".join(reader.address_lines)
+    mailing = app.write_out(desk.text, {firm.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org")
+    copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
+    assert [each.address for each in app.outbox.messages(copy)] == ["zw@example.org"]
+
+
+def test_who_signs_is_chosen_once_for_a_kind_of_letter(opened: MainWindow, hands: Hands) -> None:
+    app = opened.context.opened
+    app.association.save_signatory(SaveSignatory(name="Olivier Lucas", title="Le trésorier", is_default=False))
+    for is_chosen in (False, True):
+        desk = write_to(opened, hands, 2)
+        if not is_chosen:
+            desk.options.signer_chosen.emit("Olivier Lucas")
+            hands.wait(200)
+        assert desk.text is not None
+        letter = desk.text.letter(desk.text.addressees[0], by_email=False)
+        assert [each.name for each in letter.signatories] == ["Olivier Lucas"]
+        assert desk.options.signers.value() == "Olivier Lucas"
+        hands.press("Esc")

@@ -44,7 +44,7 @@ class Office:
     def write(self, words: str, *, keeps: bool = True) -> None:
         """Courrier ▸ Écrire, a reader found by name, a file, some words."""
         self.go(Writing())
-        self.desk.list.added.emit(self.one)
+        self.desk.list.added.emit(self.one, "")
         (self.folder / "devis.txt").write_text("12", encoding="utf-8")
         self.desk.choices.join(self.folder / "devis.txt")
         self.hands.wait(300)

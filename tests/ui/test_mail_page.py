@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.association.rules.codes import card_code
+from secretariat.base.errors import Refusal
 from secretariat.directory.places import LettersToPost, Mail, MailToRedo, OneMailing, OneMember
 from secretariat.documents.page import Paper
 from secretariat.mailing.commands import TakeMailing
@@ -449,3 +450,20 @@ def test_the_number_of_a_registered_letter_is_typed_later_and_kept_however_the_s
     said = words.what_became(letter, desk.window.context.local, desk.app.today)
     assert said.startswith("Recommandé posté le ")
     assert said.endswith(" · 1A 123 456 7890 1")
+
+
+def test_a_full_mailbox_is_named_at_the_top_and_its_attempts_can_be_ended(desk: Desk) -> None:
+    calls = write_to(desk.app, EMAIL)
+    due = desk.app.outbox.next_message(SENDER)
+    assert due is not None
+    desk.app.outbox.end(due.number, MessageState.LATER, "452 4.2.2 Mailbox full")
+    page = desk.open(OneMailing(calls))
+    (line,) = page.panel.redo.findChildren(RedoLine)
+    assert line.mend.text() == "Ne plus réessayer"
+    desk.hands.double_click(line.mend)
+    (message,) = desk.app.outbox.messages(calls)
+    assert (message.state, desk.app.outbox.next_due([SENDER])) == (MessageState.REFUSED, None)
+    (line,) = [each for each in page.panel.redo.findChildren(RedoLine) if each.isVisible()]
+    assert (line.mend.isVisible(), line.mend.text()) == (True, "Corriger")
+    with pytest.raises(Refusal):
+        desk.app.outbox.stop_trying(message.id)

@@ -52,6 +52,7 @@ FROZEN = {
     "0016_bank.py": "835258c1dc6b43b7",
     "0017_debts.py": "c6b52e404455a611",
     "0018_payers.py": "9001ef6dd14deb0e",
+    "0019_invoices.py": "0e1b4d22d60838db",
 }
 
 

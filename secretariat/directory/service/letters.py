@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
 from secretariat.association.reads import changed_wordings
 from secretariat.base.i18n import _
@@ -14,20 +14,26 @@ from secretariat.mailing.reads import to_party
 from secretariat.mailing.rows import Enclosure, addressee
 from secretariat.mailing.service.written import WritingActions
 from secretariat.members.reads.reaching import LETTERS_TO
-from secretariat.members.reads.readers import readers
+from secretariat.members.reads.readers import contacts_named, readers
 from secretariat.members.rules import Role
 
 
 class MemberLettersService(WritingActions):
     """What may be written to any member."""
 
-    def to(self, party_ids: Collection[int], kind: str = LETTER.name) -> MemberLetters:
-        """A letter of a kind to these members; with what is kept of each, where that was asked for."""
+    def to(
+        self, party_ids: Collection[int], kind: str = LETTER.name, people: Mapping[int, str] | None = None
+    ) -> MemberLetters:
+        """A letter of a kind to these members; with what is kept of each, where that was asked for.
+
+        ``people`` name, by member, the contact who gets it in the place of the usual reader.
+        """
         with self._store.read() as unit:
             session, on = unit.session, self._today(unit)
             kinds = (*WORDINGS, *own_letters(changed_wordings(session)))
             chosen = next((each for each in kinds if each.name == kind), LETTER)
-            found = readers(session, on, (Role.COMMUNICATION, *LETTERS_TO), party_ids)
+            contact_ids = contacts_named(session, on, people or {})
+            found = readers(session, on, (Role.COMMUNICATION, *LETTERS_TO), party_ids, contact_ids=contact_ids)
             kept = {}
             frame = self._frame(unit, chosen, found.values(), is_paper=chosen == CERTIFICATE, with_card=True)
             if chosen == DATA_ANSWER:

@@ -56,6 +56,10 @@ class InvoiceLetters(WrittenLetters):
             signatories=(),
         )
 
+    @property
+    def signers(self) -> tuple[()]:
+        return ()
+
     def part_at(self, place: Place, addressee: Addressee) -> Part | None:
         invoice = self.invoices[addressee.party_id]
         due = self.dues[addressee.party_id]

@@ -128,6 +128,22 @@ class FollowingActions(OutboxPart):
             message.state_at, message.returned_on = unit.now, self._past(unit, on)
             message.return_reason = reason.strip()
 
+    def stop_trying(self, message_id: int) -> None:
+        """An e-mail that its reader's server puts off is refused from now on: another way can be taken.
+
+        Raises ``NothingToSay``.
+        """
+        with self._store.write(N_("Mail sent")) as unit:
+            message = unit.get(Message, message_id)
+            unit.label(N_("E-mail to {name} not tried again"), name=message.name)
+            waiting = select(Message).where(Message.number == message.number, Message.state == MessageState.LATER)
+            if not (found := unit.session.scalars(waiting.with_for_update()).all()):
+                raise NothingToSay(N_("This e-mail is not waiting for another attempt any more."))
+            for each in found:
+                each.state, each.state_at, each.next_at = MessageState.REFUSED, unit.now, None
+            unit.is_undoable = False  # he may be written to anew: he would get two
+            self._tell_if_left(unit, message.mailing_id)
+
     def record_tracking(self, message_id: int, number: str) -> None:
         """Note the number that the post gave a registered letter. Raises ``NothingToSay``."""
         with self._store.write(N_("Number of a registered letter noted")) as unit:

@@ -9,6 +9,7 @@ from datetime import datetime
 from functools import cached_property
 from typing import Any, ClassVar, Self
 
+from secretariat.association.rows import SignatoryRow
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.formats import date_text, long_date, short_date
 from secretariat.base.i18n import N_, Reason, _, ngettext
@@ -47,6 +48,13 @@ class ConvocationLetters(Correspondence):
         made = replace(self, body=body, draft=draft)
         made._letters(by_email=True)
         return made
+
+    @property
+    def signers(self) -> Sequence[SignatoryRow]:
+        return self.draft.signatories
+
+    def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
+        return replace(self, draft=replace(self.draft, signatories=signers))
 
     def standing(self, chosen: Collection[Addressee]) -> tuple[str, str]:
         days = (self.draft.issued_on - self.draft.meeting.sending.last_on).days

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from operator import attrgetter
 
-from sqlalchemy import or_, select
+from sqlalchemy import Select, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import NoAssociation, association_sheet
@@ -40,13 +40,19 @@ class ContactInfo:
 
 
 def readers(
-    session: Session, on: date, roles: Sequence[Role] = LETTERS_TO, party_ids: Collection[int] | None = None
-) -> dict[int, Reader]:
+    session: Session, on: date, roles: Sequence[Role] = LETTERS_TO, party_ids: Collection[int] | None = None,
+    *, contact_ids: Collection[int] = (),
+) -> dict[int, Reader]:  # fmt: skip
     """The readers of these members (all of them) on a day, by party: the first of the roles that somebody holds.
 
-    What is written about money goes to the billing address where there is one.
+    What is written about money goes to the billing address where there is one. The contacts of ``contact_ids`` read
+    for their organisations, at their own e-mail address or none, as long as they are there.
     """
     people, mailboxes = contacts(session, on, party_ids), Mailboxes(session, on, party_ids)
+    chosen = {}
+    for contact, person in session.execute(_present(on).where(Contact.id.in_(contact_ids))) if contact_ids else ():
+        people[contact.organisation_id] = (made_from(ContactInfo, person, role=roles[0], function=contact.function),)
+        chosen[contact.organisation_id] = contact.id, contact.email or person.email
     kinds = (AddressKind.POSTAL, *((AddressKind.BILLING,) if Role.INVOICING in roles else ()))
     postal = {
         address.party_id: address
@@ -60,12 +66,14 @@ def readers(
     query = present_memberships(Party, Membership.number).join(Party, Party.id == Membership.party_id)
     if party_ids is not None:
         query = query.where(Party.id.in_(party_ids))
-    return {
+    found = {
         party.id: reader_of(
             party,
             number=number,
             email=(
-                mailboxes.of_organisation(party.id, party.email, roles)
+                chosen[party.id][1]
+                if party.id in chosen
+                else mailboxes.of_organisation(party.id, party.email, roles)
                 if party.kind is PartyKind.ORGANISATION
                 else mailboxes.of_person(party.id, party.email)
             ),
@@ -76,6 +84,18 @@ def readers(
         )
         for party, number in session.execute(query)
     }
+    return found | {each: replace(found[each], contact_id=chosen[each][0]) for each in chosen.keys() & found}
+
+
+def contacts_named(session: Session, on: date, names: Mapping[int, str]) -> list[int]:
+    """The ids of the contacts who bear these names, by the id of their organisation."""
+    found = session.execute(_present(on).where(Contact.organisation_id.in_([*filter(names.get, names)])))
+    return [contact.id for contact, person in found if person.name == names[contact.organisation_id]]
+
+
+def _present(on: date) -> Select[Contact, Party]:
+    query = select(Contact, Party).join(Party, Party.id == Contact.person_id)
+    return query.where(Contact.until.is_(None) | (Contact.until >= on))
 
 
 def reader_of(

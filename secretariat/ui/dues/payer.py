@@ -39,6 +39,8 @@ class PayerEdit(QLineEdit):
         self._payers: tuple[PayerRow, ...] = ()
         self._found: list[PayerRow] = []
         self._is_near = False
+        self._sought: Sequence[str] = ()
+        self.person = ""  # by whose name the chosen member was found, if not by its own
         self._chosen: PayerRow | None = None
         self._words = _Offered(self)
         completer = completion(self._words, self, _("Members found"))
@@ -91,7 +93,7 @@ class PayerEdit(QLineEdit):
     def _look_up(self, text: str) -> None:
         had_one = self._chosen is not None
         self._chosen = None
-        words = search_words(text)
+        words = self._sought = search_words(text)
         self._found = []
         for payer in self._payers:
             if all(word in payer.search_key for word in words):
@@ -132,17 +134,20 @@ class PayerEdit(QLineEdit):
         return self._found[0] if len(self._found) == 1 and not self._is_near and self.text().strip() else None
 
     def _choose(self, payer: PayerRow) -> None:
-        self._chosen = payer
+        self._chosen, self.person = payer, _person(payer, self._sought)
         self.setText(_words(payer))
         self.value_changed.emit(payer.party_id)
 
 
-def _found_as(payer: PayerRow, words: Sequence[str]) -> str:
-    """The member, after whoever belongs to it and was looked for."""
+def _person(payer: PayerRow, words: Sequence[str]) -> str:
+    """Whoever belongs to a member and was looked for."""
     own = search_key(payer.name, payer.number)
     others = {each: count for each in payer.people if (count := sum(word in bare(each) for word in words))}
-    person = "" if all(word in own for word in words) else max(others, key=others.__getitem__, default="")
-    return " — ".join(filter(None, (person, _words(payer))))
+    return "" if all(word in own for word in words) else max(others, key=others.__getitem__, default="")
+
+
+def _found_as(payer: PayerRow, words: Sequence[str]) -> str:
+    return " — ".join(filter(None, (_person(payer, words), _words(payer))))
 
 
 def _words(payer: PayerRow) -> str:

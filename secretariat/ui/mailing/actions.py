@@ -57,6 +57,10 @@ class MailingActions(QObject):
         if not letters or self._context.ask(self._page, title, said, verb=_("Do not send the rest")):
             self._ask(lambda app: app.outbox.give_up(mailing.id))
 
+    def stop_trying(self, message_id: int) -> None:
+        """What a full mailbox puts off is not tried again."""
+        self._ask(lambda app: app.outbox.stop_trying(message_id))
+
     def take_back(self, mailing_id: int) -> None:
         """What has not left stays here."""
         self._ask(lambda app: app.outbox.take_back(mailing_id))

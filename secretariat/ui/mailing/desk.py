@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -49,7 +49,7 @@ class WritingPage(LettersPage):
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.place: Place | None = None
         self.read: Read
-        self.added: tuple[int, ...] = ()
+        self.added: Mapping[int, str] = {}  # members, each with the person by whose name it was found
         self._tried_at = self._page_before = ""
         self.header = DeskHeader()
         self.list = ReadersColumn(self.readers)
@@ -141,7 +141,7 @@ class WritingPage(LettersPage):
         self.keep_draft()
         self.rewriting.forget()
         self.choices.files = {}
-        self.place, self.text, self.read, self.added, self._tried_at = place, None, read, (), ""
+        self.place, self.text, self.read, self.added, self._tried_at = place, None, read, {}, ""
         self.list.begin()
         self.readers.forget()
         self.ask()
@@ -159,12 +159,12 @@ class WritingPage(LettersPage):
         self.check()
 
     def _show(self, found: Opened) -> None:
-        text = found.text
+        text = self.choices.signed(found.text)
         drafts, before = self.context.drafts, self.text
         desk_drafts.bring_back(drafts, found.held_back)
         kept = drafts.get(desk_drafts.name_of(self.place, text)) or {}
         if before is None and kept.get("added") and not self.added:
-            self.added = tuple(kept["added"])
+            self.added = {each: kept.get("people", {}).get(str(each), "") for each in kept["added"]}
             self.ask()
             return
         self.text = text
@@ -218,7 +218,8 @@ class WritingPage(LettersPage):
             names = [each.addressee.name for each in self.readers.chosen()]
             whom = names[0] if len(names) == 1 else ngettext("{count} reader", "{count} readers", len(names))
             kept |= {"members": desk_drafts.named_readers(self.place), "added": list(self.added), "kind": text.kind,
-                     "title": f"{text.known_as} · {whom}", "draft": getattr(self.place, "draft", "")}
+                     "title": f"{text.known_as} · {whom}", "draft": getattr(self.place, "draft", ""),
+                     "people": {str(each): name for each, name in self.added.items() if name}}
         desk_drafts.keep(self.context.drafts, self.draft_name(), kept)
 
     def leave_sent(self, mailing_id: int) -> Callable[[], object]:
@@ -263,7 +264,8 @@ class WritingPage(LettersPage):
         self.list.say_counts()
         alone = self.reader() if self._is_alone() else None
         self.options.show_ways(*(self.readers.open_ways(alone), self.readers.ways(alone)) if alone else ((), ()))
-        self.header.show_standing(*text.standing([each.addressee for each in chosen]))
+        if not self.rewriting.is_open:
+            self.header.show_standing(*text.standing([each.addressee for each in chosen]))
         self.options.say_checked(self.checked, len(chosen), self._tried_at)
         super().chosen_changed()
 

@@ -24,6 +24,8 @@ from secretariat.ui.mailing.desk_readers import Ways
 if TYPE_CHECKING:
     from secretariat.ui.mailing.desk import WritingPage
 
+_SIGNERS = "signers"
+
 
 class Choices(QObject):
     """Carries out what the options and the list ask."""
@@ -36,6 +38,7 @@ class Choices(QObject):
         options = desk.options
         options.kind_chosen.connect(self._choose_kind)
         options.sender_chosen.connect(self._choose_sender)
+        options.signer_chosen.connect(self._choose_signer)
         options.ways_chosen.connect(self._choose_ways)
         options.join_asked.connect(self._join)
 
@@ -48,6 +51,19 @@ class Choices(QObject):
         self._desk.senders.choose(key)
         self._desk.show_senders()
         self._desk.chosen_changed()
+
+    def signed(self, text: Correspondence) -> Correspondence:
+        """A text signed by whoever signed the last one of its kind at this seat, if that was chosen."""
+        name = self._desk.context.settings.ui.get(_SIGNERS, {}).get(text.kind, "")
+        self._desk.options.show_signers(text.signers, name)
+        return text.signed_by(name)
+
+    def _choose_signer(self, name: str) -> None:
+        desk, settings = self._desk, self._desk.context.settings
+        if desk.text is not None:
+            settings.ui[_SIGNERS] = {**settings.ui.get(_SIGNERS, {}), desk.text.kind: name}
+            settings.save()
+            desk.ask()
 
     def _choose_kind(self, kind: str) -> None:
         """Write another text to the same readers."""
@@ -66,17 +82,17 @@ class Choices(QObject):
             self._desk.readers.set_ways(reader, ways)
             self._desk.chosen_changed()
 
-    def _add(self, party_id: int) -> None:
-        """Write to somebody else too, and show what he gets."""
+    def _add(self, party_id: int, person: str) -> None:
+        """Write to somebody else too, and show what he gets; a member that was found by a person, to that person."""
         desk = self._desk
         known = desk.readers.all.get(party_id)
         if known is not None:
             desk.list.include(known)
-        elif may_add(desk.place):
-            desk.added = (*desk.added, party_id)
+        if may_add(desk.place) and (known is None or person):
+            desk.added = {**desk.added, party_id: person}
             desk.ask()
             desk.reading.when_shown(lambda: desk.list.read(party_id))
-        else:
+        elif known is None:
             desk.context.notify(_("This text is not for this member."), kind="refused")
 
     def add_everybody(self) -> None:
@@ -84,7 +100,7 @@ class Choices(QObject):
         desk, app = self._desk, self._desk.context.opened
 
         def add(party_ids: tuple[int, ...]) -> None:
-            desk.added = party_ids
+            desk.added = dict.fromkeys(party_ids, "")
             desk.list.show_all()
             desk.ask()
 

@@ -27,7 +27,7 @@ class ReadersColumn(QFrame):
 
     changed = Signal()
     remedy_asked = Signal(object)
-    added = Signal(int)
+    added = Signal(int, str)
 
     def __init__(self, readers: Readers) -> None:
         super().__init__()
@@ -126,7 +126,7 @@ class ReadersColumn(QFrame):
     def _add(self, party_id: int | None) -> None:
         if party_id is not None:
             QTimer.singleShot(0, self.newcomer, self.newcomer.clear)  # it stays open for the next name
-            self.added.emit(party_id)
+            self.added.emit(party_id, self.newcomer.person)
 
     def show_all(self) -> bool:
         """Leave the search or the list of who is left out; false when neither was shown."""

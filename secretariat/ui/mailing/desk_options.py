@@ -7,6 +7,8 @@ from collections.abc import Collection, Sequence
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 
+from secretariat.association.rows import SignatoryRow
+from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _, ngettext
 from secretariat.mailing.rows import Enclosure
 from secretariat.ui.mailing.desk_check import Checked
@@ -43,6 +45,7 @@ class DeskOptions(QFrame):
 
     kind_chosen = Signal(str)
     sender_chosen = Signal(str)
+    signer_chosen = Signal(str)
     ways_chosen = Signal(object)
     enclosed = Signal()
     text_asked = Signal()
@@ -57,7 +60,9 @@ class DeskOptions(QFrame):
         self.kinds, self.senders = ComboField(), ComboField()
         self.kinds.activated.connect(lambda _at: self.kind_chosen.emit(self.kinds.value()))
         self.senders.activated.connect(lambda _at: self.sender_chosen.emit(self.senders.value()))
-        self.ways = ComboField()
+        self.signers, self.ways = ComboField(), ComboField()
+        self.signers.activated.connect(lambda _at: self.signer_chosen.emit(self.signers.value()))
+        self._signers = FieldRow(_("Signed by"), self.signers)
         self.ways.activated.connect(lambda _at: self.ways_chosen.emit(self.ways.value()))
         self._ways = FieldRow(_("Channel"), self.ways)
         self._ways.hide()
@@ -69,8 +74,9 @@ class DeskOptions(QFrame):
         if proof.link is not None:
             proof.link.setToolTip(_("All letters on paper, to read over; nothing is recorded as sent"))
         body = Panel("surface", margins=(16, 12, 16, 12), spacing=10)
-        body.add(self.text, FieldRow(_("Model"), self.kinds), FieldRow(_("Sender"), self.senders), self._ways,
-                 line(), self.files, self._enclosures, line(), proof, self.alone, self.full, self.tried, None)
+        body.add(self.text, FieldRow(_("Model"), self.kinds), FieldRow(_("Sender"), self.senders), self._signers,
+                 self._ways, line(), self.files, self._enclosures)
+        body.add(line(), proof, self.alone, self.full, self.tried, None)
         self.setLayout(row(line(vertical=True), (ScrollColumn(body), 1), spacing=0))
 
     def show_kinds(self, kinds: Sequence[tuple[str, str]], kind: str) -> None:
@@ -82,6 +88,15 @@ class DeskOptions(QFrame):
         """In whose name it can be written."""
         self.senders.set_options(senders)
         self.senders.set_value(sender)
+
+    def show_signers(self, signers: Sequence[SignatoryRow], name: str) -> None:
+        """Who may sign, where there is a choice; without a ``name``, those who sign by default."""
+        usual = [each for each in signers if each.is_default]
+        others = [each for each in signers if [each] != usual]
+        said = enumeration([each.name for each in usual]) or _("Nobody")
+        self.signers.set_options([("", said), *((each.name, f"{each.name} · {each.title}") for each in others)])
+        self.signers.set_value(name if any(each.name == name for each in others) else "")
+        self._signers.setVisible(bool(others))
 
     def show_ways(self, ways: Sequence[Ways], chosen: Ways) -> None:
         """How the only reader can be written to; for several, that stands in their list."""
@@ -136,5 +151,5 @@ class DeskOptions(QFrame):
         for each in (self.text.link, self.files.link):
             if each is not None:
                 set_shown(each, not is_read_only)
-        for box in (self.kinds, self.senders, self.ways, *self._boxes.values()):
+        for box in (self.kinds, self.senders, self.signers, self.ways, *self._boxes.values()):
             box.setEnabled(not is_read_only)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -34,7 +34,7 @@ from secretariat.mailing.phrases.wordings import MergeField, Origin
 from secretariat.mailing.printing import Correspondence
 from secretariat.ui.mailing.desk_readers import Reader, readers_of
 
-Read = Callable[[Application, tuple[int, ...]], Correspondence]
+Read = Callable[[Application, Mapping[int, str]], Correspondence]
 """Makes the text; beside the readers that the place names it is given those who were added by name."""
 
 
@@ -60,8 +60,8 @@ def reading(place: Writing) -> Read:
         case WritingToGuests(event_id, kind):
             return lambda app, _added: app.event_letters.about(event_id, kind)
         case WritingToMembers(party_ids, kind):
-            return lambda app, added: app.member_letters.to((*party_ids, *added), kind)
-    return lambda app, added: app.member_letters.to(added)
+            return lambda app, added: app.member_letters.to((*party_ids, *added), kind, added)
+    return lambda app, added: app.member_letters.to(added, people=added)
 
 
 def place_of(field: MergeField, text: Correspondence, party_id: int) -> Place:

@@ -165,7 +165,9 @@ class MailingPanel(SidePanel):
 
     def _show_readers(self) -> None:
         replaced = {each.replaces_id for each in self._messages}
-        to_redo = [each for each in self._messages if each.state in TO_REDO and each.id not in replaced]
+        # With a trouble: refused, or put off by the reader's own server.
+        troubled = (each for each in self._messages if each.state in TO_REDO or (each.trouble and each.reply))
+        to_redo = [each for each in troubled if each.id not in replaced]
         has_letters = any(each.state is MessageState.POSTED for each in self._messages)
         self.redo.show_messages(to_redo, has_letters=has_letters)
         self._redo.setVisible(bool(to_redo) or has_letters)

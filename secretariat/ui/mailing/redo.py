@@ -49,13 +49,16 @@ class RedoLine(QWidget):
         super().__init__()
         self._context, self._actions, self.message = context, actions, message
         name = ElidedLabel(message.name, "medium")
-        why = label(words.mended(message) or words.why(message), "small", wrap=True)
+        is_put_off = message.state is MessageState.LATER
+        said = words.what_became(message, context.local, context.today()) if is_put_off else words.why(message)
+        why = label(words.mended(message) or said, "small", wrap=True)
         self.mend = button("", "link", on=self._mend, compact=True)
         self.mend.setAccessibleDescription(message.name)
         self.ready = Pill(_("Ready") if message.is_ready else "", "ok", "done", small=True)
-        set_shown(self.mend, not message.is_ready and message.party_id > 0)
-        self.mend.setText(_("Decide") if message.state is MessageState.UNCERTAIN else _("Correct"))
-        sign = Picture(words.icon(message), "bad")
+        set_shown(self.mend, not words.mended(message) and message.party_id > 0)
+        verbs = {MessageState.UNCERTAIN: _("Decide"), MessageState.LATER: _("Stop trying")}
+        self.mend.setText(verbs.get(message.state, _("Correct")))
+        sign = Picture(words.icon(message), "warn" if is_put_off else "bad")
         told = column(name, why, spacing=0)
         line = row((sign, Qt.AlignmentFlag.AlignTop), (told, 1), self.mend, self.ready, spacing=10)
         self._whole = column(line, spacing=6)
@@ -65,6 +68,8 @@ class RedoLine(QWidget):
     def _mend(self) -> None:
         if self.message.state is MessageState.UNCERTAIN:
             self._decide()
+        elif self.message.state is MessageState.LATER:
+            self._actions.stop_trying(self.message.id)
         elif self.form is not None:
             self._close()
         else:
