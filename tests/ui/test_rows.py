@@ -284,3 +284,11 @@ def test_lines_are_those_of_the_rows_shown_now(look: Theme) -> None:
     model.sort_by(None)
     assert model.lines_of(few) == [1]
     assert model.line_of(3) == -1
+
+
+def test_the_arrows_go_on_when_the_column_of_the_cursor_was_hidden(view: RowsView, qtbot: QtBot) -> None:
+    """A narrow window hides the first column of an import: the keys stayed on its first line."""
+    view.selectRow(0)
+    view.layout_of_columns.set_shown(view.rows_model().columns[view.currentIndex().column()].key, False)
+    qtbot.keyClick(view, Qt.Key.Key_Down)
+    assert view.selected_rows() == (view.rows_model().row_at(1),)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from PySide6.QtCore import QObject
+from PySide6.QtCore import QItemSelectionModel, QObject
 
 from secretariat.ui import theme
 from secretariat.ui.widgets.columns import Column
@@ -46,6 +46,13 @@ class ColumnLayout(QObject):
             if not self._header.isSectionHidden(self._header.logicalIndex(visual)):
                 return visual
         return 0
+
+    def leave_hidden(self) -> None:
+        """Put the cursor into a column that is shown: from a hidden one the arrows lead nowhere."""
+        now = self._view.currentIndex()
+        if now.isValid() and self._header.isSectionHidden(now.column()):
+            shown = now.siblingAtColumn(self._header.logicalIndex(self.first_visual()))
+            self._view.selectionModel().setCurrentIndex(shown, QItemSelectionModel.SelectionFlag.NoUpdate)
 
     def set_shown(self, key: str, is_shown: bool) -> None:
         """Show or hide one column; the last visible one stays."""

@@ -157,6 +157,15 @@ class LinesPainter:
         self._cells = CellPainter()
         self.hovered = -1
 
+    def hover(self, line: int) -> None:
+        """The mouse is over another line, or over none (-1)."""
+        view = self._view
+        for changed in (self.hovered, line) if line != self.hovered else ():
+            if changed >= 0:
+                top, height = view.rowViewportPosition(changed), view.rowHeight(changed)
+                view.viewport().update(0, top, view.viewport().width(), height)
+        self.hovered = line
+
     def refresh(self) -> None:
         """Measure again, after a change of theme or text size."""
         self._cells.refresh()

@@ -272,6 +272,7 @@ class RowsView(QTableView):
         elif key in (Qt.Key.Key_Home, Qt.Key.Key_End):
             self._go(0 if key == Qt.Key.Key_Home else self.rows_model().rowCount() - 1, event)
         else:
+            self.layout_of_columns.leave_hidden()
             super().keyPressEvent(event)
 
     def selectionCommand(
@@ -309,11 +310,11 @@ class RowsView(QTableView):
         super().mousePressEvent(event)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        self._hover(self.rowAt(event.position().toPoint().y()))
+        self._painter.hover(self.rowAt(event.position().toPoint().y()))
         super().mouseMoveEvent(event)
 
     def leaveEvent(self, event: Any) -> None:
-        self._hover(-1)
+        self._painter.hover(-1)
         super().leaveEvent(event)
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
@@ -327,15 +328,6 @@ class RowsView(QTableView):
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
         self.layout_of_columns.fit()
-
-    def _hover(self, line: int) -> None:
-        if line == self._painter.hovered:
-            return
-        for changed in (self._painter.hovered, line):
-            if changed >= 0:
-                top, height = self.rowViewportPosition(changed), self.rowHeight(changed)
-                self.viewport().update(0, top, self.viewport().width(), height)
-        self._painter.hovered = line
 
     def _toggle(self, line: int) -> None:
         """Tick or untick a row; the first tick leaves out the row that was only looked at."""
