@@ -212,7 +212,15 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
 
         if self._search_popup is None:
             self._search_popup = SearchPopup(self.context, self.header.search, self)
+            self._search_popup.gone.connect(self._leave_search)
         self._search_popup.search(text)
+
+    def _leave_search(self) -> None:
+        """The keys go back to the page, unless it has taken them."""
+        if self.header.search.hasFocus():
+            self.current_page().activate()
+        if self.header.search.hasFocus():
+            self.current_page().setFocus()
 
     def _enter_search(self) -> None:
         if self._search_popup is not None:
@@ -307,6 +315,8 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
                 return
             if self.menuBar().isVisible():
                 self.menuBar().hide()
+            elif self.header.search.hasFocus():
+                self._leave_search()
             elif self.overlay.notice.isVisible():
                 self.overlay.notice.dismiss()
             else:

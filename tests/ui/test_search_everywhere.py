@@ -74,3 +74,14 @@ def test_a_sentence_of_the_minutes_is_found_with_its_meeting(opened: MainWindow,
         opened.context.go_to(OneMeeting(decision.meeting_id, MeetingStep.DECISIONS, decision.id))
         settle(opened)
         assert page.decisions.table.current_row().id == decision.id  # type: ignore[attr-defined]
+
+
+@pytest.mark.parametrize(("typed", "key", "tab"), [("impayés", "Return", "dues"), ("relancer", "Return", "writing"),
+                                                   ("", "Esc", "home")])  # fmt: skip
+def test_the_search_gives_the_keys_back(opened: MainWindow, hands: Hands, typed: str, key: str, tab: str) -> None:
+    opened.show_tab("home")
+    opened.find_everywhere()
+    hands.type(typed)
+    hands.wait(300)
+    hands.press(key)
+    assert (opened.current_page(), opened.header.search.hasFocus()) == (opened.page(tab), False)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer
+from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer, Signal
 from PySide6.QtGui import QAction, QKeyEvent
 from PySide6.QtWidgets import QFrame, QLineEdit, QWidget
 
@@ -31,6 +31,7 @@ from secretariat.directory.places import (
     NewPayment,
     OneMeeting,
     Place,
+    Reminding,
     Scales,
 )
 from secretariat.directory.rows import Found, SearchRow
@@ -64,8 +65,8 @@ KNOWN = (
     Known(title=N_("Record a payment"), words=N_("payments cheques transfers cash receipts paid"), icon="euro",
           place=NewPayment()),
     Known(title=N_("Call the dues of a year"), words=N_("calls campaign invoices"), icon="mail", place=DuesCall()),
-    Known(title=N_("Dues to remind"), words=N_("reminders remind late unpaid owed debts"), icon="alert",
-          place=LateDues()),
+    Known(title=N_("Remind those who are late"), words=N_("reminders remind"), icon="mail", place=Reminding()),
+    Known(title=N_("Late dues"), words=N_("late unpaid owed debts"), icon="alert", place=LateDues()),
     Known(title=N_("Scale of dues"), words=N_("scales prices amounts brackets rates"), icon="table", place=Scales()),
     Known(title=N_("New event"), words=N_("events breakfast training conference invitations"), icon="calendar",
           place=NewEvent()),
@@ -121,6 +122,8 @@ class Hit:
 
 class SearchPopup(QFrame):
     """Stays below the search field while it has text; ↑ ↓ choose, Entrée opens, Échap closes."""
+
+    gone = Signal()  # to the place of an answer
 
     def __init__(self, context: UiContext, field: QLineEdit, window: Any) -> None:
         super().__init__(window)
@@ -260,6 +263,7 @@ class SearchPopup(QFrame):
             QTimer.singleShot(0, hit.action.trigger)
         elif hit.place is not None:
             self._context.go_to(hit.place)
+            self.gone.emit()
 
     def close_popup(self) -> None:
         """Take the answers away; the text stays."""
