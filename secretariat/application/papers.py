@@ -44,7 +44,7 @@ def print_convocations(
     text = app.meetings.convocation_letters(app.meetings.find(reference), with_candidates=False)
     readers = [each for each in text.addressees if each.aside is None or (each.may_be_included and not record)]
     if record:
-        chosen = {each.party_id: (Channel.PAPER,) for each in readers}
+        chosen = {each.party_id: (each.channel if each.channel.is_posted else Channel.PAPER,) for each in readers}
         app.write_out(text, chosen, enclosures=(), letters_to=target, held_s=0, progress=progress)
     else:
         text.write_pages(target, readers, (), progress)

@@ -16,7 +16,7 @@ from secretariat.documents.letter import write_letters
 from secretariat.documents.letter_parts import Letter, Words
 from secretariat.documents.merging import bound, is_pdf, written_with
 from secretariat.documents.target import Target
-from secretariat.mailing.rows import MessageRow
+from secretariat.mailing.rows import MessageRow, mention_of
 from secretariat.mailing.rules import MessageState
 
 if TYPE_CHECKING:
@@ -38,6 +38,7 @@ def print_again(app: Application, mailing_id: int, target: Target, progress: Pro
     def cover(row: MessageRow) -> Letter:
         return Letter(
             subject=row.subject,
+            subtitle=mention_of(row.channel),
             parts=(Words(paragraphs=(said,)),),
             place_and_date=_("{city}, {date}", city=sheet.association.city, date=date_text(sheet.on)),
             address_lines=tuple(row.address.splitlines()),

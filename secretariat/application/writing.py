@@ -28,7 +28,7 @@ from secretariat.mailing.accounts import send_test
 from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.records import Mailing
-from secretariat.mailing.rows import Addressee, DueMessage, File, OutgoingMessage
+from secretariat.mailing.rows import Addressee, DueMessage, File, MessageRow, OutgoingMessage
 from secretariat.mailing.rules import HELD_S, MessageState, Moot
 from secretariat.meetings.service.convocations import convocation_is_moot, convocations_left, convocations_taken
 from secretariat.members.rules import Channel
@@ -208,19 +208,28 @@ def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Prog
         if drafts and any(folder.glob("*.eml")):
             folder = free_file(folder / safe_file_name(drafts[0].title))
         ensure_folder(folder)
-        shared = defaultdict(list)
-        for row in drafts:
-            shared[row.address.casefold(), row.subject].append(row.id)
-        for first, *others in ([app.outbox.content(each) for each in ids] for ids in shared.values()):
+        for first, *others in _sharing(app, drafts):
             file = free_file(folder / f"{safe_file_name(first.name)}.eml")
             content = replace(first, files=replace(first, also_for=tuple(others)).all_files)
             write_mail(file, as_mail(DueMessage(number="", kind="", content=content)))
             files.append(file)
-            progress.update(len(files), len(shared))
+            progress.update(len(files), len(drafts))
     except (SecretariatError, Cancelled):
         hold_back(app, mailing_id, files)
         raise
     return files
+
+
+def _sharing(app: Application, drafts: Sequence[MessageRow]) -> Iterator[list[OutgoingMessage]]:
+    """The messages that are one e-mail: the same text to the same address."""
+    by_address = defaultdict(list)
+    for row in drafts:
+        by_address[row.address.casefold()].append(row.id)
+    for ids in by_address.values():
+        by_text = defaultdict(list)
+        for each in map(app.outbox.content, ids):
+            by_text[each.subject, each.text].append(each)
+        yield from by_text.values()
 
 
 def hold_back(app: Application, mailing_id: int, drafts: Collection[Path]) -> None:

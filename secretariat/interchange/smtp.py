@@ -163,10 +163,13 @@ class Line:
             raise self._fault(Fault.SENDER if code >= 500 else Fault.BUSY, _said(code, said))
         for code, said in replies:
             if code not in (250, 251, 354):
-                if smtp.has_extn("pipelining") and next(replies, (0,))[0] == 354:
-                    smtp.close()  # it waits for a text for nobody
-                else:
-                    smtp.rset()
+                try:
+                    if smtp.has_extn("pipelining") and next(replies, (0,))[0] == 354:
+                        smtp.close()  # it waits for a text for nobody
+                    else:
+                        smtp.rset()
+                except (smtplib.SMTPException, OSError):  # its answer stands, though it hung up
+                    smtp.close()
                 return self._answer(code, said)
         try:
             text = (b"\n" + content).replace(b"\n.", b"\n..")[1:] + b".\r\n"

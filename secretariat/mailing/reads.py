@@ -85,12 +85,14 @@ def _about(session: Session, words: Collection[str]) -> frozenset[int]:
 
 
 def _goes_to(word: str) -> ColumnElement[bool]:
-    """Whether a word is in the name of a reader, of somebody who belongs to it, or in the address."""
+    """Whether a word is in the name of a reader, of somebody who belongs to it, in the address, or in the
+    number of a registered letter."""
     person = alias(Party, "person")
     people = select(Contact.organisation_id).join(person, person.id == Contact.person_id)
     by_name = Party.sort_key.contains(word, autoescape=True) | Message.name.icontains(word, autoescape=True)
     by_person = Message.party_id.in_(people.where(person.sort_key.contains(word, autoescape=True)))
-    return by_name | by_person | Message.address.icontains(word, autoescape=True)
+    by_tracking = (Message.channel == Channel.REGISTERED) & Message.reply.icontains(word, autoescape=True)
+    return by_name | by_person | by_tracking | Message.address.icontains(word, autoescape=True)
 
 
 def _messages() -> Select[Any]:
@@ -199,9 +201,15 @@ def files_of(session: Session, message: Message) -> Sequence[Any]:
 
 
 def sharing(session: Session, message: Message) -> Sequence[Message]:
-    """The other members whom the same e-mail serves."""
-    query = select(Message).where(Message.number == message.number, Message.id != message.id).order_by(Message.id)
-    return session.scalars(query).all() if message.number else ()
+    """The other members whom the same e-mail serves; who was withdrawn from it is none of them."""
+    others = (Message.number == message.number, Message.id != message.id, Message.state != MessageState.WITHDRAWN)
+    return session.scalars(select(Message).where(*others).order_by(Message.id)).all() if message.number else ()
+
+
+def is_mixed(session: Session, message: Message) -> bool:
+    """Whether an e-mail was kept when the papers of all its members were still kept as one."""
+    bare = ~exists().where(MessageFile.message_id == Message.id)
+    return bool(message.number and session.scalar(select(exists().where(Message.number == message.number, bare))))
 
 
 def content(session: Session, message: Message, others: Iterable[Message] = ()) -> OutgoingMessage:

@@ -38,7 +38,12 @@ class Addressee:
     @property
     def mention(self) -> str:
         """What a letter says of the way that it takes."""
-        return _("Registered letter with acknowledgement of receipt") if self.channel is Channel.REGISTERED else ""
+        return mention_of(self.channel)
+
+
+def mention_of(channel: Channel) -> str:
+    """« Lettre recommandée avec avis de réception »; the other ways say nothing."""
+    return _("Registered letter with acknowledgement of receipt") if channel is Channel.REGISTERED else ""
 
 
 def addressee(

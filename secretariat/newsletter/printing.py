@@ -73,6 +73,7 @@ class NewsletterLetters(WrittenLetters):
         sheet = self.stationery
         return Letter(
             subject=one_line(self.subject, values),
+            subtitle=addressee.mention,
             parts=(*(part for parts in blocks for part in parts), self._leaving(addressee, by_email=by_email)),
             place_and_date=_("{city}, {date}", city=sheet.association.city, date=formats.date_text(sheet.on)),
             address_lines=addressee.address_lines or (addressee.name,),

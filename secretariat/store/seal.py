@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from secretariat.base.apart import Perished, ask
-from secretariat.store.plain import raw_connection
+from secretariat.store.plain import BUSY_MS, raw_connection
 
 # What SQLite writes into the header by itself, and the seal: version of writing and reading, change counter, schema
 # cookie, user_version, what the counter and the library were.
@@ -109,7 +109,9 @@ def seal(file: Path, into: Path | None = None) -> int:
         connection.execute("PRAGMA wal_autocheckpoint=0")
         try:
             if _size(connection) > _HELD:
+                connection.execute("PRAGMA busy_timeout=0")  # whoever writes would wait with it, and again below
                 _empty_journal(connection)
+                connection.execute(f"PRAGMA busy_timeout={BUSY_MS}")
             connection.execute("BEGIN")
             if (mark := _mark(connection)) <= 0 and mark != _ALTERED:
                 digest = digest_of(connection, into)

@@ -25,6 +25,7 @@ class Behaviour:
     size: int = 25_000_000
     offers_tls: bool = True
     pipelines: bool = True
+    hangs_up_on_refusal: bool = False
     takes_any_text: bool = False  # also when it refused its reader, as RFC 2920 warns
     refuses: dict[str, str] = field(default_factory=dict)  # on RCPT
     says: dict[str, str] = field(default_factory=dict)  # after the text
@@ -118,7 +119,8 @@ class _Talk(socketserver.StreamRequestHandler):
             return self._say(does.on_sender if self._is_known else "530 5.7.0 who are you?")
         if verb == "RCPT":
             self._reader = line.partition("<")[2].partition(">")[0]
-            return self._say(does.refuses.get(self._reader, "250 ok"))
+            self._say(does.refuses.get(self._reader, "250 ok"))
+            return not (does.hangs_up_on_refusal and self._reader in does.refuses)
         if verb == "DATA":
             is_for_nobody = self._reader in does.refuses or not (self._is_known and does.on_sender.startswith("250"))
             return self._say("554 5.5.1 no reader") if is_for_nobody and not does.takes_any_text else self._take_text()

@@ -131,11 +131,12 @@ def test_who_is_refused_keeps_nobody_else_waiting_and_is_written_to_again_alone(
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-@pytest.mark.parametrize(("pipelines", "takes_any_text"), [(False, False), (True, False), (True, True)])
+@pytest.mark.parametrize("pipelines", [False, True])
+@pytest.mark.parametrize("habit", [{}, {"takes_any_text": True}, {"hangs_up_on_refusal": True}], ids=str)
 def test_a_refused_reader_shifts_no_answer_to_the_next_one_however_the_server_is_spoken_to(
-    app: Application, serve: Serve, pipelines: bool, takes_any_text: bool
+    app: Application, serve: Serve, pipelines: bool, habit: dict[str, bool]
 ) -> None:
-    server = serve(refuses={"deux@asso.example": "550 5.1.1 no"}, pipelines=pipelines, takes_any_text=takes_any_text)
+    server = serve(refuses={"deux@asso.example": "550 5.1.1 no"}, pipelines=pipelines, **habit)
     mailing = write_to(app, "un", "deux", "trois")
     app.deliver()
     assert states(app.outbox.messages(mailing)) == {"un": "accepted", "deux": "refused", "trois": "accepted"}

@@ -11,12 +11,14 @@ from pathlib import Path
 
 import pytest
 from pypdf import PdfReader
+from sqlalchemy import update
 
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
 from secretariat.documents.page import Paper
 from secretariat.mailing.commands import TakeMailing
+from secretariat.mailing.records import Message, MessageFile
 from secretariat.mailing.rows import File, OutgoingMessage
 from secretariat.mailing.rules import MessageState, ReturnReason, Trouble
 from secretariat.members.commands import EditMember
@@ -217,7 +219,7 @@ def _shared(app: Application, sender: str = USER) -> tuple[int, list[int]]:
         to(each, name, "siege@asso.example", files=(File(name=f"{name}.pdf", content=name.encode()),))
         for name, each in ids.items()
     )
-    shared = replace(first, also_for=(replace(second, subject=first.subject),))
+    shared = replace(first, also_for=(replace(second, subject=first.subject, text=first.text),))
     return take(app, shared, sender=sender), list(ids.values())
 
 
@@ -246,6 +248,30 @@ def test_who_shared_an_address_gets_only_his_own_papers_at_a_new_one(app: Applic
 def test_members_who_share_an_address_have_one_draft_with_the_papers_of_both(app: Application, tmp_path: Path) -> None:
     (draft,) = app.write_drafts(_shared(app, sender="")[0], tmp_path)
     assert all(name in draft.read_text() for name in ("Abeille.pdf", "Balise.pdf"))
+
+
+def test_two_texts_to_one_address_are_two_drafts(app: Application, tmp_path: Path) -> None:
+    first = to(company(app, "Abeille", "siege@asso.example"), "Abeille", "siege@asso.example")
+    second = replace(first, party_id=company(app, "Balise", "siege@asso.example"), name="Balise", text="Autre somme")
+    assert len(app.write_drafts(take(app, first, second, sender=""), tmp_path)) == 2
+
+
+def test_a_shared_e_mail_that_was_kept_as_one_is_copied_to_no_other_address(app: Application) -> None:
+    mailing, ids = _shared(app)
+    first, second = app.outbox.messages(mailing)
+    with app.store.write("As before") as unit:
+        unit.session.execute(update(MessageFile).where(MessageFile.message_id == second.id).values(message_id=first.id))
+    app.members.edit_member(EditMember(party_id=ids[0], version=app.members.member(ids[0]).version, email="a@b.fr"))
+    (copy,) = app.outbox.messages(app.outbox.send_copy(first.id, USER))
+    assert copy.address == "siege@asso.example"
+
+
+def test_the_kept_e_mail_lacks_the_papers_of_who_was_withdrawn_from_it(app: Application) -> None:
+    first, second = app.outbox.messages(_shared(app)[0])
+    with app.store.write("Withdrawn") as unit:
+        unit.get(Message, second.id).state = MessageState.WITHDRAWN
+    assert _leaving(app, MessageState.ACCEPTED) == [("siege@asso.example", ["Abeille.pdf"])]
+    assert [each.name for each in app.outbox.content(first.id).files] == ["Abeille.pdf"]
 
 
 def test_a_mailing_is_found_by_the_subject_of_its_messages(app: Application) -> None:

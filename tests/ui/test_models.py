@@ -118,3 +118,28 @@ def test_every_model_that_somebody_could_get_has_a_real_reader(opened: MainWindo
     texts = [specimen(an_app(opened), kind.name) for kind in WORDINGS]
     assert [text.kind for text in texts] == [kind.name for kind in WORDINGS]
     assert {text.kind for text in texts if text.remark} == {"cancellation", "invoice", "credit_note"}
+
+
+def test_a_draft_that_is_taken_up_again_replaces_a_colleagues_text_only_once_she_agreed(
+    opened: MainWindow, hands: Hands
+) -> None:
+    texts = an_app(opened).association
+    editor_of(opened, hands, "welcome")
+    hands.type("Mien ")
+    hands.press("Esc")
+    texts.set_wording(SetWording(name="welcome", body="Sien " + texts.wording("welcome")))
+    editor = editor_of(opened, hands, "welcome")
+    assert editor.changed.isVisible()
+    for agrees, words in ((False, "Sien"), (True, "Mien")):
+        opened.context.ask = lambda *_question, answer=agrees, **_words: answer
+        hands.wait(600)
+        hands.click(editor.keep)
+        assert words in texts.wording("welcome")
+
+
+def test_a_model_without_a_text_is_not_kept(opened: MainWindow, hands: Hands) -> None:
+    texts = an_app(opened).association
+    texts.set_wording(SetWording(name="letter:Mien", subject="Mien", body="Bonjour"))
+    editor = editor_of(opened, hands, "letter:Mien")
+    hands.press("Ctrl+A", "Backspace", "Ctrl+Return")
+    assert (editor.fault.isVisible(), texts.wording("letter:Mien")) == (True, "Bonjour")

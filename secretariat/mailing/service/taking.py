@@ -19,7 +19,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.identifiers import WrongIdentifier, check_email
 from secretariat.base.progress import Progress
 from secretariat.mailing.commands import TakeMailing
-from secretariat.mailing.reads import PAGE, TEXT, content, present_addresses
+from secretariat.mailing.reads import PAGE, TEXT, content, is_mixed, present_addresses
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.mailing.rows import File, OutgoingMessage
 from secretariat.mailing.rules import BY_A_PERSON, COPY, STILL_HERE, MessageState, Moot
@@ -132,7 +132,9 @@ class TakingActions(OutboxPart):
             message = unit.get(Message, message_id)
             mailing = unit.get(Mailing, message.mailing_id)
             address = present_addresses(unit.session, [(message, mailing.kind)], self._today(unit))[message_id]
-            copy = replace(content(unit.session, message), address=address or message.address, replaces_id=None)
+            if not address or is_mixed(unit.session, message):
+                address = message.address
+            copy = replace(content(unit.session, message), address=address, replaces_id=None)
             title = _("Copy: {title}", title=mailing.title)
         return self.take(TakeMailing(kind=COPY, title=title, sender=sender, messages=[copy]))
 

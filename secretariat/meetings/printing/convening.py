@@ -116,13 +116,14 @@ class ConvocationLetters(Correspondence):
         mentions = {each.party_id: each.mention for each in addressees}
         rows = [row for row in self.draft.recipients if row.id in by_hand]
         handed = [row for row in rows if by_hand[row.id]]
-        posted = [row for row in rows if not by_hand[row.id]]
+        posted = [row for row in rows if not (by_hand[row.id] or mentions[row.id])]
+        registered = [(row,) for row in rows if mentions[row.id]]  # each is signed for by its own reader
         titles = {each.key: each.label for each in self.enclosures}
         files = {**self.documents, **{file.name: file for file in self.joined}}
         joined = [(titles.get(key, key), file.content) for key, file in files.items()
                   if key in keys and is_pdf(file.content)]  # fmt: skip
         made, behind = [], []
-        for rank, envelope in enumerate((*in_envelopes(posted), *in_envelopes(handed)), start=1):
+        for rank, envelope in enumerate((*in_envelopes(posted), *registered, *in_envelopes(handed)), start=1):
             count = len(envelope)
             for at, row in enumerate(envelope, start=1):
                 note = _("Envelope {rank}: letter {at} of {count}", rank=rank, at=at, count=count) if count > 1 else ""

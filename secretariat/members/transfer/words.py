@@ -74,6 +74,7 @@ _KINDS = {
 _CHANNELS = {
     "e-mail": Channel.EMAIL, "email": Channel.EMAIL, "mail": Channel.EMAIL, "courriel": Channel.EMAIL,
     "courrier": Channel.PAPER, "papier": Channel.PAPER, "poste": Channel.PAPER, "lettre": Channel.PAPER,
+    **dict.fromkeys(("lettre recommandee", "courrier recommande", "lrar", "lr/ar", "rar"), Channel.REGISTERED),
 }  # fmt: skip
 CANCELLED = frozenset(
     ("annule", "annulee", "cancelled", "canceled", "rembourse", "remboursee", "refunded", "refuse", "refusee",

@@ -144,6 +144,7 @@ class WritingPage(LettersPage):
         self.place, self.text, self.read, self.added, self._tried_at = place, None, read, {}, ""
         self.list.begin()
         self.readers.forget()
+        self.show_parts()
         self.ask()
 
     def ask(self) -> None:
@@ -157,6 +158,8 @@ class WritingPage(LettersPage):
     def _go_on_without(self, refusal: Refusal) -> None:
         self.context.notify(str(refusal), kind="refused")
         self.check()
+        if self.text is None and self.is_of_model:
+            self.leave()
 
     def _show(self, found: Opened) -> None:
         text = self.choices.signed(found.text)

@@ -27,9 +27,14 @@ def named_readers(place: Place | None) -> list[int]:
 def name_of(place: Place | None, text: Correspondence) -> str:
     """The name of a draft: what was written for one member is never offered for another."""
     if isinstance(place, Rewording):
-        return f"model:{text.kind}"
+        return model_name(place.name, is_copy=place.is_copy)
     name, ids = f"writing:{text.kind}:{text.about_table}:{text.about_id or ''}", named_readers(place)
     return f"{name}:{sha256(repr(ids).encode()).hexdigest()[:12]}" if ids else name + getattr(place, "draft", "")
+
+
+def model_name(kind: str, *, is_copy: bool = False) -> str:
+    """The name of the draft of a model, or of a new one that began as its copy."""
+    return f"{'copy' if is_copy else 'model'}:{kind}"
 
 
 def typed_name(name: str) -> str:

@@ -16,6 +16,7 @@ from secretariat.association.phrases import delivered_subject, delivered_wording
 from secretariat.association.service import WordingChanged
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
+from secretariat.base.text import squeeze
 from secretariat.directory.phrases import LETTER, OWN
 from secretariat.mailing.phrases.wordings import field_named
 from secretariat.mailing.printing import Correspondence
@@ -40,6 +41,7 @@ class Rewriting(QObject):
         self._before: Correspondence | None = None
         self._in_force = "", ""  # the subject and the body of the association, as they were read before typing
         self._newer = "", ""  # as they were read last
+        self._changed: tuple[str, datetime] | None = None  # by whom, and when
         self._own: dict[str, tuple[str, str]] = {}  # subject and body that were kept for this sending, by kind
 
     @cached_property
@@ -94,11 +96,11 @@ class Rewriting(QObject):
 
     def join(self, text: Correspondence, changed: tuple[str, datetime] | None) -> Correspondence:
         """What was read, in the words of this sending; what is being typed goes on, to the readers of now."""
-        self._newer = text.subject, text.body
-        if not self.is_open:
+        self._newer, self._changed = (text.subject, text.body), changed
+        if self.is_open:
+            self._tell_newer()
+        else:
             self._in_force = self._newer
-        elif self._newer not in (self._in_force, self.editor.texts()):
-            self.editor.changed.tell(self._context, changed)
         if text.kind in self._own:
             text = _reworded(text, *self._own[text.kind])
         if self._before is None or self._before.kind != text.kind:
@@ -144,7 +146,14 @@ class Rewriting(QObject):
         begin = self.editor.subject.setFocus if text.kind == OWN else self.editor.sheet.focus_text
         QTimer.singleShot(0, self.editor.sheet, begin)  # once it is shown
         if draft:
+            subject, body = draft.get("over", self._in_force)
+            self._in_force = subject, body  # a colleague may have changed it since
+            self._tell_newer()
             self._typed()
+
+    def _tell_newer(self) -> None:
+        if self._newer not in (self._in_force, self.editor.texts()):
+            self.editor.changed.tell(self._context, self._changed)
 
     def _typed(self) -> None:
         """The message beside shows what is typed."""
@@ -153,7 +162,7 @@ class Rewriting(QObject):
             return
         subject, body = self.editor.texts()
         self._offer_original()
-        self._context.drafts.keep(self._draft_name(), {"subject": subject, "text": body})
+        self._context.drafts.keep(self._draft_name(), {"subject": subject, "text": body, "over": list(self._in_force)})
         self._desk.header.show_standing(_("Draft kept"), "neutral")
         try:
             refuse_wrong(before.wording, subject, body)
@@ -169,13 +178,18 @@ class Rewriting(QObject):
     def _keep(self) -> None:
         """Go on with this text, for this sending; where it is wished, for the next ones of its kind too. A free letter
         is written for one occasion: its text becomes a model of its own, called by its subject."""
+        if self._context.opened.store.is_read_only:
+            return
         self._typed()
         text = self._desk.text
-        if text is None or not self.editor.fault.isHidden() or self._context.opened.store.is_read_only:
+        if text is None or not self.editor.fault.isHidden():
+            return
+        if not text.body.strip():
+            self.editor.show_fault(_("Write the text first."))
             return
         is_kept = self.editor.for_next.isChecked()
         is_model = text.kind == OWN or (text.kind == LETTER.name and not self._desk.is_of_model)
-        if is_kept and is_model and text.known_as == text.title:
+        if is_kept and is_model and squeeze(text.known_as) in ("", text.title):
             self.editor.show_fault(_("Give it a subject first: the model is called by it."))
             self.editor.subject.setFocus()
             self.editor.subject.selectAll()
@@ -186,7 +200,7 @@ class Rewriting(QObject):
         if not is_kept:
             self.close()
             return
-        name, over = (f"{OWN}{text.known_as}", ("", "")) if is_model else (text.kind, self._in_force)
+        name, over = (f"{OWN}{squeeze(text.known_as)}", ("", "")) if is_model else (text.kind, self._in_force)
         self._record(SetWording(name=name, body=text.body, subject=text.subject, over=over), is_model=is_model)
 
     def _record(self, command: SetWording, *, is_model: bool) -> None:

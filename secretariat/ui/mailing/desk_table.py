@@ -28,6 +28,8 @@ def ways_text(ways: Ways) -> str:
 def _brief(ways: Ways) -> str:
     if ways == BOTH:
         return _("+ paper")
+    if Channel.REGISTERED in ways:
+        return pgettext("short", "Registered")
     return _("In person") if Channel.HAND in ways else "".join(_(each.label) for each in ways)
 
 

@@ -17,6 +17,7 @@ from secretariat.directory.places import Rewording
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
+from secretariat.ui.mailing.desk_drafts import model_name, typed_name
 from secretariat.ui.widgets.basics import button, label, row, set_shown
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.panels import Panel, framed
@@ -80,6 +81,7 @@ class WordingList(Panel):
         """« Annuler » brings it back."""
         app = self._context.opened
         if name := self._own():
+            self._context.drafts.forget(typed_name(model_name(name)))
             self.table.clearSelection()  # a key struck twice takes no second one
             self.table.setCurrentIndex(QModelIndex())
             act(self._context, lambda _progress: app.association.set_wording(SetWording(name=name, body="")),
