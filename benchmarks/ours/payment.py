@@ -10,6 +10,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel
 
 from benchmarks.ours.program import settle, show_window
+from secretariat.directory.places import Dues
 from secretariat.ui.dues.campaign import CampaignView
 from secretariat.ui.dues.page import DuesPage
 
@@ -23,7 +24,7 @@ class OurDues:
         self._window = show_window()
         self._window.open_target(file)
         settle(self._window)
-        self._window.show_tab("dues")
+        self._window.go_to(Dues())
         settle(self._window)
         page = self._window.current_page()
         assert isinstance(page, DuesPage)

@@ -86,7 +86,7 @@ class NewPayment(Dues):
 
 
 class LateDues(Dues):
-    """The dues that are late."""
+    """Who owes what, of every year."""
 
 
 class DuesCall(Dues):

@@ -146,10 +146,10 @@ def _rows(session: Session, query: Select[Any], on: date) -> tuple[MessageRow, .
     found = session.execute(query).all()
     wanted = [(message, kind) for message, _title, kind in found if message.state in TO_REDO]
     addresses = present_addresses(session, wanted, on)
-    return tuple(_row(message, title, addresses.get(message.id, "")) for message, title, _kind in found)
+    return tuple(_row(message, title, kind, addresses.get(message.id, "")) for message, title, kind in found)
 
 
-def _row(message: Message, title: str, address: str) -> MessageRow:
+def _row(message: Message, title: str, kind: str, address: str) -> MessageRow:
     is_refused = message.channel is Channel.EMAIL and message.state in (MessageState.REFUSED, MessageState.LATER)
     trouble = trouble_of(message.reply) if is_refused else None
     may_help = address != message.address or trouble in _PASSING
@@ -160,6 +160,7 @@ def _row(message: Message, title: str, address: str) -> MessageRow:
         party_id=message.party_id or 0,
         title=title,
         trouble=trouble,
+        is_about_money=kind in ABOUT_MONEY,
         present_address=address,
         is_ready=bool(address) and may_help and may_leave,
     )

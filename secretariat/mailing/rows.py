@@ -205,6 +205,7 @@ class MessageRow:
     trouble: Trouble | None = None
     present_address: str = ""
     is_ready: bool = False
+    is_about_money: bool = False
 
 
 def had_already(written: Mapping[int | str, MessageRow], reader: Reader) -> Reason | None:

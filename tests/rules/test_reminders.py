@@ -21,8 +21,8 @@ def sent(*days: date, is_notice: bool = False) -> list[Written]:
 
 
 def said(on: date, written: list[Written] | None = None, since: date | None = DUE_ON, **others: Any) -> str:
-    reason = left_out(since, written or [], on, **others)
-    return reason_text(reason) if reason else ""
+    held = left_out(since, written or [], on, **others)
+    return reason_text(held.reason) if held else ""
 
 
 def test_who_settles_the_invoices_is_written_to_about_every_kind_of_letter_of_the_dues() -> None:

@@ -14,6 +14,7 @@ from secretariat.directory.places import (
     Dues,
     Events,
     Home,
+    LateDues,
     Mail,
     MeetingStep,
     Members,
@@ -57,6 +58,7 @@ SCREENS: dict[str, Way] = {
     "members": lambda window: window.go_to(Members()),
     "events": lambda window: window.go_to(Events()),
     "dues": lambda window: window.go_to(Dues()),
+    "debts": lambda window: window.go_to(LateDues()),
     "payments": _payments,
     "scales": lambda window: window.go_to(Scales()),
     **{step.value: _at(step) for step in (

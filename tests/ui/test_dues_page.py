@@ -21,6 +21,7 @@ from secretariat.base.settings import Settings
 from secretariat.directory.places import (
     Acknowledging,
     CallingDues,
+    Dues,
     DuesCall,
     LateDues,
     NewPayment,
@@ -66,6 +67,7 @@ class Screen:
         self.page = DuesPage(self.context)
         qtbot.addWidget(self.page)
         self.page.resize(width, 719)
+        self.page.go_to(Dues())
         self.page.show()
         self.page.activate()
         self.qtbot = qtbot
@@ -255,7 +257,7 @@ def test_a_payer_chosen_by_hand_stays_when_the_list_is_read_again(
 ) -> None:
     panel = screen.page.campaign.payment
     screen.select("Atelier Brume")
-    screen.page.campaign._read_draft(members["Nacelle"])
+    screen.page.campaign._paying.read(members["Nacelle"])
     screen.settle()
     screen.qtbot.keyClicks(panel.reference, "VIR")
     paid(app, members, "Caillou", 100)
@@ -675,8 +677,13 @@ def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Scree
     assert [(late.year, late.figure.count) for late in sheet.late] == [(2027, 3)]
     screen.page.go_to(LateDues())
     screen.settle()
+    late = [row.name for row in screen.page.debts.list.table.shown_rows() if row.late]
+    assert late == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
+    screen.page.go_to(Dues())
+    screen.page.campaign.show_late()
+    screen.settle()
     assert screen.page.campaign.card.title.text() == "Campagne 2027"
-    assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
+    assert screen.shown() == late
 
 
 def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: dict[str, int]) -> None:

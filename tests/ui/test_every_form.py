@@ -26,7 +26,7 @@ from PySide6.QtWidgets import (
 
 from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import Refusal
-from secretariat.directory.places import DuesCall, MailToRedo, Sitting, WeeklyLetter
+from secretariat.directory.places import Dues, DuesCall, MailToRedo, Sitting, WeeklyLetter
 from secretariat.directory.rows import MemberRow
 from secretariat.mailing.rules import MessageState
 from secretariat.meetings.records import Meeting
@@ -102,7 +102,25 @@ def in_scales(window: MainWindow) -> None:
     page.scale.new_record()
 
 
+def in_campaign(step: Callable[[Any], object]) -> Way:
+    def open_it(window: MainWindow) -> None:
+        window.go_to(Dues())
+        settle(window)
+        step(window.current_page())
+
+    return open_it
+
+
+def instalments(window: MainWindow) -> None:
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    menu = page.debts.row_menu(page.debts.list.table.current_row())
+    next(each for each in menu.actions() if each.text() == "Échéancier…").trigger()
+
+
 def an_invoice(window: MainWindow) -> None:
+    window.go_to(Dues())
+    settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.campaign.row_menu((page.campaign.list.table.current_row(),))
@@ -220,8 +238,12 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     ],
     "dues": [
         ("dues/payment.py", lambda window: window.new_record()),
-        ("dues/side.py", lambda window: window.current_page().edit_record()),
     ],
+    "dues, campaign": [
+        ("dues/payment.py", in_campaign(lambda page: page.new_record())),
+        ("dues/side.py", in_campaign(lambda page: page.edit_record())),
+    ],
+    "dues, instalments": [("dues/side.py", instalments)],
     "dues, invoice": [("dues/invoices.py", an_invoice)],
     "dues, call": [("dues/calling.py", lambda window: window.go_to(DuesCall()))],
     "dues, scale": [("dues/scale.py", in_scales)],

@@ -12,6 +12,7 @@ from PySide6.QtGui import QContextMenuEvent, QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QComboBox, QListWidget, QMenu
 
+from secretariat.directory.places import Dues
 from secretariat.dues.rows import DueRow
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.dues.campaign import CampaignView
@@ -29,7 +30,7 @@ pytestmark = pytest.mark.leaves_home
 @pytest.fixture
 def campaign(opened: MainWindow, hands: Hands) -> CampaignView:
     """The dues of the demonstration, the first late member chosen."""
-    opened.show_tab("dues")
+    opened.go_to(Dues())
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, DuesPage)
@@ -215,7 +216,7 @@ def test_a_key_held_down_does_not_act_on_row_after_row(opened: MainWindow) -> No
 
 def test_a_button_beside_a_list_acts_on_one_row_and_shows_which(opened: MainWindow) -> None:
     """DUES-02: every list whose actions take one row at a time."""
-    opened.show_tab("dues")
+    opened.go_to(Dues())
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, DuesPage)
@@ -228,7 +229,7 @@ def test_a_button_beside_a_list_acts_on_one_row_and_shows_which(opened: MainWind
 
 def test_a_filter_stays_while_something_else_is_searched(opened: MainWindow) -> None:
     """DUES-17: a payment cancelled during a search took filters away for good."""
-    opened.show_tab("dues")
+    opened.go_to(Dues())
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, DuesPage)

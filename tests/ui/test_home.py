@@ -325,7 +325,7 @@ def test_a_line_leads_to_the_filtered_list(opened: MainWindow, place: Place) -> 
     arrived: Any = opened.page(tab_of(place).key)
     assert opened.current_page() is arrived
     if place == LateDues():
-        assert arrived.campaign.list.chips.current() == "late"
+        assert arrived.debts.list.table.isVisible()
     elif place == Candidates():
         assert arrived.toolbar.chips.current() == "candidates"
     else:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
-from secretariat.directory.places import Dues
+from secretariat.directory.places import Dues, Members, Place
 from secretariat.ui.dues.payer import PayerEdit
 from secretariat.ui.main_window import MainWindow
 from tests.ui.hands import Hands
@@ -36,12 +36,12 @@ def offered(page: QWidget) -> list[QPushButton]:
     ]
 
 
-@pytest.mark.parametrize("tab", ["members", "dues"])
+@pytest.mark.parametrize("place", [Members(), Dues()], ids=["members", "dues"])
 def test_a_list_without_a_result_offers_the_nearest_names(
-    opened: MainWindow, hands: Hands, slip: tuple[str, str], tab: str
+    opened: MainWindow, hands: Hands, slip: tuple[str, str], place: Place
 ) -> None:
     typed, name = slip
-    opened.show_tab(tab)
+    opened.go_to(place)
     settle(opened)
     page = opened.current_page()
     search = page.search_field()  # type: ignore[attr-defined]

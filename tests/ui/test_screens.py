@@ -9,6 +9,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QDialog, QScrollBar, QWidget
 
+from secretariat.directory.places import Dues
 from secretariat.ui.home.assistant import NewAssociation
 from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.main_window import MainWindow
@@ -56,7 +57,7 @@ def tabs(window: MainWindow) -> Iterator[None]:
         window.show_tab(tab.key)
         yield
     dues = window.page("dues")
-    window.show_tab("dues")
+    window.go_to(Dues())
     for part in ("payments", "scale", "campaign"):
         dues.tabs.choose(part)  # type: ignore[attr-defined]
         yield

@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.application import Application
-from secretariat.directory.places import Sitting
+from secretariat.directory.places import Dues, Sitting
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.candidates import CandidatesDialog
@@ -27,7 +27,7 @@ def an_application(window: MainWindow) -> Application:
 
 
 def a_payment(window: MainWindow, hands: Hands) -> QWidget:
-    window.show_tab("dues")
+    window.go_to(Dues())
     settle(window)
     window.new_record()
     settle(window)

@@ -12,7 +12,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import pgettext
 from secretariat.dues.rules import ZERO, Charge, LineKind, PaymentMethod, Prorata, Standing
 from secretariat.dues.rules.instalments import Part
-from secretariat.dues.rules.reminders import Written
+from secretariat.dues.rules.reminders import Held, Written, left_out
 from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.rows import Reader
 
@@ -192,6 +192,15 @@ class Debtor:
     @property
     def owed(self) -> Decimal:
         return sum((due.balance for due in self.dues), ZERO)
+
+    def held(self, on: date, *, is_notice: bool) -> Held | None:
+        """Why no reminder of these dues, which are late, is written on a day, or no formal notice."""
+        return left_out(
+            self.dues[0].due_on, self.written, on, is_notice=is_notice,
+            is_disputed=any(due.is_disputed for due in self.dues),
+            promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
+            kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None), left_on=self.left_on,
+        )  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from decimal import Decimal
+from decimal import ROUND_DOWN, Decimal
 
+from secretariat.base.dates import add_months
+from secretariat.base.money import Currency
 from secretariat.dues.rules import ZERO
 
 
@@ -16,6 +18,13 @@ class Part:
 
     due_on: date
     amount: Decimal
+
+
+def monthly(balance: Decimal, count: int, first: date, currency: Currency) -> tuple[Part, ...]:
+    """So many equal parts, a month apart; the first one takes what does not divide."""
+    each = (balance / count).quantize(Decimal(1).scaleb(-currency.decimals), ROUND_DOWN)
+    amounts = (balance - each * (count - 1), *[each] * (count - 1))
+    return tuple(Part(due_on=add_months(first, rank), amount=amount) for rank, amount in enumerate(amounts) if amount)
 
 
 def next_term(parts: Sequence[Part], balance: Decimal, due_on: date) -> date:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from secretariat.base.formats import date_text
-from secretariat.base.i18n import N_, Labelled, Reason
+from secretariat.base.i18n import N_, Labelled, Reason, _
 
 CALL, REMINDER, NOTICE = "dues_call", "reminder", "formal_notice"
 """What mailings about dues are called in the outbox."""
@@ -26,6 +26,40 @@ class Level(Labelled):
     SECOND = "second", N_("Second reminder")
     LAST = "last", N_("Last reminder")
     NOTICE = "notice", N_("Formal notice")
+
+
+class Hold(Labelled):
+    """Why who owes gets no letter today."""
+
+    NOT_LATE = "not_late", N_("nothing is late")
+    LEFT = "left", N_("left the association on {date}")
+    DISPUTED = "disputed", N_("contests what is asked")
+    PROMISED = "promised", N_("promised to pay by {date}")
+    CHEQUE = "cheque", N_("gave a cheque that is kept until {date}")
+    UNSENT = "unsent", N_("the letter of {date} has not left yet")
+    REMINDED = "reminded", N_("reminded on {date}")
+    RECENT = "recent", N_("late since {date} only")
+    NOTICE_GIVEN = "notice_given", N_("was given formal notice on {date}")
+    REMINDERS_FIRST = "reminders_first", N_("has not had the three reminders yet")
+    NOTICE_NEXT = "notice_next", N_("had three reminders: the formal notice comes next")
+    NEXT = "next", N_("next letter from {date}")
+    NO_ADDRESS = "no_address", N_("has no postal address")
+
+
+@dataclass(frozen=True, slots=True)
+class Held:
+    """A hold, with the day that it speaks of."""
+
+    hold: Hold
+    day: date | None = None
+
+    @property
+    def reason(self) -> Reason:
+        return self.hold.label, {"date": date_text(self.day)} if self.day else {}
+
+    @property
+    def text(self) -> str:
+        return _(self.hold.label, **self.reason[1])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -57,38 +91,38 @@ def left_out(
     promised_on: date | None = None,
     kept_until: date | None = None,
     left_on: date | None = None,
-) -> Reason | None:
+) -> Held | None:
     """Why who is late ``since`` a day is not written to, the first reason that holds; nothing for who gets the letter.
 
     ``promised_on`` is the last day promised for any of what is late, ``kept_until`` that of a cheque for it.
     """
     if since is None:
-        return N_("nothing is late"), {}
+        return Held(Hold.NOT_LATE)
     if left_on is not None:
-        return N_("left the association on {date}"), {"date": date_text(left_on)}
+        return Held(Hold.LEFT, left_on)
     if is_disputed:
-        return N_("contests what is asked"), {}
+        return Held(Hold.DISPUTED)
     if promised_on is not None and promised_on >= on:
-        return N_("promised to pay by {date}"), {"date": date_text(promised_on)}
+        return Held(Hold.PROMISED, promised_on)
     if kept_until is not None:
-        return N_("gave a cheque that is kept until {date}"), {"date": date_text(kept_until)}
+        return Held(Hold.CHEQUE, kept_until)
     return _too_soon(since, [each for each in written if each.made_on > since], on, is_notice)
 
 
-def _too_soon(since: date, written: Collection[Written], on: date, is_notice: bool) -> Reason | None:
+def _too_soon(since: date, written: Collection[Written], on: date, is_notice: bool) -> Held | None:
     if any(each.sent_on is None for each in written):
-        return N_("the letter of {date} has not left yet"), {"date": date_text(max(each.made_on for each in written))}
+        return Held(Hold.UNSENT, max(each.made_on for each in written))
     sent = reminders_of(written, since)
     if sent and on < sent[-1] + PATIENCE:
-        return N_("reminded on {date}"), {"date": date_text(sent[-1])}
+        return Held(Hold.REMINDED, sent[-1])
     if on < since + PATIENCE:
-        return N_("late since {date} only"), {"date": date_text(since)}
+        return Held(Hold.RECENT, since)
     if any(each.is_notice for each in written):
-        return N_("was given formal notice on {date}"), {"date": date_text(sent[-1])}
+        return Held(Hold.NOTICE_GIVEN, sent[-1])
     if is_notice and next_level(len(sent)) is not Level.NOTICE:
-        return N_("has not had the three reminders yet"), {}
+        return Held(Hold.REMINDERS_FIRST)
     if not is_notice and next_level(len(sent)) is Level.NOTICE:
-        return N_("had three reminders: the formal notice comes next"), {}
+        return Held(Hold.NOTICE_NEXT)
     if sent and on < sent[-1] + STEP:
-        return N_("next letter from {date}"), {"date": date_text(sent[-1] + STEP)}
+        return Held(Hold.NEXT, sent[-1] + STEP)
     return None

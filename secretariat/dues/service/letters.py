@@ -34,7 +34,6 @@ from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Campaign, Due, Payment
 from secretariat.dues.rows import Debtor, DueRow, Payer
 from secretariat.dues.rules import Standing
-from secretariat.dues.rules.reminders import left_out
 from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.mailing.reads import already, bearing
 from secretariat.mailing.rows import Addressee, MessageRow, addressee, had_already
@@ -183,23 +182,15 @@ class DuesLettersService(WritingActions):
         session, on = unit.session, self._today(unit)
         late = [
             due.asked_now()
-            for due in reads.debts(session, on, Due.due_on < on)
+            for due in reads.debts(session, on)
             if due.overdue and (not party_ids or due.party_id in party_ids)
         ]
         found = debtors(session, on, late)
         is_notice = kind is FORMAL_NOTICE
 
         def aside(debtor: Debtor) -> Reason | None:
-            return left_out(
-                debtor.dues[0].due_on,
-                debtor.written,
-                on,
-                is_notice=is_notice,
-                is_disputed=any(due.is_disputed for due in debtor.dues),
-                promised_on=max((due.promised_on for due in debtor.dues if due.promised_on), default=None),
-                kept_until=max((due.kept_until for due in debtor.dues if due.kept_until), default=None),
-                left_on=debtor.left_on,
-            )
+            held = debtor.held(on, is_notice=is_notice)
+            return held.reason if held else None
 
         before = () if is_notice else sent_before(self._store, _("Call or invoice"), asked_by(session, found))
         return {

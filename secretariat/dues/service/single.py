@@ -14,10 +14,12 @@ from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, check_amount
 from secretariat.dues import reads
 from secretariat.dues.commands import AddLines, AdjustDue, AgreeInstalments, CancelDue, FollowDue
+from secretariat.dues.reads.collecting import debts_sheet, payments_for
 from secretariat.dues.reads.ledger import LATEST, Ledger
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Due, DueLine, Instalment
-from secretariat.dues.rows import DueRow
+from secretariat.dues.rows import DueRow, PaymentRow
+from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.dues.rules import LineKind, StandingResult, vat_on
 from secretariat.dues.service.invoices import refuse_invoiced
 from secretariat.store.units import WriteUnit
@@ -44,6 +46,16 @@ class DueActions(Actions):
         """Who owes what, of every year together, the oldest first."""
         with self._store.read() as unit:
             return reads.debts(unit.session, on or self._today(unit))
+
+    def debts_sheet(self, on: date | None = None) -> DebtsSheet:
+        """The same member by member, with the letter that each gets today, or why none."""
+        with self._store.read() as unit:
+            return debts_sheet(unit.session, on or self._today(unit))
+
+    def payments_for(self, party_id: int) -> tuple[PaymentRow, ...]:
+        """What a member paid, and what others paid for it, the latest first."""
+        with self._store.read() as unit:
+            return payments_for(unit.session, party_id)
 
     def standing(self, party_id: int, on: date | None = None) -> StandingResult:
         """Where one member stands on a day, and why."""

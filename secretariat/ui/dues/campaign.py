@@ -3,33 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.directory.places import Invoicing, Members, OneMember, Reminding
-from secretariat.dues.commands import AdjustDue, CancelDue, CreditInvoice, FollowDue, IssueInvoices, RecordPayment
-from secretariat.dues.rows import CampaignSheet, DueRow, PaymentDraft
+from secretariat.directory.places import Members, OneMember, Reminding
+from secretariat.dues.rows import CampaignSheet, DueRow
 from secretariat.dues.rows.invoices import InvoiceBook
 from secretariat.dues.rules import Standing
-from secretariat.dues.service.payments import PAID, SamePayment
+from secretariat.dues.service.payments import PAID
 from secretariat.store.changes import Changes
-from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.campaign_tasks import campaign_tasks, is_promised
 from secretariat.ui.dues.campaign_year import YearActions
 from secretariat.ui.dues.card import CampaignCard
 from secretariat.ui.dues.columns import Setting, due_columns, totals
+from secretariat.ui.dues.due_menu import carry_out, due_offers
 from secretariat.ui.dues.invoices import Offer, invoice_offers
 from secretariat.ui.dues.list import ListCard
-from secretariat.ui.dues.payment import WIDTH, PaymentPanel
-from secretariat.ui.dues.side import ListWithSide, SideForm, adjust_form, cancel_due_form, follow_form
+from secretariat.ui.dues.paying import Paying
+from secretariat.ui.dues.payment import WIDTH
+from secretariat.ui.dues.side import LOW, ListWithSide, SideForm, adjust_form, cancel_due_form
 from secretariat.ui.live import Live
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import button, column
@@ -40,7 +38,6 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 _FOLLOW_MS = 80
-_LOW = 520
 _FEW = 100
 
 
@@ -53,7 +50,6 @@ class CampaignView(QWidget):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._context = context
-        self._app = context.opened
         self._sheet: CampaignSheet | None = None
         self.setting = Setting()
         self.card = CampaignCard()
@@ -73,12 +69,12 @@ class CampaignView(QWidget):
             name=_("Dues"),
             nothing=_("No due in this state"),
         )
-        self.payment = PaymentPanel(context)
+        self._paying = Paying(context, self)
+        self.payment = self._paying.panel
         self.year = YearActions(context, self)
         self._follow = pause(self, _FOLLOW_MS, self._follow_current)
         self.live = Live(self, context)
         self.live.shorter = self._after_payment
-        self._payers = Live(self, context, lambda app: app.dues.payers(), self.payment.payer.set_payers)
         self._invoices: InvoiceBook | None = None
         self._book = Live(self, context, lambda app: app.dues.invoices(), partial(setattr, self, "_invoices"))
         self._build()
@@ -100,8 +96,6 @@ class CampaignView(QWidget):
         table.menu_asked.connect(self._show_menu)
         table.notes = lambda rows: self.list.notes(*totals(rows, self.setting.currency))
         self.list.shown_changed.connect(self._say_totals)
-        self.payment.recorded.connect(self._record)
-        self.payment.payer_chosen.connect(self._read_draft)
         self.payment.closed.connect(self._close_panel)
         self.year.scale_asked.connect(self.scale_asked)
         self.year.called.connect(lambda: self._ask(None))
@@ -115,7 +109,7 @@ class CampaignView(QWidget):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self.card.set_compact(self.height() < _LOW)
+        self.card.set_compact(self.height() < LOW)
 
     # Reading
 
@@ -154,8 +148,8 @@ class CampaignView(QWidget):
             if not self._split.is_narrow:
                 self._split.show_panel(WIDTH)
             self._choose_first()
-        elif self.payment.party_id is not None:
-            self._read_draft(self.payment.party_id, self._refresh_draft)
+        else:
+            self._paying.refresh()
 
     def _choose_first(self) -> None:
         """The first due that is still owed is the one a treasurer looks at."""
@@ -205,7 +199,7 @@ class CampaignView(QWidget):
             self.list.clear_filters()
             self.list.table.select_id(row.id)
         self._split.show_record()
-        self._read_draft(party_id)
+        self._paying.read(party_id)
 
     def new_record(self) -> None:
         """Type a payment, of the chosen member if there is one."""
@@ -261,27 +255,12 @@ class CampaignView(QWidget):
             return
         if self._split.form() is not None:
             self._split.show_record()
-        self._read_draft(row.party_id)
-
-    def _read_draft(self, party_id: int, show: Callable[[PaymentDraft], None] | None = None) -> None:
-        app = self._app
-        act(self._context, lambda _progress: app.dues.payment_draft(party_id),
-            on_done=show or self.payment.set_draft, owner=self)  # fmt: skip
-
-    def _refresh_draft(self, draft: PaymentDraft) -> None:
-        """Something was recorded: what is typed goes on with what is owed now, unless it was recorded itself."""
-        if self.payment.party_id == draft.party_id:
-            self.payment.set_draft(draft)
+        self._paying.read(row.party_id)
 
     def _enter(self, party_id: int) -> None:
         self._split.show_record()
         self._follow.stop()
-
-        def begin(draft: PaymentDraft) -> None:
-            self.payment.set_draft(draft)
-            self.payment.begin_entry()
-
-        self._read_draft(party_id, begin)
+        self._paying.begin(party_id)
 
     def _close_panel(self) -> None:
         self.payment.keep_draft()
@@ -294,7 +273,7 @@ class CampaignView(QWidget):
             self._follow_current()
         self._split.open_form(form)
         form.closed.connect(self._leave_form)
-        form.recorded.connect(self._carry_out)
+        form.recorded.connect(partial(carry_out, self._context, form))
 
     def _leave_form(self) -> None:
         self._split.show_record()
@@ -313,12 +292,9 @@ class CampaignView(QWidget):
         show = partial(self._context.go_to, OneMember(row.party_id))
         offers: list[Offer] = [(_("Open the member"), show)]
         if not row.is_cancelled:
-            code, drafts = self.setting.currency, self._context.drafts
             offers = [
                 (_("Record a payment"), lambda: self._enter(row.party_id)),
-                (_("Promise or dispute…"), lambda: self._open(follow_form(row, self.setting.today, drafts))),
-                (_("Change the amount due…"), lambda: self._open(adjust_form(row, code, drafts))),
-                (_("Cancel the due…"), lambda: self._open(cancel_due_form(row, drafts))),
+                *due_offers(row, self.setting.currency, self.setting.today, self._context, self._open),
                 *offers,
             ]
             if row.standing is Standing.LATE:
@@ -350,36 +326,3 @@ class CampaignView(QWidget):
         else:
             said = ngettext("{count} due selected", "{count} dues selected", len(rows))
         self.list.footer.say(said, *totals(rows, self.setting.currency))
-
-    # Actions
-
-    def _record(self, command: RecordPayment) -> None:
-
-        def refused(refusal: Refusal) -> None:
-            if not isinstance(refusal, SamePayment):
-                self.payment.show_refusal(refusal)
-                if command.party_id is not None:
-                    self._read_draft(command.party_id)
-            elif self._context.ask(self, _("Is this another payment?"), str(refusal), verb=_("Record it too")):
-                self._record(replace(command, is_another=True))
-
-        send(self._context, self.payment.form, command, self._app.dues.record_payment,
-             on_done=lambda _payment_id: self.payment.close_recorded(), on_refused=refused, owner=self)
-
-    def _carry_out(self, command: object) -> None:
-        form = self._split.form()
-        if form is None:
-            return
-        dues = self._app.dues
-        works: dict[type, Callable[[Any], tuple[int, ...] | None]] = {
-            AdjustDue: dues.adjust_due, CancelDue: dues.cancel_due, FollowDue: dues.follow_due,
-            IssueInvoices: dues.issue_invoices, CreditInvoice: lambda asked: (dues.credit_invoice(asked),),
-        }
-
-        def done(invoice_ids: tuple[int, ...] | None) -> None:
-            form.give_up()
-            if invoice_ids:
-                self._context.go_to(Invoicing(invoice_ids))
-
-        send(self._context, form.form, command, works[type(command)], on_done=done, on_refused=form.show_refusal,
-             owner=form)

@@ -19,7 +19,7 @@ from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.plain import PlainMenu
 
 
-class _Figure(QWidget):
+class CardFigure(QWidget):
     """One amount below its square of colour, and the count it comes from."""
 
     def __init__(self, text: str, token: str, parent: QWidget | None = None) -> None:
@@ -73,10 +73,10 @@ class CampaignCard(Card):
         self.add(row(said, None, self.missing, self.write, self.export, self.more, spacing=8))
         self.bar = StackBar(thickness=12)
         self.add(self.bar)
-        self._called = _Figure(pgettext("dues", "Called"), "neutral_fill")
-        self._collected = _Figure(pgettext("dues", "Collected"), "ok_fill")
-        self._to_come = _Figure(pgettext("dues", "To come"), "info_fill")
-        self._late = _Figure(pgettext("dues", "Late"), "bad_fill")
+        self._called = CardFigure(pgettext("dues", "Called"), "neutral_fill")
+        self._collected = CardFigure(pgettext("dues", "Collected"), "ok_fill")
+        self._to_come = CardFigure(pgettext("dues", "To come"), "info_fill")
+        self._late = CardFigure(pgettext("dues", "Late"), "bad_fill")
         self.add(row((self._called, 1), (self._collected, 1), (self._to_come, 1), (self._late, 1), spacing=16))
 
     def show_sheet(self, sheet: CampaignSheet) -> None:

@@ -1,4 +1,4 @@
-"""The Cotisations tab: the campaign, the payments and the scale."""
+"""The Cotisations tab: who owes, the campaign, the payments and the scale."""
 
 from __future__ import annotations
 
@@ -7,10 +7,12 @@ from typing import TypeVar
 
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
-from secretariat.base.i18n import _
+from secretariat.base.i18n import _, pgettext
 from secretariat.directory.places import DuesCall, DuesOf, LateDues, MissingCall, NewPayment, Place, Scales
+from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.campaign import CampaignView
+from secretariat.ui.dues.debts import DebtsView
 from secretariat.ui.dues.payments import PaymentsView
 from secretariat.ui.dues.scale import ScaleView
 from secretariat.ui.page import Page
@@ -18,7 +20,7 @@ from secretariat.ui.widgets.basics import add_page, column
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
-V = TypeVar("V", CampaignView, PaymentsView, ScaleView)
+V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
 
 
 class DuesPage(Page):
@@ -27,11 +29,27 @@ class DuesPage(Page):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context = context
-        self.tabs = SubTabs([("campaign", _("Campaign")), ("payments", _("Payments")), ("scale", _("Scale"))])
+        self.tabs = SubTabs([
+            ("debts", pgettext("dues", "To collect")), ("campaign", _("Campaign")), ("payments", _("Payments")),
+            ("scale", _("Scale")),
+        ])  # fmt: skip
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
         self.tabs.chosen.connect(lambda _key: self._stack.setCurrentWidget(self._current()))
         self._stack.setCurrentWidget(self._current())
+
+    @cached_property
+    def debts(self) -> DebtsView:
+        """Who owes, of every year."""
+        made = DebtsView(self.context)
+        made.shown.connect(self._name_parts)
+        return self._added("debts", made)
+
+    def _name_parts(self, sheet: DebtsSheet) -> None:
+        said = pgettext("dues", "To collect")
+        self.tabs.set_text("debts", f"{said} · {len(sheet.rows)}" if sheet.rows else said)
+        if sheet.label and "campaign" not in self.__dict__:
+            self.tabs.set_text("campaign", _("Campaign {year}", year=sheet.label))
 
     @cached_property
     def campaign(self) -> CampaignView:
@@ -61,11 +79,15 @@ class DuesPage(Page):
         add_page(self._stack, view)
         settings = self.context.settings
         kept = settings.ui.get("dues", {}).get(key) if settings is not None else None
-        if isinstance(kept, dict) and isinstance(view, (CampaignView, PaymentsView)):
+        if isinstance(kept, dict) and not isinstance(view, ScaleView):
             view.list.table.restore_columns_state(kept)
         return view
 
     # What the window asks
+
+    def activate(self) -> None:
+        if self.tabs.current() == "debts":
+            self.debts.list.table.setFocus()
 
     def search_field(self) -> SearchField | None:
         """The search of the list shown."""
@@ -81,30 +103,30 @@ class DuesPage(Page):
             view.new_record()
 
     def edit_record(self) -> None:
-        """Change the chosen due."""
-        if self.tabs.current() == "campaign":
-            self.campaign.edit_record()
+        """Change the chosen due, or what is known of the chosen debt."""
+        if isinstance(view := self._current(), (DebtsView, CampaignView)):
+            view.edit_record()
 
     def go_to(self, place: Place) -> None:
-        campaign = self.campaign
-        self.tabs.choose("scale" if place == Scales() else "campaign")
+        self.tabs.choose("debts" if place == LateDues() else "scale" if place == Scales() else "campaign")
         match place:
-            case DuesOf(party_id):
-                campaign.live.when_shown(lambda: campaign.show_record(party_id))
-            case NewPayment(payer_id):
-                campaign.live.when_shown(lambda: campaign.type_payment(payer_id))
             case LateDues():
-                campaign.live.when_shown(campaign.show_late)
+                self.debts.list.clear_filters()
+                self.debts.live.when_shown(self.debts.list.table.setFocus)
+            case DuesOf(party_id):
+                self.campaign.live.when_shown(lambda: self.campaign.show_record(party_id))
+            case NewPayment(payer_id):
+                self.campaign.live.when_shown(lambda: self.campaign.type_payment(payer_id))
             case DuesCall():
-                campaign.year.call_year()
+                self.campaign.year.call_year()
             case MissingCall():
-                campaign.live.when_shown(campaign.year.call_missing)
+                self.campaign.live.when_shown(self.campaign.year.call_missing)
 
     def save_state(self) -> None:
-        """Keep the columns of both lists for the next start."""
+        """Keep the columns of the lists for the next start."""
         settings = self.context.settings
         if settings is not None:
-            built = {key: getattr(self, key) for key in ("campaign", "payments") if key in self.__dict__}
+            built = {key: getattr(self, key) for key in ("debts", "campaign", "payments") if key in self.__dict__}
             columns = {key: view.list.table.columns_state() for key, view in built.items()}
             settings.ui["dues"] = {**settings.ui.get("dues", {}), **columns}
 
@@ -116,10 +138,6 @@ class DuesPage(Page):
         """Échap."""
         self._current().step_back()
 
-    def _current(self) -> CampaignView | PaymentsView | ScaleView:
-        match self.tabs.current():
-            case "payments":
-                return self.payments
-            case "scale":
-                return self.scale
-        return self.campaign
+    def _current(self) -> DebtsView | CampaignView | PaymentsView | ScaleView:
+        view: DebtsView | CampaignView | PaymentsView | ScaleView = getattr(self, self.tabs.current())
+        return view

@@ -13,10 +13,11 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from secretariat.base.dates import Tense
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import money
-from secretariat.base.i18n import _, pgettext
+from secretariat.base.i18n import N_, _, pgettext
 from secretariat.base.money import currency
-from secretariat.dues.commands import AdjustDue, CancelDue, CancelPayment, FollowDue
+from secretariat.dues.commands import AdjustDue, AgreeInstalments, CancelDue, CancelPayment, FollowDue
 from secretariat.dues.rows import DueRow, PaymentRow
+from secretariat.dues.rules.instalments import monthly
 from secretariat.ui.drafts import Drafts
 from secretariat.ui.dues.payment import WIDTH
 from secretariat.ui.widgets.basics import KeyCap, button, label, row, stacked
@@ -27,7 +28,10 @@ from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import EmptyState, Panel, SidePanel, centred
 from secretariat.ui.widgets.recording import point_at, recorded_command, records
 from secretariat.ui.widgets.split import PanelSplit
-from secretariat.ui.widgets.values import MoneyEdit
+from secretariat.ui.widgets.values import CountEdit, MoneyEdit
+
+LOW = 520
+"""Below this height the cards above a list leave it the room."""
 
 
 class SideForm(SidePanel):
@@ -129,6 +133,24 @@ def follow_form(due: DueRow, today: date, drafts: Drafts) -> SideForm:
 
     return SideForm(_("Follow the due"), sentence, form, make, verb=_("Note the follow-up"), drafts=drafts,
                     draft_name=f"due-followed:{due.id}")
+
+
+def instalments_form(due: DueRow, code: str, today: date, drafts: Drafts) -> SideForm:
+    """What is left, in equal parts a month apart."""
+    form = Form()
+    count = CountEdit(N_("Type a number from 2 to 99."), least=2, figures=2)
+    count.set_value(max(len(due.instalments), 3))
+    form.add("count", _("Instalments"), count, 5, required=True)
+    form.add("parts", _("The first by"), DateEdit(Tense.COMING, today, today=lambda: today), 7, required=True)
+    sentence = _("{name}, {reference}: {amount} in equal parts, a month apart. Only what has its day behind it is"
+                 " reminded.", name=due.name, reference=due.reference, amount=money(due.balance, code))  # fmt: skip
+
+    def make(values: Mapping[str, Any]) -> AgreeInstalments:
+        parts = monthly(due.balance, values["count"], values["parts"], currency(code))
+        return AgreeInstalments(id=due.id, version=due.version, parts=parts)
+
+    return SideForm(_("Pay in instalments"), sentence, form, make, verb=_("Agree"), drafts=drafts,
+                    draft_name=f"due-parted:{due.id}")
 
 
 def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> SideForm:

@@ -1,0 +1,52 @@
+"""« À encaisser »: the debts of a day, member by member, judged as the letters to them are."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.base.text import search_key
+from secretariat.dues.reads.campaigns import campaign_rows
+from secretariat.dues.reads.debtors import debtors
+from secretariat.dues.reads.debts import debts
+from secretariat.dues.reads.payments import payments_rows
+from secretariat.dues.reads.scales import currency_of
+from secretariat.dues.records import Allocation, Due, Payment
+from secretariat.dues.rows import Debtor, PaymentRow
+from secretariat.dues.rows.debts import DebtRow, DebtsSheet
+from secretariat.dues.rules import ZERO
+from secretariat.dues.rules.reminders import Held, Hold, Level, next_level, reminders_of
+from secretariat.mailing.rows import addressee
+
+
+def debts_sheet(session: Session, on: date) -> DebtsSheet:
+    """Who owes what on a day, in a constant number of statements."""
+    rows = sorted((_row(each, on) for each in debtors(session, on, debts(session, on))), key=lambda row: row.since)
+    label = next((each.label for each in campaign_rows(session)), "")
+    return DebtsSheet(rows=tuple(rows), label=label, currency=currency_of(session).code, on=on)
+
+
+def payments_for(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
+    """What a member paid, and what others paid for it, the latest first."""
+    for_it = select(Allocation.payment_id).join(Due).where(Due.party_id == party_id)
+    found = session.scalars(select(Payment.id).where((Payment.party_id == party_id) | Payment.id.in_(for_it)))
+    return payments_rows(session, ids=found.all())
+
+
+def _row(debtor: Debtor, on: date) -> DebtRow:
+    reader, late = debtor.reader, replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
+    since = late.dues[0].due_on if late.dues else min(due.due_on for due in debtor.dues)
+    reminded = reminders_of(debtor.written, since)
+    level = next_level(len(reminded))
+    held = late.held(on, is_notice=level is Level.NOTICE) if late.dues else None
+    if late.dues and held is None and not addressee(reader, is_registered=level is Level.NOTICE).may_be_included:
+        held = Held(Hold.NO_ADDRESS)
+    return DebtRow(
+        id=reader.party_id, number=reader.number, name=reader.name, sort_key=reader.sort_key,
+        search_key="\n".join((*(due.search_key for due in debtor.dues), search_key(reader.representative))),
+        person=reader.representative, email=reader.email, dues=debtor.dues, owed=debtor.owed,
+        late=sum((due.overdue for due in late.dues), ZERO), since=since, level=level, held=held, reminded=reminded,
+    )  # fmt: skip

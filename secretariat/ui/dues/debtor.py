@@ -1,0 +1,136 @@
+"""One member who owes, beside the list: what for, what comes next and why, what was paid and written."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+
+from PySide6.QtCore import Signal
+
+from secretariat.application import Application
+from secretariat.base.formats import date_text, day_month, money, short_date
+from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.dues.rows import DueRow, PaymentRow
+from secretariat.dues.rows.debts import DebtRow
+from secretariat.dues.rules.reminders import Level
+from secretariat.mailing.rows import MessageRow
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.dues.columns import METHODS, Setting
+from secretariat.ui.dues.debt_words import level_text
+from secretariat.ui.dues.payment import WIDTH
+from secretariat.ui.live import Live
+from secretariat.ui.mailing.words import what_became
+from secretariat.ui.widgets.basics import Avatar, KeyCap, Picture, boxed, button, clear, column, icon_button, label, row
+from secretariat.ui.widgets.elided import ElidedLabel
+from secretariat.ui.widgets.panels import Inspector, Panel, Section
+from secretariat.ui.widgets.steps import Happening, Timeline
+
+
+class DebtorSheet(Inspector):
+    """Shows one row, and asks the view for what may be done about it."""
+
+    pay_asked = Signal()
+    remind_asked = Signal()
+    follow_asked = Signal()
+    more_asked = Signal()
+
+    def __init__(self, context: UiContext, setting: Setting) -> None:
+        super().__init__(WIDTH, can_enlarge=False)
+        self._context, self._setting, self.party_id = context, setting, 0
+        self._avatar = Avatar(size=40, square=True)
+        self.name, self._about = ElidedLabel("", "title"), ElidedLabel("", "small")
+        self.amount, self._since = label("", "fig"), label("", "small", wrap=True)
+        self.pay = button(_("Collect"), "primary", icon="euro", on=self.pay_asked.emit)
+        self.remind = button("", icon="send", on=self.remind_asked.emit)
+        self.more = icon_button("more", _("Other actions"), on=self.more_asked.emit, kind="secondary")
+        top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
+        top.add(row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
+                column(self.amount, self._since, spacing=0),
+                row(self.pay, KeyCap("Return"), None, self.remind, self.more, spacing=6))  # fmt: skip
+        self._dues, self._facts, self.history = column(spacing=6), column(spacing=6), Timeline()
+        self.panel.add_section(top, rule=False)
+        follow = Section(_("Follow-up"), link=_("Promise or dispute"), on_link=self.follow_asked.emit, icon="plus")
+        for section, content in (
+            (Section(_("Dues owed")), self._dues), (follow, self._facts),
+            (Section(_("Payments and letters")), self.history),
+        ):  # fmt: skip
+            section.add(content)
+            self.panel.add_section(section)
+        self.panel.body.add(None)
+        self._live = Live(self, context)
+
+    def show_row(self, debt: DebtRow) -> None:
+        """Say one member; its history follows once it is read."""
+        code = self._setting.currency
+        self._avatar.set_name(debt.name)
+        self.name.setText(debt.name)
+        self._about.setText(" · ".join((_("No. {number}", number=debt.number), debt.dues[-1].category)))
+        self.amount.setText(money(debt.owed, code))
+        theme.set_prop(self.amount, tone="bad" if debt.late else "")
+        said = _("late since {day}") if debt.late == debt.owed else _("{late} of it late since {day}")
+        said = said if debt.late else _("to be paid by {day}")
+        self._since.setText(said.format(day=date_text(debt.since), late=money(debt.late, code)))
+        self.remind.setText(_("Give notice") if debt.level is Level.NOTICE else pgettext("dues", "Remind"))
+        self.remind.setVisible(bool(debt.late))
+        clear(self._dues)
+        for due in reversed(debt.dues):
+            head = row(label(due.label, "strong"), label(due.reference, "small"), None,
+                       label(money(due.balance, code), "strong"))  # fmt: skip
+            self._dues.addWidget(boxed(column(head, label(_due_detail(due, code), "small", wrap=True), spacing=0)))
+        clear(self._facts)
+        for icon, text in _facts(debt, self._setting.today):
+            picture = Picture(icon, "warn_fill" if icon == "alert" else "text2")
+            self._facts.addWidget(boxed(row(picture, (label(text, wrap=True), 1), spacing=8)))
+        if debt.id != self.party_id:
+            self.party_id = debt.id
+            self.history.set_items(())
+            self._live.ask(lambda app: _history(app, debt.id), self._show_history)
+
+    def _show_history(self, found: tuple[Sequence[PaymentRow], Sequence[MessageRow]]) -> None:
+        today, code, local = self._setting.today, self._setting.currency, self._context.local
+        lines = [
+            (each.paid_on, f"{_(METHODS[each.method])} · {money(each.amount, code)}",
+             _("Cancelled on {day}: {reason}", day=short_date(each.cancelled_on), reason=each.cancel_reason)
+             if each.cancelled_on else " · ".join(filter(None, (each.number, each.allocated_to))),
+             "ok" if each.is_received else "neutral")
+            for each in found[0]
+        ]  # fmt: skip
+        lines += [
+            (each.sent_on or local(each.state_at).date(), each.title, what_became(each, local, today), "info")
+            for each in found[1]
+        ]
+        self.history.set_items([
+            Happening(when=day_month(day, today), title=title, detail=detail, tone=tone)
+            for day, title, detail, tone in sorted(lines, key=lambda line: line[0], reverse=True)
+        ])  # fmt: skip
+
+
+def _history(app: Application, party_id: int) -> tuple[Sequence[PaymentRow], Sequence[MessageRow]]:
+    return app.dues.payments_for(party_id), [each for each in app.outbox.to_party(party_id) if each.is_about_money]
+
+
+def _due_detail(due: DueRow, code: str) -> str:
+    """« 300,00 € reçus sur 900,00 € · 3 versements, le prochain le 05/07/2027 »."""
+    day, count = short_date(due.due_on), len(due.instalments)
+    said = [_("{paid} received of {called}", paid=money(due.paid, code), called=money(due.called, code))]
+    parts = ngettext("{count} instalment, by {day}", "{count} instalments, the next by {day}", count, day=day)
+    return " · ".join((*(said if due.paid else ()), parts if count else _("due on {due_on}", due_on=day)))
+
+
+def _facts(debt: DebtRow, today: date) -> list[tuple[str, str]]:
+    """A promise that was not kept, why a letter is or is not written today, and to whom."""
+    facts = []
+    promised = max((due.promised_on for due in debt.dues if due.promised_on), default=None)
+    if promised is not None and promised < today:
+        facts.append(("alert", _("Promised for {day}, and still owed", day=day_month(promised, today))))
+    if debt.held is not None:
+        facts.append(("pause", _("No letter today: {reason}", reason=debt.held.text)))
+    elif debt.late:
+        days = (today - (debt.reminded[-1] if debt.reminded else debt.since)).days
+        said = _("{letter}: {count} days after the last reminder")
+        said = said if debt.reminded else _("{letter}: {count} days late")
+        facts.append(("send", said.format(letter=level_text(debt.level), count=days)))
+    if whom := " · ".join(filter(None, (debt.person, debt.email))):
+        facts.append(("user", whom))
+    return facts

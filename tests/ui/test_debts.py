@@ -1,0 +1,116 @@
+"""« À encaisser » on the demonstration: who owes over all years, and what is done about each."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from secretariat.base.fields import made_from
+from secretariat.base.formats import money
+from secretariat.directory.places import LateDues
+from secretariat.dues.commands import CallDues, CancelDue, FollowDue, RecordPayment
+from secretariat.dues.rows.debts import Course
+from secretariat.dues.rules import PaymentMethod
+from secretariat.ui.dues.debts import DebtsView
+from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.mailing.desk import WritingPage
+from secretariat.ui.main_window import MainWindow
+from tests.ui.hands import Hands
+from tests.ui.looking import assert_accessible, assert_no_cut_text
+from tests.ui.screens import an_app
+
+pytestmark = pytest.mark.leaves_home
+
+
+@pytest.fixture
+def view(opened: MainWindow, hands: Hands) -> DebtsView:
+    opened.go_to(LateDues())
+    hands.wait(200)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    return page.debts
+
+
+def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(opened: MainWindow, hands: Hands) -> None:
+    dues = an_app(opened).dues
+    dues.call_dues(made_from(CallDues, dues.campaign_draft(), called_on=an_app(opened).today))
+    opened.show_tab("dues")
+    hands.wait(200)
+    page, owed = opened.current_page(), an_app(opened).dues.debts()
+    assert isinstance(page, DuesPage)
+    view = page.debts
+    rows, total = view.list.model.shown_rows(), money(sum(due.balance for due in owed), "EUR")
+    assert view.isVisible()
+    assert len({due.year for due in owed}) > 1
+    assert view.card.title.text() == f"{len({due.party_id for due in owed})} adhérents doivent {total}"
+    assert [row.since for row in rows] == sorted(row.since for row in rows)
+    assert view.sheet.name.text() == rows[0].name
+    assert_accessible(view)
+    assert_no_cut_text(view, allow_elided=True)
+
+
+def test_the_button_counts_those_whom_the_desk_then_writes_to(
+    opened: MainWindow, hands: Hands, view: DebtsView
+) -> None:
+    app = an_app(opened)
+    first, second = (row.dues[0] for row in view.list.model.shown_rows()[:2])
+    app.dues.follow_due(FollowDue(id=first.id, version=first.version, is_disputed=True))
+    app.dues.follow_due(FollowDue(id=second.id, version=second.version, promised_on=app.today + timedelta(days=9)))
+    hands.wait(200)
+    hands.click(view.card.why)
+    said = [view.list.model.columns[7].text(row) for row in view.list.model.shown_rows()]
+    assert (said[0], said[1][:9]) == ("Litige", "Promis le")
+    wanted = {row.id for row in view.list.model.rows if row.course is Course.TO_REMIND}
+    assert view.card.remind.text() == f"Relancer {len(wanted)}"
+    hands.click(view.card.remind)
+    hands.wait(200)
+    desk = opened.current_page()
+    assert isinstance(desk, WritingPage)
+    assert {each.id for each in desk.readers.chosen()} == wanted
+
+
+def test_two_keys_collect_a_debt_and_a_doubled_one_collects_no_other(
+    opened: MainWindow, hands: Hands, view: DebtsView
+) -> None:
+    app, row = an_app(opened), view.list.table.current_row()
+    before = len(app.dues.payments())
+    hands.press("Return")
+    hands.press_twice("Ctrl+Return")
+    hands.wait(200)
+    assert [each.amount for each in app.dues.payments_for(row.id)[:1]] == [row.owed]
+    assert len(app.dues.payments()) == before + 1
+    assert row.id not in {each.id for each in view.list.model.rows}
+    assert (view.sheet.isVisible(), view.list.table.hasFocus()) == (True, True)
+
+
+def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_ended(
+    hands: Hands, view: DebtsView
+) -> None:
+    row = next(each for each in view.list.model.rows if len(each.dues) == 1)
+
+    def choose(text: str) -> None:
+        view.list.table.select_id(row.id)
+        menu = view.row_menu(view.list.table.current_row())
+        next(each for each in menu.actions() if each.text() == text).trigger()
+        hands.wait(200)
+
+    choose("Échéancier…")
+    hands.type("4")
+    hands.press("Ctrl+Return")
+    now = next(each for each in view.list.model.rows if each.id == row.id)
+    assert (now.owed, now.late, len(now.dues[0].instalments), now.course) == (row.owed, 0, 4, Course.TO_COME)
+    choose("Mettre fin à l’échéancier")
+    assert next(each.late for each in view.list.model.rows if each.id == row.id) == row.owed
+
+
+def test_when_nobody_owes_it_says_so(opened: MainWindow, hands: Hands, view: DebtsView) -> None:
+    app = an_app(opened)
+    for due in app.dues.debts():
+        if due.paid:
+            paid = {"amount": due.balance, "paid_on": app.today, "method": PaymentMethod.CASH}
+            app.dues.record_payment(RecordPayment(party_id=due.party_id, allocation={due.id: due.balance}, **paid))
+        else:
+            app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Remise"))
+    hands.wait(200)
+    assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est réglé")
