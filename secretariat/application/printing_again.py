@@ -16,7 +16,7 @@ from secretariat.documents.letter import write_letters
 from secretariat.documents.letter_parts import Letter, Words
 from secretariat.documents.merging import bound, is_pdf, written_with
 from secretariat.documents.target import Target
-from secretariat.mailing.rows import MessageRow, mention_of
+from secretariat.mailing.rows import MessageRow, OutgoingMessage, mention_of
 from secretariat.mailing.rules import MessageState
 
 if TYPE_CHECKING:
@@ -35,11 +35,13 @@ def print_again(app: Application, mailing_id: int, target: Target, progress: Pro
         sheet = stationery(unit.session, app.today, app.store.person)
     said = _("This letter came back from another address. Here it is again, as it was written.")
 
+    contents = {row.id: app.outbox.content(row.id) for row in letters}
+
     def cover(row: MessageRow) -> Letter:
         return Letter(
             subject=row.subject,
             subtitle=mention_of(row.channel),
-            parts=(Words(paragraphs=(said,)),),
+            parts=(Words(paragraphs=_of_email(contents[row.id]) or (said,)),),
             place_and_date=_("{city}, {date}", city=sheet.association.city, date=date_text(sheet.on)),
             address_lines=tuple(row.address.splitlines()),
         )
@@ -48,10 +50,19 @@ def print_again(app: Application, mailing_id: int, target: Target, progress: Pro
         head = letterhead(sheet.association, sheet.logo)
         write_letters(file, head, letters, cover, title=said, progress=progress, pages_of=pages_of)
 
-    kept = [app.outbox.content(row.id).files for row in letters]
+    kept = [each.files for each in contents.values()]
     behind = [[(file.name, file.content) for file in files if is_pdf(file.content)] for files in kept]
     written_with(target, write, behind, on_recto=sheet.association.letters_on_recto)
     return len(letters)
+
+
+def _of_email(message: OutgoingMessage) -> tuple[str, ...]:
+    """What stands before an e-mail that goes by post: its words, unless its reader's own paper says them."""
+    if not message.text:
+        return ()
+    said = _("This message could not reach you by e-mail. Please tell us an address that works.")
+    lines = message.text.partition("\n-- \n")[0].replace(" \n", " ").splitlines()
+    return (said,) if message.digest else (said, *filter(str.strip, lines))
 
 
 def print_letters(app: Application, mailing_id: int, target: Path, progress: Progress | None = None) -> int:

@@ -150,6 +150,9 @@ class AssociationService(Actions):
                 now = reads.subject(unit.session, row.name), reads.wording(unit.session, row.name)
                 if now not in (command.over, (command.subject, command.body)):
                     raise WordingChanged(N_("This model was changed since you began"))
+            if title := command.name.partition(":")[2]:  # a model of the association's own
+                said = N_("Model “{title}” kept") if body else N_("Model “{title}” deleted")
+                unit.label(said, title=title)
             if not body and not subject:
                 if row is not None:
                     unit.delete(row)

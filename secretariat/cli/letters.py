@@ -59,6 +59,7 @@ def write_receipts(context: CommandContext, arguments: Any) -> None:
 
 def _write(context: CommandContext, letters: Correspondence, arguments: Any) -> None:
     """Print or send the letters of those who get one, and tell who is left out and why."""
+    letters = letters.avoiding(context.app.outbox.refused_addresses())
     asked = [each for each in letters.addressees if not arguments.member or each.number in arguments.member]
     if unknown := set(arguments.member) - {each.number for each in asked}:
         raise NotFound(N_("There is nothing to write to the member “{number}” about."), number=min(unknown))

@@ -58,7 +58,7 @@ def show(context: CommandContext, arguments: Any) -> None:
 def send(context: CommandContext, arguments: Any) -> None:
     """``mail letter send``: each by his own way, from the first address of this seat; without any, as drafts."""
     app = context.app
-    letters = app.newsletter.letters(_week(context, arguments))
+    letters = app.newsletter.letters(_week(context, arguments)).avoiding(app.outbox.refused_addresses())
     chosen = [each for each in letters.addressees if each.aside is None]
     on_paper = sum(each.channel is not Channel.EMAIL for each in chosen)
     if not arguments.dry_run:

@@ -6,6 +6,7 @@ from abc import ABC, abstractmethod
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from functools import cached_property
 from itertools import chain
 from typing import Any, ClassVar, Self
@@ -13,7 +14,7 @@ from typing import Any, ClassVar, Self
 from secretariat.association.printing import letterhead
 from secretariat.association.rows import SignatoryRow, Stationery
 from secretariat.base.formats import date_text
-from secretariat.base.i18n import _
+from secretariat.base.i18n import N_, _
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.documents.letter import each_letter, write_letters
@@ -26,7 +27,7 @@ from secretariat.mailing.phrases.passages import personal_conditions, said, trut
 from secretariat.mailing.phrases.wordings import BOX, BOX_END, Place, WordingKind, known, one_line, wording
 from secretariat.mailing.rows import Addressee, Enclosure, File
 from secretariat.members.rows import Reader
-from secretariat.members.rules import gender_of
+from secretariat.members.rules import Channel, gender_of
 
 LETTER = "letter"
 """The key of the letter itself, as a file of an e-mail."""
@@ -90,6 +91,20 @@ class Correspondence(ABC):
 
     def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
         return self
+
+    def avoiding(self, refused: Mapping[str, date]) -> Self:
+        """Who would be written to at an address that was ``refused`` on a day gets a letter, or is set aside."""
+
+        def judged(each: Addressee) -> Addressee:
+            day = refused.get(each.email.casefold())
+            if day is None or each.channel is not Channel.EMAIL:
+                return each
+            if each.address_lines:
+                return replace(each, channel=Channel.PAPER, is_refused=True)
+            reason = N_("its e-mail address was refused on {date}"), {"date": date_text(day)}
+            return replace(each, aside=each.aside or reason)
+
+        return replace(self, addressees=tuple(map(judged, self.addressees))) if refused else self
 
     def standing(self, chosen: Collection[Addressee]) -> tuple[str, str]:
         """What the head of the desk says of a sending to these, and its tone: in time, too late, the sum asked."""

@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import date
 from hashlib import sha256
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, Select, bindparam, distinct, exists, func, select
 from sqlalchemy.orm import Session
@@ -166,7 +167,21 @@ def _row(message: Message, title: str, kind: str, address: str) -> MessageRow:
     )
 
 
-def present_addresses(session: Session, wanted: Iterable[tuple[Message, str]], on: date) -> dict[int, str]:
+def refused_addresses(session: Session, zone: ZoneInfo) -> dict[str, date]:
+    """The addresses that do not exist, with the day that was said; one that took an e-mail since is not among them."""
+    later = alias(Message, "later")
+    took = (later.address == Message.address, later.state == MessageState.ACCEPTED, later.state_at > Message.state_at)
+    query = select(Message.address, Message.reply, Message.state_at).where(Message.state == MessageState.REFUSED)
+    return {
+        address.casefold(): at.astimezone(zone).date()
+        for address, reply, at in session.execute(query.where(~exists().where(*took)).order_by(Message.state_at))
+        if trouble_of(reply) is Trouble.UNKNOWN
+    }
+
+
+def present_addresses(
+    session: Session, wanted: Iterable[tuple[Message, str]], on: date, *, by_post: bool = False
+) -> dict[int, str]:
     """Where the readers of messages are written to today, by message id; with each message the kind of its mailing."""
     found: dict[int, str] = {}
     by_roles: dict[tuple[tuple[Role, ...], int | None], list[Message]] = defaultdict(list)
@@ -177,7 +192,9 @@ def present_addresses(session: Session, wanted: Iterable[tuple[Message, str]], o
         known = readers(session, on, roles, party_ids, contact_ids=[contact_id] if contact_id else ())
         for message in written:
             reader = known.get(message.party_id or 0)
-            if message.party_id is None:  # a guest
+            if by_post:
+                found[message.id] = "\n".join(reader.address_lines) if reader is not None else ""
+            elif message.party_id is None:  # a guest
                 found[message.id] = message.address
             elif reader is None:  # somebody who left since
                 found[message.id] = session.get_one(Party, message.party_id).email

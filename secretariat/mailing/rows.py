@@ -34,6 +34,7 @@ class Addressee:
     aside: Reason | None = None
     may_be_included: bool = True
     contact_id: int | None = None
+    is_refused: bool = False  # his e-mail address: that is why he gets a letter
 
     @property
     def mention(self) -> str:

@@ -178,7 +178,7 @@ def test_the_letter_says_all_that_is_mandatory(app: Application, tmp_path: Path)
         "Un quart des membres inscrits, présents ou représentés (art. 12 des statuts), soit 2 sur 5",
         "Deux pouvoirs au plus par membre",
         "le 15 juin 2027 à 12 h",
-        "Madame, cher adhérent,",
+        "Madame, chère adhérente,",
         "Vous êtes convoquée à",
         "Vous êtes convoqué à",
         "Vous êtes convoqué(e) à",

@@ -101,5 +101,5 @@ def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application
     draft = app.meetings.convocation_draft(meeting)
     letters = Letters(draft, LetterOptions())
     said = {row.name: flat(letters.letter(row).salutation) for row in draft.recipients}
-    assert said["Abeille Data"] == "Madame, cher adhérent,"
+    assert said["Abeille Data"] == "Madame, chère adhérente,"
     assert next(text for name, text in said.items() if "Cœur" in name) == "Madame, chère adhérente,"

@@ -39,7 +39,7 @@ def test_a_call_says_how_much_for_what_by_when_and_how_to_pay(app: Application, 
     for text in read(app.dues_letters.calls(2027), members["Écume"]):
         assert "Appel de cotisation 2027" in text
         assert (
-            "Madame, cher adhérent, Nous vous adressons l’appel de la cotisation 2027 d’Écume à l’association "
+            "Madame, chère adhérente, Nous vous adressons l’appel de la cotisation 2027 d’Écume à l’association "
             "Arvenne Numérique, pour la période du 1er janvier 2027 au 31 décembre 2027. Son montant est de 600,00 €, "
             "pour un effectif déclaré de 12 salariés. Merci de le régler au plus tard le 28 février 2027."
         ) in text

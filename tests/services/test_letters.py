@@ -24,7 +24,7 @@ from secretariat.members.rules import Channel, PartyKind, Role
 from tests.helpers.reading import pages_of, said
 from tests.helpers.remembered import remembered
 
-CALLS = ("Madame, cher adhérent,", "Monsieur, cher adhérent,", "Madame, chère adhérente,", "Madame, Monsieur, cher")
+CALLS = ("Madame, chère adhérente,", "Monsieur, cher adhérent,", "Madame, chère adhérente,", "Madame, Monsieur, cher")
 WOMAN, MAN, NOBODY, PERSON = "Abeille Data", "Écume & Fils", "Orme Conseil", "Inès Hamon"
 
 
@@ -228,7 +228,7 @@ def test_those_who_share_an_address_get_one_message(app: Application, members: d
     assert {each.subject for each in others} == {first.subject}
     assert app.outbox.content(others[0].id).text.startswith("Madame, Monsieur, cher adhérent,")
     (alone,) = app.member_letters.to([members[WOMAN]]).addressees
-    assert "Madame, cher adhérent" in said(app.member_letters.to([members[WOMAN]]), alone)[1]
+    assert "Madame, chère adhérente" in said(app.member_letters.to([members[WOMAN]]), alone)[1]
 
 
 def test_a_registered_letter_says_so_on_the_paper_and_in_the_copy_that_is_kept(

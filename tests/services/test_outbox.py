@@ -21,7 +21,7 @@ from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.records import Message, MessageFile
 from secretariat.mailing.rows import File, OutgoingMessage
 from secretariat.mailing.rules import MessageState, ReturnReason, Trouble
-from secretariat.members.commands import EditMember
+from secretariat.members.commands import AddMember, EditMember
 from secretariat.members.records import Category, Membership, Party
 from secretariat.members.rules import Channel
 from secretariat.store.attachments import LARGEST
@@ -343,3 +343,47 @@ def test_what_a_server_reports_is_nobodys_to_undo(app: Application) -> None:
     with pytest.raises(Refusal):
         app.undo()
     assert states(app.outbox.messages(mailing)) == {"Abeille": "refused"}
+
+
+def _refused(app: Application, reply: str) -> int:
+    """A member whose e-mail was refused; the id of the message."""
+    with app.store.write("Category") as unit:
+        category_id = unit.add(Category(name="Entreprises")).id
+    party_id = app.members.add_member(AddMember(name="Abeille", email="a@asso.example", category_id=category_id))
+    mailing = take(app, to(party_id, "Abeille", "a@asso.example"))
+    due = app.outbox.next_message(USER)
+    assert due is not None
+    app.outbox.end(due.number, MessageState.REFUSED, reply)
+    return app.outbox.messages(mailing)[0].id
+
+
+def _give_address(app: Application) -> int:
+    (row,) = app.directory.rows()
+    place = {"street": "1 rue du Port", "postcode": "79000", "city": "Niort"}
+    app.members.edit_member(EditMember(party_id=row.id, version=row.version, **place))
+    return row.id
+
+
+def test_a_refused_e_mail_goes_by_post_once_there_is_an_address(app: Application) -> None:
+    message_id, pages = _refused(app, "550 5.1.1 unknown"), BytesIO()
+    with pytest.raises(Refusal, match="adresse postale"):
+        app.outbox.send_again([message_id], by_post=True)
+    party_id = _give_address(app)
+    app.outbox.send_again([message_id], by_post=True)
+    (mailing,) = app.outbox.mailings()
+    assert (mailing.emails, mailing.letters) == ({}, {MessageState.PRINTED: 1})
+    app.print_again(mailing.id, pages)
+    printed = PdfReader(pages).pages[0].extract_text()
+    assert all(each in printed for each in ("79000 NIORT", "Bonjour Abeille"))
+    app.outbox.record_left(mailing.id)
+    assert [row.state for row in app.outbox.to_party(party_id)] == [MessageState.POSTED, MessageState.REFUSED]
+
+
+@pytest.mark.parametrize(("reply", "is_dead"), [("550 5.1.1 unknown", True), ("552 5.2.2 mailbox full", False)])
+def test_an_address_that_does_not_exist_is_not_used_again_unasked(app: Application, reply: str, is_dead: bool) -> None:
+    _refused(app, reply)
+    refused = app.outbox.refused_addresses()
+    (reader,) = app.member_letters.to([app.directory.rows()[0].id]).avoiding(refused).addressees
+    assert (reader.aside is not None, reader.may_be_included) == (is_dead, True)
+    (reader,) = app.member_letters.to([_give_address(app)]).avoiding(refused).addressees
+    assert (reader.aside, reader.channel) == (None, Channel.PAPER if is_dead else Channel.EMAIL)

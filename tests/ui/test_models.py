@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
 from secretariat.application.specimens import specimen
 from secretariat.application.wordings import WORDINGS
@@ -143,3 +144,19 @@ def test_a_model_without_a_text_is_not_kept(opened: MainWindow, hands: Hands) ->
     editor = editor_of(opened, hands, "letter:Mien")
     hands.press("Ctrl+A", "Backspace", "Ctrl+Return")
     assert (editor.fault.isVisible(), texts.wording("letter:Mien")) == (True, "Bonjour")
+
+
+def test_tab_leads_from_the_subject_into_the_text_and_what_is_given_up_can_be_taken_up_again(
+    opened: MainWindow, hands: Hands
+) -> None:
+    hands.click(models(opened, hands, "letter").new)
+    editor = desk_of(opened).rewriting.editor
+    hands.type("Voeux")
+    hands.press("Tab")
+    hands.type("Bonne annee")
+    assert "Bonne annee" in editor.texts()[1]
+    hands.click(editor.cancel)
+    assert isinstance(opened.current_page(), MailPage)
+    hands.wait(600)
+    hands.click(next(each for each in opened.overlay.notice.findChildren(QPushButton) if each.text() == "Reprendre"))
+    assert "Bonne annee" in desk_of(opened).rewriting.editor.texts()[1]

@@ -99,12 +99,10 @@ def reader_values(reader: Named, facts: Collection[str] = FACTS, *, is_member: b
     """What is said of a reader; of what is known of him those ``facts`` that are asked for."""
     call = call_of(reader.civility)
     ending = {Gender.WOMAN: "e", Gender.MAN: "", Gender.NONE: "(e)"}[gender_of(reader.civility)]
-    # An organisation is « cher adhérent » whoever opens its letters.
-    is_woman = ending == "e" and not reader.is_organisation
     salutation = _("{civility}, dear member,", civility=call)
     if not is_member:
         salutation = f"{call},"
-    elif is_woman:
+    elif ending == "e":  # for her organisation too: « Madame, cher adhérent » reads as a fault
         salutation = pgettext("woman", "{civility}, dear member,", civility=call)
     place, known = reader.address, dict(zip(SAID_FACTS, reader.facts, strict=False))
     town = f"{place.postcode} {place.city}".strip()

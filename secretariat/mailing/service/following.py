@@ -71,6 +71,11 @@ class FollowingActions(OutboxPart):
         with self._store.read() as unit:
             return reads.already(unit.session, kind, about_table, about_id, self._today(unit))
 
+    def refused_addresses(self) -> Mapping[str, date]:
+        """The e-mail addresses that do not exist, as their server said last, with that day; in lower case."""
+        with self._store.read() as unit:
+            return reads.refused_addresses(unit.session, ZoneInfo(time_zone(unit.session)))
+
     def content(self, message_id: int) -> OutgoingMessage:
         """The exact message that somebody got, with its files."""
         with self._store.read() as unit:
@@ -184,8 +189,8 @@ class FollowingActions(OutboxPart):
         rows = self.to_party(first.party_id) if first.party_id else self.messages(first.mailing_id)
         return next((row for row in rows if row.id == first.id), None)
 
-    def send_again(self, message_ids: Collection[int], *, held_s: int = HELD_S) -> int:
-        """Write the same text and files to the address of today; to how many members.
+    def send_again(self, message_ids: Collection[int], *, held_s: int = HELD_S, by_post: bool = False) -> int:
+        """Write the same text and files to the address of today, the postal one if asked; to how many members.
 
         E-mails wait ``held_s`` seconds, so that this can still be undone. Whoever got it already, or was written to
         again since, is left alone. Raises ``NothingToSay``.
@@ -201,22 +206,26 @@ class FollowingActions(OutboxPart):
                 raise NothingToSay(N_("Nobody is left to write to again."))
             mailings = [unit.get(Mailing, message.mailing_id) for message in left]
             wanted = zip(left, (mailing.kind for mailing in mailings), strict=True)
-            addresses = reads.present_addresses(session, wanted, self._today(unit))
+            addresses = reads.present_addresses(session, wanted, self._today(unit), by_post=by_post)
             written: dict[tuple[str, str], str] = {}  # two members who share an address and a text share a message
             for message, mailing in zip(left, mailings, strict=True):
-                address = addresses[message.id] or message.address
-                next_at = unit.now + timedelta(seconds=held_s) if message.channel is Channel.EMAIL else None
-                _write_again(unit, message, mailing, address, written, next_at=next_at)
+                if by_post and not addresses[message.id]:
+                    raise NothingToSay(N_("{name} has no postal address: complete the record."), name=message.name)
+                copy = made_from(
+                    OutgoingMessage, message, address=addresses[message.id] or message.address, replaces_id=message.id,
+                    channel=Channel.PAPER if by_post else message.channel, party_id=message.party_id or 0,
+                )  # fmt: skip
+                next_at = unit.now + timedelta(seconds=held_s) if copy.channel is Channel.EMAIL else None
+                _write_again(unit, message, mailing, copy, written, next_at=next_at)
             unit.label(N_("“{title}” sent again to {name}"), title=mailings[0].title, name=names_of(left))
             return len(left)
 
 
 def _write_again(
-    unit: WriteUnit, message: Message, mailing: Mailing, address: str, written: dict[tuple[str, str], str], *,
-    next_at: datetime | None,
+    unit: WriteUnit, message: Message, mailing: Mailing, copy: OutgoingMessage, written: dict[tuple[str, str], str],
+    *, next_at: datetime | None,
 ) -> None:  # fmt: skip
-    copy = made_from(OutgoingMessage, message, address=address, replaces_id=message.id)
-    row = row_of(copy, mailing.sender)
+    row, address = row_of(copy, mailing.sender), copy.address
     again = unit.add(Message(**row, mailing_id=mailing.id, state_at=unit.now, next_at=next_at))
     if message.number and (known := written.get((message.number, address))):
         again.number = known

@@ -79,6 +79,11 @@ class MailingActions(QObject):
         if letters:
             job.finished.connect(partial(self._print_again, letters[0]))
 
+    def send_by_post(self, message: MessageRow) -> None:
+        """What an e-mail could not bring is shown, to be printed."""
+        job = self._ask(lambda app: app.outbox.send_again([message.id], by_post=True))
+        job.finished.connect(partial(self._print_again, message))
+
     def _say_held(self, made: tuple[int, int | None]) -> None:
         emails, entry_id = made
         if emails:

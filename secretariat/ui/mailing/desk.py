@@ -100,6 +100,8 @@ class WritingPage(LettersPage):
         self.list.table.setFocus()
 
     def search_field(self) -> SearchField:
+        if self.rewriting.is_open:
+            return self.rewriting.editor.looked_for
         self.list.look_for()
         return self.list.search
 
@@ -272,6 +274,12 @@ class WritingPage(LettersPage):
         self.options.say_checked(self.checked, len(chosen), self._tried_at)
         super().chosen_changed()
 
+    def _say_leaving(self) -> None:
+        super()._say_leaving()
+        printed = [each for each in self.readers.chosen() if self.readers.on_paper(each)]
+        refused = [each.addressee.name for each in printed if each.addressee.is_refused]
+        self.options.say_letters(refused, len(printed), self.counting.pages)
+
     def reader(self) -> Reader | None:
         """The row of the list, or the only one there is."""
         found: Reader | None = self.list.table.current_row()
@@ -281,9 +289,10 @@ class WritingPage(LettersPage):
         return len(self.readers.all) == 1 and is_for_one(self.place)
 
     def wanted(self, text: Correspondence, reader: Reader) -> Wanted:
-        """While the text is changed, its whole page alone, whichever way it leaves."""
+        """While the text is changed, its whole page alone; the e-mail where nobody gets a page."""
         found = super().wanted(text, reader)
-        return replace(found, by_email=False, keys=(), is_whole=True) if self.rewriting.is_open else found
+        is_page = self.rewriting.is_open and not self.rewriting.is_of_emails
+        return replace(found, by_email=False, keys=(), is_whole=True) if is_page else found
 
     def look_at(self, party_id: int) -> None:
         self.list.read(party_id)

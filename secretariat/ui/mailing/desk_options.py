@@ -69,14 +69,15 @@ class DeskOptions(QFrame):
         self.files = SectionTitle(_("Attachments"), link=_("Attach"), on_link=self.join_asked.emit, icon="plus")
         self._boxes: dict[str, QCheckBox] = {}
         self._enclosures = column(spacing=6)
-        self.alone, self.full, self.tried = Assurance(), Assurance(), Assurance()
+        self.alone, self.full, self.tried, self.refused, self.longer = (Assurance() for _each in range(5))
         proof = SectionTitle(_("Before it leaves"), link=_("Proof"), on_link=self.proof_asked.emit, icon="printer")
         if proof.link is not None:
             proof.link.setToolTip(_("All letters on paper, to read over; nothing is recorded as sent"))
         body = Panel("surface", margins=(16, 12, 16, 12), spacing=10)
         body.add(self.text, FieldRow(_("Model"), self.kinds), FieldRow(_("Sender"), self.senders), self._signers,
                  self._ways, line(), self.files, self._enclosures)
-        body.add(line(), proof, self.alone, self.full, self.tried, None)
+        body.add(line(), proof, self.refused, self.longer, self.alone, self.full, self.tried, None)
+        self.say_letters((), 0, 0)
         self.setLayout(row(line(vertical=True), (ScrollColumn(body), 1), spacing=0))
 
     def show_kinds(self, kinds: Sequence[tuple[str, str]], kind: str) -> None:
@@ -145,6 +146,14 @@ class DeskOptions(QFrame):
             self.tried.say("ok", _("Trial sent at {time}", time=tried_at), _("Look at it in your own mailbox."))
         else:
             self.tried.say("wait", _("No trial sent yet"), _("Read it again in your own mailbox."))
+
+    def say_letters(self, refused: Sequence[str], letters: int, pages: int) -> None:
+        """Who gets a letter for an address that was ``refused``, and that the letters are not all of one length."""
+        said = ngettext("{count} refused address: on paper", "{count} refused addresses: on paper", len(refused))
+        self.refused.say("warn", said, ", ".join(refused[:3]) + ("…" if len(refused) > 3 else ""))
+        set_shown(self.refused, bool(refused))
+        self.longer.say("warn", _("Some letters have more pages"), _("See the proof before folding them."))
+        set_shown(self.longer, bool(letters and pages % letters))
 
     def set_read_only(self, is_read_only: bool) -> None:
         """Show everything, change nothing."""

@@ -107,6 +107,7 @@ class Opened:
     @classmethod
     def of(cls, app: Application, text: Correspondence) -> Opened:
         """Read beside a text what stands around it."""
+        text = text.avoiding(app.outbox.refused_addresses())
         readers, held_back = readers_of(text.addressees), app.outbox.held_back()
         changed = app.association.wording_changed(text.kind)
         return cls(text, readers, app.association.sheet(), app.dues.payers(), untyped(app), held_back, changed)

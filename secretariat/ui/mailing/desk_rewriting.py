@@ -42,6 +42,7 @@ class Rewriting(QObject):
         self._in_force = "", ""  # the subject and the body of the association, as they were read before typing
         self._newer = "", ""  # as they were read last
         self._changed: tuple[str, datetime] | None = None  # by whom, and when
+        self.is_of_emails = False  # nobody gets this text as a page
         self._own: dict[str, tuple[str, str]] = {}  # subject and body that were kept for this sending, by kind
 
     @cached_property
@@ -131,9 +132,13 @@ class Rewriting(QObject):
             self.open()
             return
         draft = self._context.drafts.get(self._draft_name()) or {}
+        is_printed = desk.options.ticks().get(text.own) or desk.counts()[1] or not desk.readers.chosen()
+        self.is_of_emails = not (is_printed or text.remark)
+        way = {"by_email": self.is_of_emails}
         self.editor.open_text(
             text.wording, str(draft.get("subject", text.subject)), str(draft.get("text", text.body)),
-            text.values(reader.addressee) if reader is not None else {}, people,
+            {**text.values(reader.addressee), **way} if reader is not None else {},
+            [{**each, **way} for each in people],
         )  # fmt: skip
         self.editor.offer_next(is_model=text.kind == LETTER.name, is_asked=not desk.is_of_model)
         self.editor.set_read_only(self._context.opened.store.is_read_only)
@@ -187,6 +192,8 @@ class Rewriting(QObject):
         if not text.body.strip():
             self.editor.show_fault(_("Write the text first."))
             return
+        if self._before is not None and (text.subject, text.body) != (self._before.subject, self._before.body):
+            self._desk.say_tried("")  # that was another text
         is_kept = self.editor.for_next.isChecked()
         is_model = text.kind == OWN or (text.kind == LETTER.name and not self._desk.is_of_model)
         if is_kept and is_model and squeeze(text.known_as) in ("", text.title):
@@ -224,8 +231,21 @@ class Rewriting(QObject):
         self.close()
 
     def _give_up(self) -> None:
+        """« Annuler »: what was typed is let go, and comes back by the notice."""
+        desk, name, place = self._desk, self._draft_name(), self._desk.place
+        before, (subject, body) = self._before, self.editor.texts()
         self._bring_back()
         self.close()
+
+        def take_up() -> None:
+            self._context.drafts.keep(name, {"subject": subject, "text": body})
+            if place is not None:
+                self._context.go_to(place)
+                if not desk.is_of_model:
+                    self.open()
+
+        if before is not None and (subject, body) != (before.subject, before.body):
+            self._context.notify(_("What you typed is given up."), action=_("Take it up again"), on_action=take_up)
 
     def _bring_back(self) -> None:
         """The words from before; files that were joined meanwhile stay."""

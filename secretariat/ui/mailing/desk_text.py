@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QPainter, QPaintEvent, QPen
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 
 from secretariat.base.i18n import _, ngettext
@@ -102,6 +102,14 @@ class TextEditor(QFrame):
         self._wait = pause(self, _PAUSE_MS, self.typed)
         self.sheet.changed.connect(self._wait.start)
         self.subject.typed.connect(self._wait.start)
+        self.subject.installEventFilter(self)
+
+    def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        """Tab leads from the subject into the text, whose paragraphs are made after the buttons."""
+        if isinstance(event, QKeyEvent) and event.type() == QEvent.Type.KeyPress and event.key() == Qt.Key.Key_Tab:
+            self.sheet.focus_text()
+            return True
+        return False
 
     def open_text(
         self, kind: WordingKind, subject: str, body: str, values: Mapping[str, Any], people: Sequence[Mapping[str, Any]]

@@ -25,7 +25,7 @@ from secretariat.ui.widgets.panels import framed
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 
-_SIZE = QSize(760, 640)
+_SIZE = QSize(1028, 680)  # a message that is opened from it has its whole width
 
 
 class MessagesDialog(SheetDialog):

@@ -40,7 +40,7 @@ from secretariat.ui.widgets.subtabs import SubTabs
 if TYPE_CHECKING:
     from secretariat.ui.newsletter.page import NewsletterPage
 
-_PAUSE_MS = 150
+_PAUSE_MS, _LEAST = 150, 64
 _FILTERS = {
     "all": lambda _row: True,
     "redo": lambda row: row.count(TO_REDO) > 0,
@@ -93,6 +93,7 @@ class MailPage(Page):
         self.empty = EmptyState("send", "")
         self._lists = stacked(framed(self.table))
         add_page(self._lists, centred(self.empty, "window"))
+        self._lists.setMinimumHeight(_LEAST)  # on a low window the card keeps its height
         shown = Panel("window", margins=(16, 12, 16, 16), spacing=12)
         shown.add(self.card, (self._lists, 1))
         self._left = Panel("window", margins=(0,), spacing=0)
@@ -213,6 +214,10 @@ class MailPage(Page):
         wanted, self._wanted = self._wanted, None
         if wanted is not None:
             self._open(wanted)
+        elif self.split.is_panel_shown and not rows:
+            self.split.hide_panel()
+        elif self.split.is_panel_shown and self.panel.search != self.search.text().strip():
+            self._open_row(self.table.current_row())
         elif self._is_first and not self.split.is_narrow:
             self.table.step(1)
         self._is_first = False

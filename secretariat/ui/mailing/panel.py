@@ -61,7 +61,7 @@ class MailingPanel(SidePanel):
         self._row: MailingRow | None = None
         self._messages: tuple[MessageRow, ...] = ()
         self._listed: tuple[MessageRow, ...] = ()
-        self._search = ""
+        self.search = ""
         self.family, self.state = Pill(), Pill()
         self.more = icon_button("more", _("More actions"), on=self._open_more)
         self.set_head(4, self.family, self.state, None, self.more)
@@ -121,7 +121,7 @@ class MailingPanel(SidePanel):
 
     def show_mailing(self, mailing_id: int, search: str = "") -> None:
         """Read a mailing and its messages; those who answer to a ``search`` come first."""
-        self._search = search
+        self.search = search
 
         def read(app: Application) -> Shown:
             return app.outbox.mailing(mailing_id), app.outbox.messages(mailing_id)
@@ -171,7 +171,7 @@ class MailingPanel(SidePanel):
         has_letters = any(each.state is MessageState.POSTED for each in self._messages)
         self.redo.show_messages(to_redo, has_letters=has_letters)
         self._redo.setVisible(bool(to_redo) or has_letters)
-        found = [each for each in self._messages if self._search and is_found(self._search, found_by(each))]
+        found = [each for each in self._messages if self.search and is_found(self.search, found_by(each))]
         others = [each for each in self._messages if each not in to_redo]
         others.sort(key=lambda each: each.state is not MessageState.LATER)  # who holds it up comes first
         self._listed = tuple((found or others or self._messages)[:_SHOWN])

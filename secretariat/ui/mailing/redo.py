@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
@@ -14,6 +14,7 @@ from secretariat.base.identifiers import check_email
 from secretariat.directory.places import OneMember
 from secretariat.mailing.rows import MessageRow
 from secretariat.mailing.rules import MessageState
+from secretariat.mailing.rules.replies import TOO_HEAVY
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import Channel
 from secretariat.ui.act import act, send
@@ -59,7 +60,12 @@ class RedoLine(QWidget):
         verbs = {MessageState.UNCERTAIN: _("Decide"), MessageState.LATER: _("Stop trying")}
         self.mend.setText(verbs.get(message.state, _("Correct")))
         sign = Picture(words.icon(message), "warn" if is_put_off else "bad")
-        told = column(name, why, spacing=0)
+        self.by_post = button(_("Send it by post"), "link", icon="printer", compact=True,
+                              on=lambda: actions.send_by_post(message))  # fmt: skip
+        self.by_post.setAccessibleDescription(message.name)
+        is_refused = message.state is MessageState.REFUSED and message.party_id > 0 and message.reply != TOO_HEAVY
+        set_shown(self.by_post, is_refused and not words.mended(message))
+        told = column(name, why, row(self.by_post, None), spacing=0)
         line = row((sign, Qt.AlignmentFlag.AlignTop), (told, 1), self.mend, self.ready, spacing=10)
         self._whole = column(line, spacing=6)
         self.setLayout(self._whole)
@@ -170,7 +176,10 @@ class RedoSection(Section):
         self._messages = tuple(messages)
         self.decide.setText(_("Decide of the {count} uncertain ones", count=len(self._uncertain())))
         self.decide.setVisible(len(self._uncertain()) > 1)
+        had_keys = (focus := QApplication.focusWidget()) is not None and self.isAncestorOf(focus)
         clear(self._lines)
+        if had_keys and ready:  # the address was corrected: this comes next
+            self.again.setFocus()
         for each in messages[:_SHOWN]:
             self._lines.addWidget(RedoLine(self._context, self._actions, each))
         if len(messages) > _SHOWN:

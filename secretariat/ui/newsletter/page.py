@@ -57,7 +57,8 @@ class Shown:
     def of(cls, app: Application) -> Shown:
         """The letter that is worked on, with what stands around it."""
         domains = tuple(each.name for each in app.members.domains())
-        return cls(app.newsletter.letters(), app.association.sheet(), domains, untyped(app))
+        letters = app.newsletter.letters().avoiding(app.outbox.refused_addresses())
+        return cls(letters, app.association.sheet(), domains, untyped(app))
 
 
 class NewsletterPage(LettersPage):
