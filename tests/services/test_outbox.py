@@ -14,13 +14,14 @@ from pypdf import PdfReader
 from sqlalchemy import update
 
 from secretariat.application import Application
+from secretariat.application.post import as_mail
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
 from secretariat.documents.page import Paper
 from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.records import Message, MessageFile
-from secretariat.mailing.rows import File, OutgoingMessage
-from secretariat.mailing.rules import MessageState, ReturnReason, Trouble
+from secretariat.mailing.rows import DueMessage, File, OutgoingMessage
+from secretariat.mailing.rules import COPY, MessageState, ReturnReason, Trouble
 from secretariat.members.commands import AddMember, EditMember
 from secretariat.members.records import Category, Membership, Party
 from secretariat.members.rules import Channel
@@ -272,6 +273,13 @@ def test_the_kept_e_mail_lacks_the_papers_of_who_was_withdrawn_from_it(app: Appl
         unit.get(Message, second.id).state = MessageState.WITHDRAWN
     assert _leaving(app, MessageState.ACCEPTED) == [("siege@asso.example", ["Abeille.pdf"])]
     assert [each.name for each in app.outbox.content(first.id).files] == ["Abeille.pdf"]
+
+
+def test_the_copy_of_a_letter_that_can_be_left_says_how(app: Application) -> None:
+    letter = to(company(app, "Abeille", "a@asso.example"), "Abeille", "a@asso.example")
+    link = '<a href="mailto:b@asso.example?subject=Ne%20plus%20recevoir%20la%20lettre">'
+    told = [as_mail(DueMessage(number="", kind=COPY, content=replace(letter, page=page))) for page in (link, "")]
+    assert [each.leaving for each in told] == ["Ne plus recevoir la lettre", ""]
 
 
 def test_a_mailing_is_found_by_the_subject_of_its_messages(app: Application) -> None:

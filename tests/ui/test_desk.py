@@ -26,7 +26,6 @@ from secretariat.ui.mailing.desk_readers import BOTH
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.printing import PrintPreview
-from tests.helpers.reading import pages_of
 from tests.ui.hands import Hands
 from tests.ui.some_text import read_text
 
@@ -276,7 +275,7 @@ def test_who_is_added_just_before_the_text_is_changed_gets_it_too(opened: MainWi
     hands.type("Bonjour. ")
     desk.ask()  # and an answer that comes while one types
     hands.wait(600)
-    assert "Bonjour" in pages_of(desk.message.pages._opened())
+    assert "Bonjour" in desk.message.mail.text.toPlainText()
     hands.press("Ctrl+Return")
     hands.wait(200)
     assert desk.text is not None

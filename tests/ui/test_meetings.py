@@ -363,6 +363,8 @@ def test_a_meeting_whose_e_mails_are_leaving_says_so_and_leads_to_them(
     mailing = app.write_out(text, chosen, enclosures=(), sender="bureau@asso.example")
     settle()
     assert (page.view.pill.text, page.view.main.text()) == ("Envoi en cours", "Suivre l’envoi")
+    (listed,) = [row for row in app.meetings.meetings() if row.is_sending]
+    assert listed.id == sample.meeting_id
     gone_to: list[object] = []
     page.context.go_to = gone_to.append
     page.view.main.click()

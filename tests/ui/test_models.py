@@ -45,7 +45,7 @@ def editor_of(window: MainWindow, hands: Hands, name: str) -> TextEditor:
     return desk_of(window).rewriting.editor
 
 
-@pytest.mark.parametrize("name", ["reminder", "letter", "proxy", "invoice"])
+@pytest.mark.parametrize("name", ["reminder", "membership_certificate", "proxy", "invoice"])
 def test_a_model_is_changed_beside_a_page_and_nothing_is_sent(opened: MainWindow, hands: Hands, name: str) -> None:
     app = an_app(opened)
     before = app.outbox.mailings()
@@ -81,6 +81,15 @@ def test_a_text_that_is_wrong_or_silent_on_what_it_must_say_is_not_recorded(
     hands.click(editor.keep)
     assert said in editor.fault.text.text()
     assert not an_app(opened).association.changed_wordings()
+
+
+def test_who_gets_no_page_is_shown_the_words_of_the_e_mail(opened: MainWindow, hands: Hands) -> None:
+    """She changed the passage for paper, and the e-mails stayed as they were."""
+    editor, desk = editor_of(opened, hands, "invitation"), desk_of(opened)
+    hands.wait(300)
+    assert desk.message.mail.isVisible()
+    typed, shown = " ".join(each.toPlainText() for each in editor.sheet.editors()), desk.message.mail.text.toPlainText()
+    assert ["répond" in each for each in (typed, shown)] == [True, True]
 
 
 def test_a_text_that_is_set_back_is_the_delivered_one_again(opened: MainWindow, hands: Hands) -> None:

@@ -289,7 +289,7 @@ class WritingPage(LettersPage):
         return len(self.readers.all) == 1 and is_for_one(self.place)
 
     def wanted(self, text: Correspondence, reader: Reader) -> Wanted:
-        """While the text is changed, its whole page alone; the e-mail where nobody gets a page."""
+        """While the text is changed, its whole page alone; the e-mail of who gets no page."""
         found = super().wanted(text, reader)
         is_page = self.rewriting.is_open and not self.rewriting.is_of_emails
         return replace(found, by_email=False, keys=(), is_whole=True) if is_page else found

@@ -42,7 +42,7 @@ class Rewriting(QObject):
         self._in_force = "", ""  # the subject and the body of the association, as they were read before typing
         self._newer = "", ""  # as they were read last
         self._changed: tuple[str, datetime] | None = None  # by whom, and when
-        self.is_of_emails = False  # nobody gets this text as a page
+        self.is_of_emails = False  # who is shown gets no page of it
         self._own: dict[str, tuple[str, str]] = {}  # subject and body that were kept for this sending, by kind
 
     @cached_property
@@ -120,10 +120,10 @@ class Rewriting(QObject):
     def _read_values(self) -> None:
         desk, text = self._desk, self._desk.text
         if text is not None and not self.is_open:
-            people = [each.addressee for each in desk.readers.chosen()]
+            people = [(each.addressee, desk.readers.by_email(each)) for each in desk.readers.chosen()]
             act(
-                self._context, lambda _progress: [text.values(each) for each in people], lane="files", owner=desk,
-                on_done=partial(self._open, text),
+                self._context, lambda _progress: [{**text.values(each), "by_email": way} for each, way in people],
+                lane="files", owner=desk, on_done=partial(self._open, text),
             )  # fmt: skip
 
     def _open(self, text: Correspondence, people: Sequence[Mapping[str, Any]]) -> None:
@@ -132,13 +132,11 @@ class Rewriting(QObject):
             self.open()
             return
         draft = self._context.drafts.get(self._draft_name()) or {}
-        is_printed = desk.options.ticks().get(text.own) or desk.counts()[1] or not desk.readers.chosen()
+        is_printed = desk.options.ticks().get(text.own) or reader is None or desk.readers.on_paper(reader)
         self.is_of_emails = not (is_printed or text.remark)
-        way = {"by_email": self.is_of_emails}
         self.editor.open_text(
             text.wording, str(draft.get("subject", text.subject)), str(draft.get("text", text.body)),
-            {**text.values(reader.addressee), **way} if reader is not None else {},
-            [{**each, **way} for each in people],
+            {**text.values(reader.addressee), "by_email": self.is_of_emails} if reader is not None else {}, people,
         )  # fmt: skip
         self.editor.offer_next(is_model=text.kind == LETTER.name, is_asked=not desk.is_of_model)
         self.editor.set_read_only(self._context.opened.store.is_read_only)
