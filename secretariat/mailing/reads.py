@@ -13,12 +13,13 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, Select, bindparam, distinct, exists, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.association.reads import time_zone
 from secretariat.base.fields import made_from
 from secretariat.base.text import fold
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.mailing.rows import File, MailingRow, MessageRow, OutgoingMessage
 from secretariat.mailing.rules import ABOUT_MONEY, NEVER_ARRIVED, TO_REDO, MessageState, Moot, Trouble
-from secretariat.mailing.rules.replies import trouble_of
+from secretariat.mailing.rules.replies import is_dead, trouble_of
 from secretariat.members.reads.reaching import LETTERS_TO
 from secretariat.members.reads.readers import DUES_TO, readers
 from secretariat.members.records import Contact, Membership, Party
@@ -28,6 +29,7 @@ from secretariat.store.statements import alias, built_once
 
 TEXT, PAGE = "text/plain", "text/html"
 _SHOWN = 50
+_ASKING = frozenset({"reminder", "formal_notice"})
 _PASSING = frozenset({Trouble.FULL, Trouble.OTHER})
 
 
@@ -167,15 +169,15 @@ def _row(message: Message, title: str, kind: str, address: str) -> MessageRow:
     )
 
 
-def refused_addresses(session: Session, zone: ZoneInfo) -> dict[str, date]:
+def refused_addresses(session: Session) -> dict[str, date]:
     """The addresses that do not exist, with the day that was said; one that took an e-mail since is not among them."""
-    later = alias(Message, "later")
+    later, zone = alias(Message, "later"), ZoneInfo(time_zone(session))
     took = (later.address == Message.address, later.state == MessageState.ACCEPTED, later.state_at > Message.state_at)
     query = select(Message.address, Message.reply, Message.state_at).where(Message.state == MessageState.REFUSED)
     return {
         address.casefold(): at.astimezone(zone).date()
         for address, reply, at in session.execute(query.where(~exists().where(*took)).order_by(Message.state_at))
-        if trouble_of(reply) is Trouble.UNKNOWN
+        if is_dead(reply)
     }
 
 
@@ -194,7 +196,8 @@ def present_addresses(
             reader = known.get(message.party_id or 0)
             if by_post:
                 found[message.id] = "\n".join(reader.address_lines) if reader is not None else ""
-            elif message.party_id is None:  # a guest
+            elif message.party_id is None or (reader is not None and reader.contact_id != contact_id):
+                # A guest, or a contact who is gone: it was meant for no colleague.
                 found[message.id] = message.address
             elif reader is None:  # somebody who left since
                 found[message.id] = session.get_one(Party, message.party_id).email
@@ -222,6 +225,16 @@ def sharing(session: Session, message: Message) -> Sequence[Message]:
     """The other members whom the same e-mail serves; who was withdrawn from it is none of them."""
     others = (Message.number == message.number, Message.id != message.id, Message.state != MessageState.WITHDRAWN)
     return session.scalars(select(Message).where(*others).order_by(Message.id)).all() if message.number else ()
+
+
+def is_followed(session: Session, message: Message, mailing: Mailing) -> bool:
+    """Whether its reader was written the same about the same since, or asked for the same money."""
+    if message.party_id is None or (mailing.about_id is None and mailing.kind not in _ASKING):
+        return False
+    about = (Mailing.kind == mailing.kind, Mailing.about_table == mailing.about_table, Mailing.id > mailing.id)
+    gone = Message.state.in_(NEVER_ARRIVED | {MessageState.WITHDRAWN})
+    same = (Mailing.about_id == mailing.about_id, Message.party_id == message.party_id, Message.paper == message.paper)
+    return session.scalar(select(Message.id).join(Mailing).where(*about, *same, ~gone).limit(1)) is not None
 
 
 def is_mixed(session: Session, message: Message) -> bool:

@@ -81,3 +81,10 @@ def test_reminders_of_earlier_dues_do_not_count() -> None:
 )
 def test_others_are_left_out_with_the_reason(others: dict[str, Any], reason: str) -> None:
     assert said(IN_TIME, **others) == reason
+
+
+def test_a_reminder_counts_by_the_day_it_left_for_the_hold_as_for_the_level() -> None:
+    """One that was made before the day of a due and posted after it made three for the one and two for the other."""
+    made = [DUE_ON + timedelta(days=each) for each in (-1, 40, 80)]
+    written = [Written(made_on=each, sent_on=each + timedelta(days=2)) for each in made]
+    assert said(DUE_ON + timedelta(days=200), written, is_notice=True) == ""

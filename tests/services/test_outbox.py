@@ -395,3 +395,9 @@ def test_an_address_that_does_not_exist_is_not_used_again_unasked(app: Applicati
     assert (reader.aside is not None, reader.may_be_included) == (is_dead, True)
     (reader,) = app.member_letters.to([_give_address(app)]).avoiding(refused).addressees
     assert (reader.aside, reader.channel) == (None, Channel.PAPER if is_dead else Channel.EMAIL)
+
+
+@pytest.mark.parametrize("reply", ["451 temporarily unavailable", "553 5.1.8 Sender address rejected", "550 no relay"])
+def test_an_address_is_not_dead_for_what_passes_or_blames_the_sender(app: Application, reply: str) -> None:
+    _refused(app, reply)
+    assert not app.outbox.refused_addresses()

@@ -6,12 +6,16 @@ from datetime import timedelta
 
 import pytest
 
+from secretariat.application import Application
+from secretariat.base.errors import Refusal
 from secretariat.base.fields import made_from
 from secretariat.base.formats import money
 from secretariat.directory.places import LateDues
 from secretariat.dues.commands import CallDues, CancelDue, FollowDue, RecordPayment
 from secretariat.dues.rows.debts import Course
 from secretariat.dues.rules import PaymentMethod
+from secretariat.mailing.rules import MessageState
+from secretariat.members.rules import Channel
 from secretariat.ui.dues.debts import DebtsView
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.mailing.desk import WritingPage
@@ -114,3 +118,58 @@ def test_when_nobody_owes_it_says_so(opened: MainWindow, hands: Hands, view: Deb
             app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Remise"))
     hands.wait(200)
     assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est réglé")
+
+
+def test_a_payment_can_begin_with_who_pays_and_the_panel_never_shows_who_has_paid(
+    opened: MainWindow, hands: Hands, view: DebtsView
+) -> None:
+    row = view.list.table.current_row()
+    hands.type(row.dues[0].reference, into=view.list.search)
+    hands.wait(200)
+    view.list.table.select_id(row.id)
+    hands.click(view.card.pay)
+    hands.type(row.name)
+    hands.press("Down", "Return")
+    hands.wait(200)
+    assert view.paying.panel.party_id == row.id
+    hands.press("Ctrl+Return")
+    hands.press("Esc")
+    hands.wait(200)
+    assert not view.list.model.shown_rows()
+    assert not view.sheet.pay.isVisible()
+
+
+def _remind(app: Application, party_id: int, *channels: Channel) -> int:
+    """Write the reminder of one member; its mailing."""
+    text = app.dues_letters.reminders([party_id])
+    return int(app.write_out(text, {party_id: channels}, enclosures=(), sender="a@asso.example", held_s=0))
+
+
+def _answer(app: Application, state: MessageState, reply: str) -> None:
+    due = app.outbox.next_message("a@asso.example")
+    assert due is not None
+    app.outbox.end(due.number, state, reply)
+
+
+def test_a_reminder_by_e_mail_and_on_paper_is_one_reminder(opened: MainWindow) -> None:
+    app = an_app(opened)
+    row = next(each for each in app.dues.debts_sheet().rows if each.email and each.late)
+    mailing = _remind(app, row.id, Channel.EMAIL, Channel.PAPER)
+    _answer(app, MessageState.ACCEPTED, "250 ok")
+    app.outbox.record_left(mailing)
+    assert [each.reminded for each in app.dues.debts_sheet().rows if each.id == row.id] == [(app.today,)]
+
+
+@pytest.mark.parametrize("since", ["paid", "reminded"])
+def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(opened: MainWindow, since: str) -> None:
+    app = an_app(opened)
+    row = next(each for each in app.dues.debts_sheet().rows if each.email and each.late)
+    (refused,) = app.outbox.messages(_remind(app, row.id, Channel.EMAIL))
+    _answer(app, MessageState.REFUSED, "550 5.1.1 unknown")
+    if since == "paid":
+        paid = RecordPayment(party_id=row.id, amount=row.owed, paid_on=app.today, method=PaymentMethod.CASH)
+        app.dues.record_payment(paid)
+    else:
+        _remind(app, row.id, Channel.PAPER)
+    with pytest.raises(Refusal, match="depuis"):
+        app.outbox.send_again([refused.id], by_post=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import time, timedelta
+from datetime import date, time, timedelta
 from pathlib import Path
 
 import pytest
@@ -17,6 +17,7 @@ from secretariat.documents.letter_parts import Letter, Words
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.mailing.rows import Addressee, Enclosure
 from secretariat.members.commands import AddContact, NewContact
+from secretariat.members.records import Contact
 from secretariat.members.rules import Channel
 from secretariat.ui.mailing import account_drafts, desk_sending
 from secretariat.ui.mailing.account import AccountSheet
@@ -458,6 +459,10 @@ def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_
     mailing = app.write_out(desk.text, {firm.id: (Channel.EMAIL,)}, enclosures=(), sender="a@example.org")
     copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
     assert [each.address for each in app.outbox.messages(copy)] == ["zw@example.org"]
+    with app.store.write("She leaves") as unit:
+        unit.get(Contact, reader.contact_id or 0).until = date(2000, 1, 1)
+    copy = app.outbox.send_copy(app.outbox.messages(mailing)[0].id, "a@example.org")
+    assert [each.address for each in app.outbox.messages(copy)] == ["zw@example.org"], "it is for no colleague"
 
 
 def test_who_signs_is_chosen_once_for_a_kind_of_letter(opened: MainWindow, hands: Hands) -> None:

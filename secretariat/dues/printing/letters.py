@@ -110,7 +110,7 @@ class ReminderLetters(DebtLetters):
 
     def _reminders(self, addressee: Addressee) -> tuple[date, ...]:
         debtor = self.debtors[addressee.party_id]
-        return reminders_of(debtor.written, debtor.dues[0].due_on)
+        return reminders_of(debtor.written, debtor.since)
 
     def _level(self, addressee: Addressee) -> Level:
         return next_level(len(self._reminders(addressee)))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from dataclasses import replace
 from datetime import date
 
@@ -19,12 +20,13 @@ from secretariat.dues.rows import Debtor, PaymentRow
 from secretariat.dues.rows.debts import DebtRow, DebtsSheet
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import Held, Hold, Level, next_level, reminders_of
-from secretariat.mailing.rows import addressee
+from secretariat.mailing.reads import refused_addresses
 
 
 def debts_sheet(session: Session, on: date) -> DebtsSheet:
     """Who owes what on a day, in a constant number of statements."""
-    rows = sorted((_row(each, on) for each in debtors(session, on, debts(session, on))), key=lambda row: row.since)
+    found, refused = debtors(session, on, debts(session, on)), refused_addresses(session)
+    rows = sorted((_row(each, on, refused) for each in found), key=lambda row: row.since)
     label = next((each.label for each in campaign_rows(session)), "")
     return DebtsSheet(rows=tuple(rows), label=label, currency=currency_of(session).code, on=on)
 
@@ -36,13 +38,14 @@ def payments_for(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
     return payments_rows(session, ids=found.all())
 
 
-def _row(debtor: Debtor, on: date) -> DebtRow:
+def _row(debtor: Debtor, on: date, refused: Container[str]) -> DebtRow:
     reader, late = debtor.reader, replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
-    since = late.dues[0].due_on if late.dues else min(due.due_on for due in debtor.dues)
+    since = (late if late.dues else debtor).since
     reminded = reminders_of(debtor.written, since)
     level = next_level(len(reminded))
     held = late.held(on, is_notice=level is Level.NOTICE) if late.dues else None
-    if late.dues and held is None and not addressee(reader, is_registered=level is Level.NOTICE).may_be_included:
+    has_email = level is not Level.NOTICE and reader.email and reader.email.casefold() not in refused
+    if late.dues and held is None and not (has_email or reader.address_lines):
         held = Held(Hold.NO_ADDRESS)
     return DebtRow(
         id=reader.party_id, number=reader.number, name=reader.name, sort_key=reader.sort_key,

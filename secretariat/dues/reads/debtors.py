@@ -180,8 +180,9 @@ def _written(session: Session) -> dict[int, list[Written]]:
     zone = ZoneInfo(time_zone(session))
     replaced = select(Message.replaces_id).where(Message.replaces_id.is_not(None))
     query = (
-        select(Message.party_id, Mailing.kind, Mailing.created_at, Message.sent_on)
+        select(Message.party_id, Mailing.kind, Mailing.created_at, func.min(Message.sent_on))
         .join(Mailing, Mailing.id == Message.mailing_id)
+        .group_by(Message.party_id, Mailing.id, Mailing.kind, Mailing.created_at)  # by e-mail and on paper, it is one
         .where(
             Mailing.kind.in_((REMINDER, NOTICE)),
             Message.state.not_in(NEVER_ARRIVED | {MessageState.WITHDRAWN}),

@@ -193,10 +193,15 @@ class Debtor:
     def owed(self) -> Decimal:
         return sum((due.balance for due in self.dues), ZERO)
 
+    @property
+    def since(self) -> date:
+        """The first day that one of these dues was to be paid by; that of an instalment, where some were agreed."""
+        return min(due.due_on for due in self.dues)
+
     def held(self, on: date, *, is_notice: bool) -> Held | None:
         """Why no reminder of these dues, which are late, is written on a day, or no formal notice."""
         return left_out(
-            self.dues[0].due_on, self.written, on, is_notice=is_notice,
+            self.since, self.written, on, is_notice=is_notice,
             is_disputed=any(due.is_disputed for due in self.dues),
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None), left_on=self.left_on,

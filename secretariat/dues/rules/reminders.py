@@ -106,7 +106,7 @@ def left_out(
         return Held(Hold.PROMISED, promised_on)
     if kept_until is not None:
         return Held(Hold.CHEQUE, kept_until)
-    return _too_soon(since, [each for each in written if each.made_on > since], on, is_notice)
+    return _too_soon(since, [each for each in written if (each.sent_on or each.made_on) > since], on, is_notice)
 
 
 def _too_soon(since: date, written: Collection[Written], on: date, is_notice: bool) -> Held | None:

@@ -19,12 +19,18 @@ _TROUBLES = (
         r"\d\.1\.\d|\d\.2\.1|\d\.4\.4|unknown|no such|not exist|invalid|not found|unavailable|disabled|^55[01]\b",
     ),
 )
+_DEAD = re.compile(r"\b5\.1\.(1|2|3|6|10)\b|\b5\.2\.1\b|unknown|no such|not exist|not found", re.IGNORECASE)
 _PAUSES = (timedelta(minutes=15), timedelta(hours=1), timedelta(hours=4), *[timedelta(days=1)] * 5)
 
 
 def trouble_of(reply: str) -> Trouble:
     """The kind of trouble that a reply tells."""
     return next((each for each, words in _TROUBLES if re.search(words, reply, re.IGNORECASE)), Trouble.OTHER)
+
+
+def is_dead(reply: str) -> bool:
+    """Whether a reply says for good that the reader's address does not exist; what blames the sender does not."""
+    return reply.startswith("5") and bool(_DEAD.search(reply)) and not re.search("sender|relay", reply, re.IGNORECASE)
 
 
 def next_attempt(attempts: int, now: datetime) -> datetime | None:

@@ -74,7 +74,7 @@ class FollowingActions(OutboxPart):
     def refused_addresses(self) -> Mapping[str, date]:
         """The e-mail addresses that do not exist, as their server said last, with that day; in lower case."""
         with self._store.read() as unit:
-            return reads.refused_addresses(unit.session, ZoneInfo(time_zone(unit.session)))
+            return reads.refused_addresses(unit.session)
 
     def content(self, message_id: int) -> OutgoingMessage:
         """The exact message that somebody got, with its files."""
@@ -215,10 +215,20 @@ class FollowingActions(OutboxPart):
                     OutgoingMessage, message, address=addresses[message.id] or message.address, replaces_id=message.id,
                     channel=Channel.PAPER if by_post else message.channel, party_id=message.party_id or 0,
                 )  # fmt: skip
+                if copy.channel is not Channel.EMAIL:  # an e-mail is looked at when it leaves
+                    self._refuse_untrue(unit, message, mailing)
                 next_at = unit.now + timedelta(seconds=held_s) if copy.channel is Channel.EMAIL else None
                 _write_again(unit, message, mailing, copy, written, next_at=next_at)
             unit.label(N_("“{title}” sent again to {name}"), title=mailings[0].title, name=names_of(left))
             return len(left)
+
+    def _refuse_untrue(self, unit: WriteUnit, message: Message, mailing: Mailing) -> None:
+        if moot := self._when_due(unit, mailing, [message.party_id or 0]):
+            raise NothingToSay(moot.label)
+        if reads.is_followed(unit.session, message, mailing):
+            raise NothingToSay(N_("{name} was written to again since: this one is not sent."), name=message.name)
+        if reads.is_mixed(unit.session, message):
+            raise NothingToSay(N_("This e-mail holds the papers of several members: write to this one anew."))
 
 
 def _write_again(

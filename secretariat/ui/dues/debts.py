@@ -72,6 +72,7 @@ class DebtsView(QWidget):
         table.menu_asked.connect(lambda place, rows: self.row_menu(rows[0]).popup(place))
         table.notes = lambda rows: self.list.notes(*debt_totals(rows, self.setting.currency))
         self.list.shown_changed.connect(self._say_totals)
+        self.list.shown_changed.connect(self._say_debtor)
         self.card.write_asked.connect(self._context.go_to)
         self.card.why_asked.connect(lambda: self.list.choose(Course.LEFT_OUT))
         self.card.payment_asked.connect(self.type_payments)
@@ -144,7 +145,7 @@ class DebtsView(QWidget):
     # The panel
 
     def _say_debtor(self) -> None:
-        row = self.list.table.current_row()
+        row = self.list.table.current_row() if self.list.model.shown_count() else None
         self.sheet.set_position(self.list.table.currentIndex().row() + 1 if row else 0, self.list.model.shown_count())
         if row is not None:
             self.sheet.show_row(row)
@@ -213,9 +214,10 @@ class DebtsView(QWidget):
         self.paying.panel.begin_empty()
 
     def edit_record(self) -> None:
-        """Note a promise or a dispute: on the due that has one, else on the oldest."""
+        """Note a promise or a dispute: on the due that has one, else on the oldest of those that are late."""
         if (row := self.list.table.row_in_hand()) is not None:
-            due = next((each for each in row.dues if each.is_disputed or each.promised_on), row.dues[0])
+            dues = [each for each in row.dues if each.overdue] or row.dues
+            due = next((each for each in dues if each.is_disputed or each.promised_on), dues[0])
             self._open(follow_form(due, self.setting.today, self._context.drafts))
 
     def _remind(self) -> None:

@@ -30,7 +30,9 @@ class Paying(QObject):
         self.panel = PaymentPanel(context)
         self.panel.recorded.connect(self._record)
         self.panel.payer_chosen.connect(self.read)
-        Live(view, context, lambda app: app.dues.payers(), self.panel.payer.set_payers)
+        payers = Live(view, context, lambda app: app.dues.payers(), self.panel.payer.set_payers)
+        if view.isVisible():
+            payers.freshen()
 
     def read(self, party_id: int, show: Callable[[PaymentDraft], None] | None = None) -> None:
         """Show what a member owes."""

@@ -159,6 +159,8 @@ class PaymentPanel(SidePanel):
             self._follow(self._draft, draft)
             return
         if self._touched and self.payer.value() == draft.party_id:
+            if self._draft is not None:
+                self._context.drafts.forget(_name(self._draft.party_id))  # it was not his
             self._go_on_with(draft)
             return
         self.keep_draft()
