@@ -85,7 +85,7 @@ def test_an_e_mail_says_all_that_the_letter_says_and_nothing_of_pages(app: Appli
     mail, paper = (said(letters.letter(abeille, by_email=each)) for each in (True, False))
     for words in (
         "jeudi 17 juin 2027 à 18 h 30", "Amphi Cassin", "Rapport moral", "<b>Quorum.</b>", "<b>Majorité.</b>",
-        "<b>Pouvoir.</b>", "cher adhérent",
+        "<b>Pouvoir.</b>", "chère adhérente",
     ):  # fmt: skip
         assert words in mail
         assert words in paper

@@ -27,6 +27,7 @@ def test_the_search_answers_after_each_letter(opened: MainWindow, hands: Hands) 
 
 
 def test_accents_and_capitals_arrive(opened: MainWindow, hands: Hands) -> None:
+    opened.find_everywhere()
     hands.type("École d’été", into=opened.header.search)
     assert opened.header.search.text() == "École d’été"
 

@@ -231,7 +231,7 @@ class Secretary:
         assert isinstance(desk, WritingPage)
         table, everybody = desk.list.table, len(self.network.members)
         assert len(desk.readers.chosen()) == everybody
-        for key in (Qt.Key.Key_Home, Qt.Key.Key_Return, Qt.Key.Key_Return, Qt.Key.Key_Down, Qt.Key.Key_Space):
+        for key in (Qt.Key.Key_Home, *[Qt.Key.Key_Return] * 3, Qt.Key.Key_Down, Qt.Key.Key_Space):
             QTest.keyClick(table, key)
             self.settle()
         assert len(desk.readers.chosen()) == everybody - 1

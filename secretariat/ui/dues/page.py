@@ -35,7 +35,8 @@ class DuesPage(Page):
         ])  # fmt: skip
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
-        self.tabs.chosen.connect(lambda _key: self._stack.setCurrentWidget(self._current()))
+        self._owing = 0
+        self.tabs.chosen.connect(lambda _key: self._show_part())
         self._stack.setCurrentWidget(self._current())
 
     @cached_property
@@ -45,9 +46,18 @@ class DuesPage(Page):
         made.shown.connect(self._name_parts)
         return self._added("debts", made)
 
+    def _show_part(self) -> None:
+        self._stack.setCurrentWidget(self._current())
+        self._count_debts()
+
+    def _count_debts(self) -> None:
+        """Only while they are shown: hidden, they are not read again."""
+        said, is_counted = pgettext("dues", "To collect"), self._owing and self.tabs.current() == "debts"
+        self.tabs.set_text("debts", f"{said} · {self._owing}" if is_counted else said)
+
     def _name_parts(self, sheet: DebtsSheet) -> None:
-        said = pgettext("dues", "To collect")
-        self.tabs.set_text("debts", f"{said} · {len(sheet.rows)}" if sheet.rows else said)
+        self._owing = len(sheet.rows)
+        self._count_debts()
         if sheet.label and "campaign" not in self.__dict__:
             self.tabs.set_text("campaign", _("Campaign {year}", year=sheet.label))
 

@@ -141,12 +141,12 @@ def instalments_form(due: DueRow, code: str, today: date, drafts: Drafts) -> Sid
     count = CountEdit(N_("Type a number from 2 to 99."), least=2, figures=2)
     count.set_value(max(len(due.instalments), 3))
     form.add("count", _("Instalments"), count, 5, required=True)
-    form.add("parts", _("The first by"), DateEdit(Tense.COMING, today, today=lambda: today), 7, required=True)
+    form.add("due_on", _("The first by"), DateEdit(Tense.COMING, today, today=lambda: today), 7, required=True)
     sentence = _("{name}, {reference}: {amount} in equal parts, a month apart. Only what has its day behind it is"
                  " reminded.", name=due.name, reference=due.reference, amount=money(due.balance, code))  # fmt: skip
 
     def make(values: Mapping[str, Any]) -> AgreeInstalments:
-        parts = monthly(due.balance, values["count"], values["parts"], currency(code))
+        parts = monthly(due.balance, values["count"], values["due_on"], currency(code))
         return AgreeInstalments(id=due.id, version=due.version, parts=parts)
 
     return SideForm(_("Pay in instalments"), sentence, form, make, verb=_("Agree"), drafts=drafts,

@@ -29,8 +29,8 @@ class _Completer(QCompleter):
     """Closes its list for the keys that are the form's, as Ctrl+Entrée."""
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        popup = self.popup()
-        if popup is None or watched is not popup or not isinstance(event, QKeyEvent):
+        # Asking for the list makes it: not while its field is being taken apart.
+        if not isinstance(event, QKeyEvent) or (popup := self.popup()) is None or watched is not popup:
             return super().eventFilter(watched, event)
         has_control = bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier)
         if event.type() == QEvent.Type.KeyPress and has_control and event.key() != Qt.Key.Key_Control:
