@@ -53,6 +53,7 @@ FROZEN = {
     "0017_debts.py": "c6b52e404455a611",
     "0018_payers.py": "9001ef6dd14deb0e",
     "0019_invoices.py": "0e1b4d22d60838db",
+    "0020_contacts_written_to.py": "bb0f44efcfd43791",
 }
 
 
