@@ -128,12 +128,30 @@ class Invoice(Record):
     particulars: Mapped[dict[str, Any]] = mapped_column(Json)
 
 
+class Slip(Record):
+    """Cheques that were brought to the bank together, on a day and to an ``account``; never erased, only undone.
+
+    Its lines are the payments that name it, in the order of their ids; a cheque that comes back stays among them. A
+    slip that was undone (``cancelled_on``) keeps its number, count and total, has no lines, and counts for no day.
+    """
+
+    __tablename__ = "slip"
+    __extra__ = (UniqueConstraint("number"),)
+
+    number: Mapped[str]
+    deposited_on: Mapped[date]
+    account: Mapped[str] = mapped_column(default="")
+    cheque_count: Mapped[int]
+    total: Mapped[Decimal] = mapped_column(Cents)
+    cancelled_on: Mapped[date | None] = mapped_column(default=None)
+
+
 class Payment(Record):
     """Money received from a member, or from a ``payer`` whom the file does not know; never erased, only cancelled.
 
     ``cancelled_on`` is the day on which that was noted here; until when the money counted, its allocations tell.
-    ``operation`` is the number under which it was recorded, once. A cheque is brought to the bank from
-    ``deposit_from`` on at the earliest; nothing is received before.
+    ``operation`` is the number under which it was recorded, once. A cheque with a day in ``deposit_from`` waits for
+    its slip, from that day on; one without a day went to the bank otherwise.
     """
 
     __tablename__ = "payment"
@@ -144,6 +162,7 @@ class Payment(Record):
     number: Mapped[str]
     operation: Mapped[str | None] = mapped_column(default=None)
     deposit_from: Mapped[date | None] = mapped_column(default=None)
+    slip_id: Mapped[int | None] = mapped_column(ForeignKey("slip.id"), index=True, default=None)
     paid_on: Mapped[date]
     amount: Mapped[Decimal] = mapped_column(Cents)
     method: Mapped[PaymentMethod] = mapped_column(Word(PaymentMethod))

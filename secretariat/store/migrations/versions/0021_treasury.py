@@ -1,10 +1,14 @@
 """The treasurer's year: slips, what bank lines are, reductions and headcounts, the lock."""
 
+import sqlalchemy as sa
+from alembic import op
 
 revision = "0021"
 down_revision = "0020"
 branch_labels = None
 depends_on = None
+
+_ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 
 
 def upgrade() -> None:
@@ -15,7 +19,28 @@ def upgrade() -> None:
 
 
 def _slips() -> None:
-    pass
+    op.create_table(
+        "slip",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("number", sa.String(), nullable=False),
+        sa.Column("deposited_on", sa.Date(), nullable=False),
+        sa.Column("account", sa.String(), nullable=False),
+        sa.Column("cheque_count", sa.Integer(), nullable=False),
+        sa.Column("total", sa.BigInteger(), nullable=False),
+        sa.Column("cancelled_on", sa.Date(), nullable=True),
+        sa.UniqueConstraint("number"),
+        sqlite_autoincrement=True,
+    )
+    with op.batch_alter_table("payment", table_kwargs={"sqlite_autoincrement": True}) as batch:
+        batch.add_column(sa.Column("slip_id", _ID, nullable=True))
+        batch.create_foreign_key("fk_payment_slip_id", "slip", ["slip_id"], ["id"])
+    op.create_index("ix_payment_slip_id", "payment", ["slip_id"])
+    # What was received before there were slips is at the bank: only the cheques that are still kept wait for one.
+    op.execute(
+        "UPDATE payment SET deposit_from = NULL WHERE deposit_from IS NOT NULL"
+        " AND id IN (SELECT payment_id FROM allocation WHERE begins_on IS NOT NULL)"
+    )
 
 
 def _matches() -> None:
