@@ -7,8 +7,9 @@ from typing import Any
 from sqlalchemy import BigInteger, ForeignKey, Index, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.store.base import Record
-from secretariat.store.types import Cents, Json
+from secretariat.store.types import Cents, Json, Word
 
 
 class BankAccount(Record):
@@ -76,3 +77,32 @@ class BankLayout(Record):
     layout: Mapped[str]
     account_id: Mapped[int | None] = mapped_column(ForeignKey("bank_account.id"), index=True, default=None)
     answers: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)
+
+
+class BankMatch(Record):
+    """What a line is, or a part of it: the matches of a line add up to it, sign included, and one without any waits.
+
+    A payment, a bounce and a refund name their payment, which ``is_recorded`` by the match or was typed before; what is
+    classed has a heading, and perhaps a ``label``. Payers and texts are remembered by their matches, as long as those
+    are ``is_remembered``.
+    """
+
+    __tablename__ = "bank_match"
+    __extra__ = (
+        UniqueConstraint("line_id", "rank"),
+        UniqueConstraint("payment_id", "kind"),
+        UniqueConstraint("slip_id"),
+    )
+
+    line_id: Mapped[int] = mapped_column(ForeignKey("bank_line.id"))
+    rank: Mapped[int] = mapped_column(default=0)
+    kind: Mapped[MatchKind] = mapped_column(Word(MatchKind))
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), default=None)
+    slip_id: Mapped[int | None] = mapped_column(ForeignKey("slip.id"), default=None)
+    heading: Mapped[Heading | None] = mapped_column(Word(Heading), default=None)
+    label: Mapped[str] = mapped_column(default="")
+    is_recorded: Mapped[bool] = mapped_column(default=False)
+    is_remembered: Mapped[bool] = mapped_column(default=True)
+    matched_by: Mapped[str] = mapped_column(default="")
+    matched_on: Mapped[date]

@@ -44,7 +44,27 @@ def _slips() -> None:
 
 
 def _matches() -> None:
-    pass
+    op.create_table(
+        "bank_match",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("line_id", _ID, sa.ForeignKey("bank_line.id"), nullable=False),
+        sa.Column("rank", sa.Integer(), nullable=False),
+        sa.Column("kind", sa.String(32), nullable=False),
+        sa.Column("amount", sa.BigInteger(), nullable=False),
+        sa.Column("payment_id", _ID, sa.ForeignKey("payment.id"), nullable=True),
+        sa.Column("slip_id", _ID, sa.ForeignKey("slip.id"), nullable=True),
+        sa.Column("heading", sa.String(32), nullable=True),
+        sa.Column("label", sa.String(), nullable=False),
+        sa.Column("is_recorded", sa.Boolean(), nullable=False),
+        sa.Column("is_remembered", sa.Boolean(), nullable=False),
+        sa.Column("matched_by", sa.String(), nullable=False),
+        sa.Column("matched_on", sa.Date(), nullable=False),
+        sa.UniqueConstraint("line_id", "rank"),
+        sa.UniqueConstraint("payment_id", "kind"),
+        sa.UniqueConstraint("slip_id"),
+        sqlite_autoincrement=True,
+    )
 
 
 def _scales() -> None:
