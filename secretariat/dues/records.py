@@ -9,18 +9,23 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.dues.rules import LineKind, PaymentMethod, Prorata
 from secretariat.dues.rules.invoices import Taxation
+from secretariat.dues.rules.reductions import ReductionKind
 from secretariat.store.base import Record
 from secretariat.store.types import Cents, Json, Word
 
 
 class Scale(Record):
-    """A scale of dues, voted for years from a date on."""
+    """A scale of dues, voted for years from a date on.
+
+    ``resolution_id`` is what a general meeting votes it by; meetings stand above dues, and may have deleted it.
+    """
 
     __tablename__ = "scale"
 
     name: Mapped[str]
     effective_on: Mapped[date]
     prorata: Mapped[Prorata] = mapped_column(Word(Prorata), default=Prorata.NONE)
+    resolution_id: Mapped[int | None] = mapped_column(default=None)
 
 
 class ScaleLine(Record):
@@ -33,6 +38,18 @@ class ScaleLine(Record):
     from_headcount: Mapped[int] = mapped_column(default=0)
     to_headcount: Mapped[int | None] = mapped_column(default=None)
     amount: Mapped[Decimal] = mapped_column(Cents)
+
+
+class ScaleReduction(Record):
+    """A rule of a scale that takes so many hundredths off the dues; one that is not applied is only kept in sight."""
+
+    __tablename__ = "scale_reduction"
+
+    scale_id: Mapped[int] = mapped_column(ForeignKey("scale.id"), index=True)
+    kind: Mapped[ReductionKind] = mapped_column(Word(ReductionKind))
+    parameter: Mapped[int]
+    percent: Mapped[int]
+    is_applied: Mapped[bool] = mapped_column(default=True)
 
 
 class Campaign(Record):
@@ -56,7 +73,8 @@ class Campaign(Record):
 class Due(Record):
     """What one member owes for one campaign, with the basis it was computed from.
 
-    ``amount`` is what was called; what changed it since are its lines.
+    ``amount`` is what was called; what changed it since are its lines. The first of them may be the reduction that a
+    rule of the scale gave, of ``reduction_percent``.
     """
 
     __tablename__ = "due"
@@ -70,6 +88,7 @@ class Due(Record):
     headcount: Mapped[int | None] = mapped_column(default=None)
     bracket: Mapped[str] = mapped_column(default="")
     full_amount: Mapped[Decimal] = mapped_column(Cents)
+    reduction_percent: Mapped[int | None] = mapped_column(default=None)
     amount: Mapped[Decimal] = mapped_column(Cents)
     reason: Mapped[str] = mapped_column(default="")
     starts_on: Mapped[date]
@@ -82,7 +101,7 @@ class Due(Record):
 
 
 class DueLine(Record):
-    """What a due was raised or lowered by, from a day on."""
+    """What a due was raised or lowered by, from a day on; ``former_headcount`` where another one was declared."""
 
     __tablename__ = "due_line"
 
@@ -91,6 +110,7 @@ class DueLine(Record):
     amount: Mapped[Decimal] = mapped_column(Cents)
     reason: Mapped[str] = mapped_column(default="")
     noted_on: Mapped[date]
+    former_headcount: Mapped[int | None] = mapped_column(default=None)
 
 
 class Instalment(Record):

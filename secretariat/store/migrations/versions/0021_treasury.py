@@ -68,7 +68,21 @@ def _matches() -> None:
 
 
 def _scales() -> None:
-    pass
+    op.create_table(
+        "scale_reduction",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("scale_id", _ID, sa.ForeignKey("scale.id"), nullable=False),
+        sa.Column("kind", sa.String(32), nullable=False),
+        sa.Column("parameter", sa.Integer(), nullable=False),
+        sa.Column("percent", sa.Integer(), nullable=False),
+        sa.Column("is_applied", sa.Boolean(), nullable=False),
+        sqlite_autoincrement=True,
+    )
+    op.create_index("ix_scale_reduction_scale_id", "scale_reduction", ["scale_id"])
+    op.add_column("scale", sa.Column("resolution_id", sa.Integer(), nullable=True))
+    op.add_column("due", sa.Column("reduction_percent", sa.Integer(), nullable=True))
+    op.add_column("due_line", sa.Column("former_headcount", sa.Integer(), nullable=True))
 
 
 def _books() -> None:
