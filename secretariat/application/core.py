@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from secretariat.association.service import AssociationService
     from secretariat.bank.service import BankService
     from secretariat.bodies.service import BodiesService
+    from secretariat.books.service import BooksService
     from secretariat.directory.service import DirectoryService
     from secretariat.directory.service.letters import MemberLettersService
     from secretariat.dues.service import DuesService
@@ -56,6 +57,7 @@ for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
+    "books.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -93,6 +95,7 @@ class Application:
         "dues.service.letters:DuesLettersService", next_vote="meetings.reads.ruling:next_vote_on"
     )
     bank: BankService = _service("bank.service:BankService")
+    books: BooksService = _service("books.service:BooksService")
     events: EventsService = _service("events.service:EventsService")
     event_letters: EventLettersService = _service("events.service.letters:EventLettersService")
     bodies: BodiesService = _service("bodies.service:BodiesService")
@@ -144,6 +147,7 @@ class Application:
             _later("members.entailed:members_entailed"),
             _later("mailing.entailed:mailings_entailed"),
         )
+        store.checks = (_later("books.entailed:refuse_locked"),)
         self.copies = Copies(
             store,
             count_members=self._member_count,

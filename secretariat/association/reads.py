@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.phrases import delivered_subject, delivered_wording
-from secretariat.association.records import Association, Signatory, StatuteParameter, Wording
+from secretariat.association.records import Association, Lock, Signatory, StatuteParameter, Wording
 from secretariat.association.rows import AssociationSheet, SignatoryRow, Stationery, StatuteRow
 from secretariat.association.rules import MeetingKind, Statutes, Territory, resolve
 from secretariat.association.rules.codes import CodeReader
@@ -22,6 +22,7 @@ from secretariat.store.journal import journal_change, journal_entry
 from secretariat.store.statements import Query, built_once
 
 _TIME_ZONE = select(Association.time_zone)
+_LOCKS = select(Lock).where(Lock.unlocked_on.is_(None)).order_by(Lock.until)
 
 
 class NoAssociation(NotFound):
@@ -53,6 +54,16 @@ def time_zone(session: Session) -> str:
 def territory(session: Session) -> Territory:
     """The association's territory; mainland France before there is an association."""
     return session.scalar(select(Association.territory)) or Territory.METROPOLE
+
+
+def standing_locks(session: Session) -> list[Lock]:
+    """The locks of the accounts that were not lifted, the one that reaches furthest last."""
+    return list(session.scalars(_LOCKS))
+
+
+def locked_until(session: Session) -> date | None:
+    """The last day of which no figure changes any more; to be shown, since every write is checked anyway."""
+    return max((lock.until for lock in standing_locks(session)), default=None)
 
 
 def code_reader(session: Session, on: date, meetings: Collection[str] = ()) -> CodeReader:

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.association.rules import MeetingKind, Territory, YearKind
 from secretariat.store.base import Record
-from secretariat.store.types import Json, JsonOrNone, Word
+from secretariat.store.types import Identifier, Json, JsonOrNone, Word
 
 
 class Association(Record):
@@ -81,3 +81,23 @@ class Wording(Record):
     name: Mapped[str]
     body: Mapped[str] = mapped_column(Text)
     subject: Mapped[str] = mapped_column(Text, default="")
+
+
+class Lock(Record):
+    """The accounts do not change ``until`` a day, that one included; a lock that was lifted stays, with the reason.
+
+    ``last_line_id`` is the last line that the bank had told by then.
+    """
+
+    __tablename__ = "books_lock"
+
+    until: Mapped[date]
+    locked_on: Mapped[date]
+    locked_by: Mapped[str]
+    last_line_id: Mapped[int] = mapped_column(Identifier)
+    unlocked_on: Mapped[date | None] = mapped_column(default=None)
+    reason: Mapped[str] = mapped_column(default="")
+
+    def is_without(self, line_id: int, booked_on: date) -> bool:
+        """Whether a line of the bank came too late: it is kept and shown, but the locked accounts stay without it."""
+        return booked_on <= self.until and line_id > self.last_line_id

@@ -65,6 +65,8 @@ class Store:
         self.changes = ChangeFeed()
         # Each looks at an action about to be committed, and tells what follows from it for others.
         self.consequences: tuple[Callable[[WriteUnit], Iterable[str]], ...] = ()
+        # Each looks at whatever is about to be committed, an undoing too, and refuses what must not be.
+        self.checks: tuple[Callable[[WriteUnit], None], ...] = ()
         self.has_written = False
         self.is_altered = False  # not by this program: damaged, or another one wrote to it
         self.was_copy = False  # until it was opened now: it knows nothing of what happened since it was made
@@ -170,6 +172,8 @@ class Store:
             if not unit.images and unit.kind == "do" and unit.counter is None:
                 session.commit()
                 return
+            for check in self.checks:
+                check(unit)
             entailed = tuple(text for look in self.consequences for text in look(unit)) if unit.kind != "undo" else ()
             entry_id = unit.journaled_as or unit.write_journal()
             if not self._commit(session, operation, number):

@@ -86,4 +86,38 @@ def _scales() -> None:
 
 
 def _books() -> None:
-    pass
+    op.create_table(
+        "books_lock",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("until", sa.Date(), nullable=False),
+        sa.Column("locked_on", sa.Date(), nullable=False),
+        sa.Column("locked_by", sa.String(), nullable=False),
+        sa.Column("last_line_id", _ID, nullable=False),
+        sa.Column("unlocked_on", sa.Date(), nullable=True),
+        sa.Column("reason", sa.String(), nullable=False),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "books_account",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("account", sa.String(32), nullable=False),
+        sa.Column("number", sa.String(), nullable=False),
+        sa.UniqueConstraint("account"),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "books_file",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("first_on", sa.Date(), nullable=False),
+        sa.Column("last_on", sa.Date(), nullable=False),
+        sa.Column("made_on", sa.Date(), nullable=False),
+        sa.Column("made_by", sa.String(), nullable=False),
+        sa.Column("contents", sa.String(), nullable=False),
+        sa.Column("digest", sa.String(), nullable=False),
+        sa.Column("figures", sa.String(), nullable=False),
+        sa.Column("is_withdrawn", sa.Boolean(), nullable=False),
+        sqlite_autoincrement=True,
+    )

@@ -1,0 +1,203 @@
+"""Once the accounts are locked, nothing changes what was true on a locked day: no action, no undoing, no redoing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import date, datetime
+from decimal import Decimal
+from typing import Any
+from zoneinfo import ZoneInfo
+
+import pytest
+from sqlalchemy import Date, select
+
+from secretariat.application import Application
+from secretariat.bank.records import BankAccount, BankLine, BankMatch, BankStatement
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Invalid
+from secretariat.base.i18n import _
+from secretariat.books.commands import Unlock
+from secretariat.books.entailed import FROZEN
+from secretariat.books.rules import Locked, LockedDay
+from secretariat.books.service.locking import CannotLock
+from secretariat.dues.commands import AdjustDue, CancelPayment, RecordPayment
+from secretariat.dues.records import Due, DueLine, Instalment, Invoice, Payment, Slip
+from secretariat.dues.rules import LineKind, PaymentMethod
+from secretariat.dues.rules.invoices import Taxation
+from secretariat.store.base import Record
+from secretariat.store.store import Store
+from secretariat.store.types import Cents
+from secretariat.store.undo import NothingToUndo
+from tests.helpers.tables import tables_of
+from tests.services.dues_sample import called, terms
+
+JUNE, YEAR_END, TODAY = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 20)
+JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
+NO_FIGURES = {"scale_line", "scale_reduction", "bank_statement", "event", "registration"}
+"""Tables with amounts that are in no account: prices, and what a file said of its own lines."""
+
+
+def pay(app: Application, party_id: int, amount: str, paid_on: date = JUNE, **more: Any) -> int:
+    return app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=paid_on, amount=Decimal(amount), **more))
+
+
+def lock(app: Application, clock: FixedClock) -> None:
+    clock.instant = JANUARY
+    app.books.lock(YEAR_END)
+
+
+def refused(app: Application, action: Callable[[], object]) -> Locked:
+    before = tables_of(app.store)
+    with pytest.raises(Locked) as refusal:
+        action()
+    assert tables_of(app.store) == before
+    return refusal.value
+
+
+def test_a_locked_year_takes_no_payment_and_gives_none_back(app: Application, clock: FixedClock) -> None:
+    """DUES-05: in January a payment of June was cancelled and another recorded, and 31 December changed."""
+    members = called(app)
+    payment = pay(app, members["Caillou"], "300")
+    lock(app, clock)
+    before = app.dues.debts(YEAR_END)
+    late = refused(app, lambda: pay(app, members["Brume"], "600", YEAR_END))
+    assert isinstance(late, LockedDay)
+    assert set(late.errors) == {"paid_on"}
+    assert ("31/12/2027" in str(late), "01/01/2028" in str(late)) == (True, True)
+    back = CancelPayment(id=payment, version=1, reason="Impayé", ended_on=JUNE)
+    assert refused(app, lambda: app.dues.cancel_payment(back)).payment_id == payment
+    app.dues.cancel_payment(CancelPayment(id=payment, version=1, reason="Impayé"))
+    pay(app, members["Brume"], "500", date(2028, 1, 1))
+    (due,) = app.dues.dues_of(members["Nacelle"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(10), reason="Accord"))
+    assert [(row.id, row.balance) for row in app.dues.debts(YEAR_END)] == [(row.id, row.balance) for row in before]
+
+
+def test_the_lock_wins_over_undo(app: Application, clock: FixedClock) -> None:
+    members = called(app)
+    campaign = app.history()[0].id
+    lock(app, clock)
+    assert "2027" in str(refused(app, lambda: app.undo(campaign)))
+    app.books.unlock(Unlock(first_on=date(2027, 1, 1), reason="Un chèque oublié"))
+    payment = pay(app, members["Caillou"], "300")
+    entry = app.history()[0].id
+    app.books.lock(YEAR_END)
+    assert refused(app, lambda: app.undo(entry)).payment_id == payment
+
+
+def test_the_lock_wins_over_the_redo_of_another_seat(app: Application, clock: FixedClock, target: str) -> None:
+    members = called(app)
+    other = Application(Store.open(target, clock=clock, actor="Yasmine", seat="seat-2"))
+    pay(other, members["Caillou"], "300")
+    other.undo()
+    lock(app, clock)
+    refused(other, other.redo)
+    other.let_go()
+
+
+def test_what_is_recorded_in_bulk_is_looked_at_too(app: Application, clock: FixedClock) -> None:
+    members = called(app)
+    lock(app, clock)
+    days = dict(zip(members.values(), (TODAY, YEAR_END), strict=False))
+    commands = [RecordPayment(party_id=id_, paid_on=day, amount=Decimal(10)) for id_, day in days.items()]
+    refused(app, lambda: app.dues.record_payments(commands))
+    refused(app, lambda: app.dues.call_dues(terms(1, year=2028, called_on=YEAR_END)))
+    app.dues.call_dues(terms(1, year=2028, called_on=TODAY))
+    app.undo()
+    app.redo()
+
+
+def test_no_key_takes_a_lock_back_and_unlocking_keeps_its_reason(app: Application, clock: FixedClock) -> None:
+    members = called(app)
+    lock(app, clock)
+    with pytest.raises(NothingToUndo):
+        app.undo()
+    with pytest.raises(Invalid):
+        Unlock(first_on=JUNE, reason=" ")
+    app.books.unlock(Unlock(first_on=JUNE, reason="Un chèque oublié"))
+    assert app.history()[0].label == _("Accounts unlocked from {date} on: {reason}", date="01/06/2027",
+                                       reason="Un chèque oublié")  # fmt: skip
+    assert app.books.locked_until() == date(2027, 5, 31), "what is before stays locked"
+    pay(app, members["Caillou"], "300")
+    app.books.unlock(Unlock(first_on=date(2027, 1, 1), reason="Tout reprendre"))
+    assert app.books.locked_until() is None, "nothing was before"
+
+
+def test_today_is_not_locked_nor_a_day_twice_and_an_open_day_is_not_unlocked(
+    app: Application, clock: FixedClock
+) -> None:
+    called(app)
+    lock(app, clock)
+    for action in (
+        lambda: app.books.lock(TODAY), lambda: app.books.lock(YEAR_END),
+        lambda: app.books.unlock(Unlock(first_on=date(2028, 1, 1), reason="Rien")),
+    ):  # fmt: skip
+        with pytest.raises(CannotLock):
+            action()
+
+
+def test_every_table_with_an_amount_is_held_by_the_lock_or_is_in_no_account() -> None:
+    with_money = {
+        kind.__tablename__
+        for kind in Record.__subclasses__()
+        if any(isinstance(column.type, Cents) for column in kind.__table__.columns)
+    }
+    assert with_money - {kind.__tablename__ for kind in FROZEN} <= NO_FIGURES
+
+
+def _line(number: int) -> BankLine:
+    return BankLine(account_id=1, statement_id=1, booked_on=JUNE, amount=Decimal(-5), fingerprint=number)
+
+
+def _one_of_each(app: Application) -> None:
+    payment = pay(app, called(app)["Caillou"], "300", method=PaymentMethod.CHEQUE)
+    with app.store.write("All") as unit:
+        due, one = unit.get(Due, 1), Decimal(1)
+        unit.add(DueLine(due_id=1, kind=LineKind.COMPLEMENT, amount=one, noted_on=JUNE))
+        unit.add(Instalment(due_id=1, due_on=JUNE, amount=one, agreed_on=JUNE))
+        unit.add(Invoice(number="FAC", due_id=1, party_id=due.party_id, issued_on=JUNE, due_on=JUNE, net=one, tax=one,
+                         taxation=Taxation.VAT, particulars={}))  # fmt: skip
+        unit.get(Payment, payment).slip_id = unit.add(Slip(number="R", deposited_on=JUNE, cheque_count=1, total=one)).id
+        unit.add(BankAccount(name="Banque"))
+        unit.add(BankStatement(account_id=1, file_name="", layout="", first_on=JUNE, last_on=JUNE, line_count=1,
+                               total=one))  # fmt: skip
+        unit.add(_line(1))
+        unit.add(BankMatch(line_id=1, kind=MatchKind.CLASSED, amount=-5 * one, heading=Heading.FEES, matched_on=JUNE))
+
+
+FREE = {
+    "campaign": {"ends_on", "due_on", "closed_on", "sent_on"}, "invoice": {"due_on"}, "payment": {"cancelled_on"},
+    "due": {"starts_on", "ends_on", "promised_on", "full_amount"},
+    "bank_line": {"value_on"}, "bank_match": {"matched_on"},
+}  # fmt: skip
+"""Days and amounts from which no figure follows."""
+
+
+def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Application, clock: FixedClock) -> None:
+    _one_of_each(app)
+    lock(app, clock)
+    walked = 0
+    for kind in FROZEN:
+        for column in kind.__table__.columns:
+            if isinstance(column.type, (Cents, Date)) and column.name not in FREE.get(kind.__tablename__, ()):
+                walked += 1
+                value = Decimal(7) if isinstance(column.type, Cents) else date(2027, 7, 14)
+                with pytest.raises(Locked), app.store.write("Changed") as unit:
+                    setattr(unit.session.scalar(select(kind).order_by(kind.id)), column.name, value)
+    assert walked > 25
+    for kind in (DueLine, Instalment, Invoice, BankMatch):
+        with pytest.raises(Locked), app.store.write("Removed") as unit:
+            unit.delete(unit.get(kind, 1))
+    with pytest.raises(Locked), app.store.write("Off its slip") as unit:
+        unit.get(Payment, 1).slip_id = None
+
+
+def test_a_line_that_the_bank_tells_too_late_is_kept_but_not_explained(app: Application, clock: FixedClock) -> None:
+    _one_of_each(app)
+    lock(app, clock)
+    with app.store.write("Statement") as unit:
+        unit.add(_line(2))
+    with pytest.raises(Locked), app.store.write("Explained") as unit:
+        unit.add(BankMatch(line_id=2, kind=MatchKind.IGNORED, amount=Decimal(-5), matched_on=TODAY))
+    app.undo()
