@@ -204,16 +204,20 @@ class PaymentActions(Actions):
             self._cancel(unit, payment, _("Entered by mistake"))
 
     def _cancel(self, unit: WriteUnit, payment: Payment, reason: str, ended_on: date | None = None) -> None:
-        """Give back what a payment paid since a day; one that was never made counts for no day at all."""
-        payment.cancelled_on = self._today(unit)
-        payment.cancel_reason = reason
-        for each in unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id)).all():
-            if ended_on is None or each.begins_on is None:
-                each.ends_on = each.begins_on or payment.paid_on
-            elif each.ends_on is None or each.ends_on > ended_on:
-                each.ends_on = max(ended_on, each.begins_on)
-            if each.due_id is not None:
-                unit.touch(unit.get(Due, each.due_id))
+        end_payment(unit, payment, reason, self._today(unit), ended_on)
+
+
+def end_payment(unit: WriteUnit, payment: Payment, reason: str, today: date, ended_on: date | None = None) -> None:
+    """Give back what a payment paid since a day; one that was never made counts for no day at all."""
+    payment.cancelled_on = today
+    payment.cancel_reason = reason
+    for each in unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id)).all():
+        if ended_on is None or each.begins_on is None:
+            each.ends_on = each.begins_on or payment.paid_on
+        elif each.ends_on is None or each.ends_on > ended_on:
+            each.ends_on = max(ended_on, each.begins_on)
+        if each.due_id is not None:
+            unit.touch(unit.get(Due, each.due_id))
 
 
 def allocate_to(unit: WriteUnit, payment_id: int, shared: Allotment, on: date | None) -> None:
@@ -238,8 +242,10 @@ def insert_payments(
     """Payments that are recorded together on a day; their ids. Raises as :meth:`~PaymentActions.record_payment`."""
     currency = currency_of(unit.session)
     party_ids = {command.party_id for command in commands}
-    wanted = party_ids if len(party_ids) < _BLOCK else None
-    charges = dict(reads.open_charges(unit.session, wanted))
+    due_ids = {due_id for command in commands for due_id in command.allocation or ()}
+    wanted = party_ids if len(party_ids) + len(due_ids) < _BLOCK else None
+    charges = dict(reads.open_charges(unit.session, wanted, due_ids))
+    owing = {charge.id: party_id for party_id, found in charges.items() for charge in found}
     series = f"PAI-{day.year}"
     first = unit.take_number(series)
     unit.lend_numbers(series, first, first + len(commands) - 1)
@@ -250,9 +256,10 @@ def insert_payments(
         if progress is not None and index % 1_000 == 0:
             progress.update(index, len(commands))
         _check(command, currency, day)
-        open_dues = charges.get(command.party_id or 0, ())
+        whose = {command.party_id or 0, *(owing.get(due_id, 0) for due_id in command.allocation or ())}
+        open_dues = [charge for party_id in whose for charge in charges.get(party_id, ())]
         shared = _share(command, open_dues, command.reference or str(command.party_id), currency)
-        charges[command.party_id or 0] = _after(open_dues, shared.parts)
+        charges |= {party_id: _after(charges.get(party_id, ()), shared.parts) for party_id in whose}
         number = f"{series}-{first + index:04d}"
         payments.append({"id": id_, "number": number, **Payment.told_by(command)})
         parts.extend(
