@@ -90,7 +90,7 @@ class Application:
         "members.transfer.service:ImportsService", dues="application.lists:listed_dues"
     )
     cards: CardsService = _service("members.service.cards:CardsService")
-    dues: DuesService = _service("dues.service:DuesService")
+    dues: DuesService = _service("dues.service:DuesService", matches="application.matches:matches")
     dues_letters: DuesLettersService = _service(
         "dues.service.letters:DuesLettersService", next_vote="meetings.reads.ruling:next_vote_on"
     )

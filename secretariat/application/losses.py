@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from secretariat.base.formats import enumeration, number
 from secretariat.base.i18n import N_, _
 from secretariat.bodies.records import Mandate
-from secretariat.dues.records import Due, Invoice, Payment
+from secretariat.dues.records import Due, Invoice, Payment, Slip
 from secretariat.events.records import Event, Registration
 from secretariat.mailing.records import Message
 from secretariat.meetings.decisions.records import Decision
@@ -20,7 +20,7 @@ _CALLED = {
     Membership: N_("Members"), Due: N_("Dues"), Payment: N_("Payments"), Event: N_("Events"),
     Registration: N_("Registrations"), Meeting: N_("Meetings"), Proxy: N_("Proxies"), Resolution: N_("Resolutions"),
     Minutes: N_("Minutes"), Decision: N_("Decisions"), Election: N_("Elections"), Mandate: N_("Mandates"),
-    Message: N_("Mail"), Invoice: N_("Invoices"),
+    Message: N_("Mail"), Invoice: N_("Invoices"), Slip: N_("Slips"),
 }  # fmt: skip
 
 

@@ -44,6 +44,8 @@ def add_commands(commands: Any) -> None:
     paying.add_argument("--on", metavar=_("DATE"), default="")
     paying.add_argument("--method", choices=[str(method) for method in PaymentMethod], default="transfer")
     paying.add_argument("--reference", default="", metavar="TEXT")
+    paying.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("it is the cheque of this number"))
+    paying.add_argument("--bank", default="", metavar="TEXT")
     paying.add_argument("--credit", action="store_true", help=_("keep what exceeds the dues as credit"))
     paying.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     paying.add_argument("--for", dest="debtors", action="append", default=[], metavar=_("MEMBER"),
@@ -139,7 +141,8 @@ def call_dues(context: CommandContext, arguments: Any) -> None:
 
 def pay(context: CommandContext, arguments: Any) -> None:
     """``dues pay``."""
-    from secretariat.dues.service.payments import Overpaid, SamePayment
+    from secretariat.dues.service.doubles import SamePayment
+    from secretariat.dues.service.payments import Overpaid
 
     app = context.app
     unit = currency(app.association.sheet().currency)
@@ -153,7 +156,9 @@ def pay(context: CommandContext, arguments: Any) -> None:
         payer=arguments.number if arguments.unknown else "",
         paid_on=parse_date(arguments.on, Tense.PAST, today) if arguments.on else today,
         amount=amount,
-        method=PaymentMethod(arguments.method),
+        method=PaymentMethod.CHEQUE if arguments.cheque else PaymentMethod(arguments.method),
+        cheque_number=arguments.cheque,
+        bank=arguments.bank,
         reference=arguments.reference,
         allocation=allocate(amount, charges).parts if debtors else None,
         keep_credit=arguments.credit,

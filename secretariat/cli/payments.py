@@ -24,7 +24,7 @@ def add_commands(commands: Any) -> None:
     payments = group(commands, "payments", _("money received, and where it went"))
     command(payments, "list", list_payments, _("the payments, the latest first"), has_json=True)
     sharing = command(payments, "share", share, _("give what a payment has left to dues, of any member"))
-    banking = command(payments, "bank", bank, _("note that a cheque that was kept went to the bank"))
+    banking = command(payments, "bank", bank, _("note that a cheque went to the bank without a slip of ours"))
     cancelling = command(payments, "cancel", cancel, _("cancel a payment: its dues are owed again"))
     for each in (sharing, banking, cancelling):
         each.add_argument("number", metavar="PAI-…")
@@ -39,7 +39,7 @@ def list_payments(context: CommandContext, arguments: Any) -> None:
     rows, code = context.app.dues.payments(), context.app.association.sheet().currency
     if arguments.json:
         say_rows(rows, "number paid_on member=member_number name amount method cheque_number bank reference "
-                       "dues=allocated_to credit kept_until cancelled_on cancel_reason")  # fmt: skip
+                       "dues=allocated_to credit kept_until slip cancelled_on cancel_reason")  # fmt: skip
         return
     fates = (_("Cancelled") if row.cancelled_on else row.allocated_to for row in rows)
     say_table(
@@ -50,7 +50,7 @@ def list_payments(context: CommandContext, arguments: Any) -> None:
 
 def share(context: CommandContext, arguments: Any) -> None:
     """``payments share``: the oldest of these dues are paid first."""
-    app, row = context.app, _payment(context.app, arguments.number)
+    app, row = context.app, payment_numbered(context.app, arguments.number)
     owing = {due_called(app, reference).party_id for reference in arguments.references}
     dues = [due for party_id in owing for due in app.dues.payment_draft(party_id).dues]
     charges = [due.charge for due in dues if due.reference in arguments.references]
@@ -61,7 +61,7 @@ def share(context: CommandContext, arguments: Any) -> None:
 
 def bank(context: CommandContext, arguments: Any) -> None:
     """``payments bank``."""
-    app, row = context.app, _payment(context.app, arguments.number)
+    app, row = context.app, payment_numbered(context.app, arguments.number)
     on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else app.today
     app.dues.bank_cheque(BankCheque(id=row.id, version=row.version, banked_on=on))
     _say(app, arguments.number)
@@ -69,13 +69,14 @@ def bank(context: CommandContext, arguments: Any) -> None:
 
 def cancel(context: CommandContext, arguments: Any) -> None:
     """``payments cancel``."""
-    app, row = context.app, _payment(context.app, arguments.number)
+    app, row = context.app, payment_numbered(context.app, arguments.number)
     on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else None
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason=arguments.reason, ended_on=on))
     say(_("Payment {number} cancelled", number=row.number))
 
 
-def _payment(app: Application, number: str) -> PaymentRow:
+def payment_numbered(app: Application, number: str) -> PaymentRow:
+    """The payment of a number. Raises ``NotFound``."""
     found = next((row for row in app.dues.payments() if row.number == number), None)
     if found is None:
         raise NotFound(N_("No payment has the number “{number}”: look at “payments list”."), number=number)
@@ -83,6 +84,6 @@ def _payment(app: Application, number: str) -> PaymentRow:
 
 
 def _say(app: Application, number: str) -> None:
-    row, code = _payment(app, number), app.association.sheet().currency
+    row, code = payment_numbered(app, number), app.association.sheet().currency
     say(_("{number} went to {references}; {credit} kept as credit.", number=number,
           references=row.allocated_to or "—", credit=money(row.credit, code)))  # fmt: skip

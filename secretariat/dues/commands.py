@@ -97,9 +97,10 @@ class RecordPayment:
 
     ``allocation`` gives amounts by due id, also of other members; without it the payer's oldest dues are paid first.
     What exceeds the dues is refused unless ``keep_credit``: it then waits for the member's next dues. The same amount
-    of the same day, or the same cheque, is refused unless it ``is_another`` payment; so is a payment typed while the
-    member ``owed`` something else. An ``operation`` is recorded once, however often it is asked for. A cheque with a
-    day in ``deposit_from`` is kept until then.
+    of the same day is refused unless it ``is_another`` payment; so is what a kept cheque pays already, and a payment
+    typed while the member ``owed`` something else. The same cheque of the same bank is always refused. An ``operation``
+    is recorded once, however often it is asked for. A cheque with a later day in ``deposit_from`` is kept until its
+    slip.
     """
 
     party_id: int | None = None
@@ -132,6 +133,15 @@ class RecordPayment:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectPayment:
+    """Write a ``payment`` over the one that was mistyped."""
+
+    id: int
+    version: int
+    payment: RecordPayment
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class SharePayment:
     """Let what a payment holds as credit go to dues, of whomever they are: amounts by due id."""
 
@@ -142,7 +152,7 @@ class SharePayment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BankCheque:
-    """Note that a cheque that was kept was brought to the bank."""
+    """Note that a cheque was brought to the bank without a slip of ours."""
 
     id: int
     version: int

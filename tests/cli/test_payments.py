@@ -36,3 +36,24 @@ def test_debts_and_payments_are_listed_moved_and_cancelled(run: Run, demo: Path)
     assert run("--db", demo, "payments", "bank", other["number"]).code == 1
     assert run("--db", demo, "payments", "cancel", "PAI-1", "--reason", "?").code == 1
     assert run("--db", demo, "dues", "change", "COT-1", "--vat", "20").code == 1
+
+
+def test_cheques_are_slipped_printed_and_unslipped(run: Run, demo: Path, tmp_path: Path) -> None:
+    def said(*words: object) -> str:
+        ran = run("--db", demo, *words)
+        assert ran.code == 0, ran.err
+        return ran.out
+
+    assert run("--db", demo, "slips", "make").code == 1, "the cheques of years gone by wait for no slip"
+    cheque = ("dues", "pay", "SARL Untel", "25", "--unknown", "--cheque", "12", "--bank", "Banque du Val")
+    said(*cheque)
+    assert run("--db", demo, *cheque, "--again").code == 1
+    assert "25,00" in said("slips", "list")
+    slip = json.loads(said("slips", "make", "--json"))
+    assert (slip["cheques"], slip["total"]) == (1, "25.00")
+    assert json.loads(said("payments", "list", "--json"))[0]["slip"] == slip["number"]
+    said("slips", "print", slip["number"], tmp_path / "remise.pdf")
+    assert (tmp_path / "remise.pdf").read_bytes().startswith(b"%PDF")
+    said("slips", "undo", slip["number"])
+    assert json.loads(said("slips", "list", "--json"))[0]["cancelled_on"]
+    assert run("--db", demo, "slips", "undo", "REM-1").code == 1

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
-from hypothesis import given
+from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from secretariat.dues.rules import Charge, TooMuch, allocate
@@ -46,11 +46,18 @@ def test_no_part_exceeds_its_due_nor_the_sum_the_payment(amount: int, dues: list
 
 @given(amount=st.integers(1, 500_000), dues=charges)
 def test_a_younger_due_receives_nothing_before_the_older_ones_are_settled(amount: int, dues: list[Charge]) -> None:
+    assume(all(due.balance * 100 != amount for due in dues))
     shared = allocate(Decimal(amount).scaleb(-2), dues)
     open_dues = sorted((due for due in dues if due.balance > 0), key=lambda due: (due.due_on, due.id))
     settled = [shared.parts.get(due.id, Decimal(0)) == due.balance for due in open_dues]
     for older, younger in zip(range(len(open_dues)), range(1, len(open_dues)), strict=False):
         assert settled[older] or open_dues[younger].id not in shared.parts
+
+
+def test_a_due_of_exactly_the_amount_is_paid_before_an_older_one() -> None:
+    """DUES-15: 1 300 € went to 1 200 € of 2024, and 100 € of the 1 300 € of 2027."""
+    dues = [charge(1, 120_000, due_on=date(2024, 2, 28)), charge(2, 130_000), charge(3, 130_000)]
+    assert allocate(Decimal(1300), dues).parts == {2: 1300}
 
 
 @given(amount=st.integers(1, 300_000), dues=charges, data=st.data())

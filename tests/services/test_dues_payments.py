@@ -15,7 +15,8 @@ from secretariat.base.text import is_found
 from secretariat.dues import reads
 from secretariat.dues.commands import CancelPayment, RecordPayment
 from secretariat.dues.rules import Charge, PaymentMethod, Standing
-from secretariat.dues.service.payments import Overpaid, PaymentCancelled, SamePayment
+from secretariat.dues.service.doubles import SamePayment
+from secretariat.dues.service.payments import Overpaid, PaymentCancelled
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import State
 from secretariat.store.changes import Changes

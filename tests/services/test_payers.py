@@ -23,7 +23,8 @@ from secretariat.dues.commands import (
 from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rules import LineKind, PaymentMethod, Standing
 from secretariat.dues.rules.instalments import Part
-from secretariat.dues.service.payments import NothingLeft, SamePayment
+from secretariat.dues.service.doubles import SamePayment
+from secretariat.dues.service.payments import NothingLeft
 from secretariat.dues.service.single import DuePaid
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.dues_sample import called
@@ -138,7 +139,7 @@ def test_what_was_paid_otherwise_meanwhile_leaves_a_credit(app: Application, clo
     company = members["Caillou"]
     pay(app, "300", party_id=company, method=PaymentMethod.CHEQUE, deposit_from=KEPT_UNTIL)
     kept = latest(app)
-    pay(app, "200", party_id=company)
+    pay(app, "200", party_id=company, is_another=True)
     clock.instant = JULY
     app.dues.bank_cheque(BankCheque(id=kept.id, version=kept.version, banked_on=JULY.date()))
     assert due_of(app, company).balance == 0

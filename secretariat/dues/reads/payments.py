@@ -8,16 +8,16 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import case, func, select
+from sqlalchemy import ColumnElement, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.errors import NotFound
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
 from secretariat.base.text import search_key, sort_name
-from secretariat.dues.reads.ledger import LATEST, Ledger, counts, stands
+from secretariat.dues.reads.ledger import LATEST, Ledger, counts, is_kept, stands
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Allocation, Campaign, Due, Payment
+from secretariat.dues.records import Allocation, Campaign, Due, Payment, Slip
 from secretariat.dues.rows import OpenDue, PayerRow, PaymentDraft, PaymentRow
 from secretariat.dues.rules import ZERO, Charge
 from secretariat.members.records import Contact, Membership, Party
@@ -28,16 +28,20 @@ _MOST_BANKS, _RECENT = 12, 2_000  # of so many payments
 _PAYMENT_COLUMNS = (
     Payment.id, Payment.version, Payment.party_id, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
     Payment.cheque_number, Payment.bank, Payment.reference, Payment.note, Payment.cancelled_on, Payment.cancel_reason,
-    Payment.payer, Payment.deposit_from,
+    Payment.payer, Payment.deposit_from, Payment.slip_id,
 )  # fmt: skip
 
 
 def open_charges(
-    session: Session, party_ids: Collection[int | None] | None = None, due_ids: Collection[int] = ()
+    session: Session,
+    party_ids: Collection[int | None] | None = None,
+    due_ids: Collection[int] = (),
+    *,
+    settled: Collection[int] = (),
 ) -> dict[int, tuple[Charge, ...]]:
     """The dues that still owe something, by party, with all that was received for them; the oldest first.
 
-    Those of all, or of these parties and these dues beside.
+    Those of all, or of these parties and these dues beside; the ``settled`` ones also where they owe nothing.
     """
     which = () if party_ids is None else (Due.party_id.in_(party_ids) | Due.id.in_(due_ids),)
     ledger = Ledger(LATEST, *which)
@@ -46,7 +50,7 @@ def open_charges(
             Due.party_id, Due.id, Campaign.year, ledger.amount, Due.called_on, Due.due_on, Due.starts_on, Due.ends_on,
             ledger.paid,
         )
-        .where(stands(), ledger.amount > ledger.paid)
+        .where(stands(), or_(ledger.amount > ledger.paid, *(Due.id == each for each in settled)))
         .order_by(Due.due_on, Due.id)
     )  # fmt: skip
     charges: dict[int, list[Charge]] = {}
@@ -64,6 +68,17 @@ def open_charges(
             )
         )
     return {party_id: tuple(found) for party_id, found in charges.items()}
+
+
+def kept_parts(session: Session, *which: ColumnElement[bool]) -> dict[int, Decimal]:
+    """What the cheques that are kept will pay, by due; of the allocations and payments that fulfil the conditions."""
+    query = (
+        select(Allocation.due_id, func.sum(Allocation.amount, type_=Cents))
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .where(is_kept(), *which)
+        .group_by(Allocation.due_id)
+    )
+    return {due_id: part for due_id, part in session.execute(query) if due_id is not None}
 
 
 def credits_of(session: Session, party_ids: Collection[int] | None = None) -> dict[int, list[Allocation]]:
@@ -88,8 +103,9 @@ def payments_rows(
     """The payments received since a day (or these), the latest first, cancelled ones included. Four statements."""
     currency = currency_of(session)
     query = (
-        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key)
+        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, Slip.number)
         .outerjoin(Party, Party.id == Payment.party_id)
+        .outerjoin(Slip, Slip.id == Payment.slip_id)
         .order_by(Payment.paid_on.desc(), Payment.id.desc())
     )
     # A payment that was cancelled says still what it was for.
@@ -119,7 +135,7 @@ def payments_rows(
     rows = []
     for (
         id_, version, party_id, number, paid_on, amount, method, cheque_number, bank, reference, note, cancelled_on,
-        cancel_reason, payer, deposit_from, name, sort_key,
+        cancel_reason, payer, deposit_from, slip_id, name, sort_key, slip,
     ) in session.execute(query):  # fmt: skip
         member_number = number_of.get(party_id or 0, "")
         name = name or payer
@@ -143,11 +159,13 @@ def payments_rows(
                 allocated_to=named,
                 credit=ZERO if cancelled_on else credits.get(id_, ZERO),
                 kept_until=None if cancelled_on or id_ in received else deposit_from,
+                slip_id=slip_id,
+                slip=slip or "",
                 cancelled_on=cancelled_on,
                 cancel_reason=cancel_reason,
                 search_key=search_key(
                     name, member_number, number, cheque_number, bank, reference, named, short_date(paid_on),
-                    money(amount, currency),
+                    money(amount, currency), slip or "",
                 ),
             )
         )
@@ -194,11 +212,12 @@ def bank_names(session: Session) -> tuple[str, ...]:
 def payer_rows(session: Session) -> tuple[PayerRow, ...]:
     """Every party that is or was a member, by name, those who left at the end."""
     has_left = func.min(case((Membership.state.in_(ENDED), 1), else_=0))
+    also = (Party.short_name, Party.siret, Party.ridet)
     query = (
-        select(Party.id, func.max(Membership.number), Party.name, Party.sort_key, has_left)
+        select(Party.id, func.max(Membership.number), Party.name, Party.sort_key, has_left, *also)
         .join(Membership, Membership.party_id == Party.id)
         .where(Party.is_archived.is_(False))
-        .group_by(Party.id, Party.name, Party.sort_key)
+        .group_by(Party.id, Party.name, Party.sort_key, *also)
         .order_by(has_left, Party.sort_key, Party.id)
     )
     people: defaultdict[int, list[str]] = defaultdict(list)
@@ -211,11 +230,11 @@ def payer_rows(session: Session) -> tuple[PayerRow, ...]:
             number=number,
             name=name,
             sort_key=sort_key,
-            search_key=search_key(name, number, *people[id_]),
+            search_key=search_key(name, number, *people[id_], *others),
             people=tuple(people[id_]),
             has_left=bool(is_gone),
         )
-        for id_, number, name, sort_key, is_gone in session.execute(query)
+        for id_, number, name, sort_key, is_gone, *others in session.execute(query)
     )
 
 

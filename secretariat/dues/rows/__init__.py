@@ -232,6 +232,8 @@ class PaymentRow:
     cancelled_on: date | None
     cancel_reason: str
     search_key: str
+    slip_id: int | None = None
+    slip: str = ""  # its number
 
     @property
     def is_received(self) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
@@ -143,13 +143,14 @@ def vat_on(net: Decimal, rate: Decimal, currency: Currency) -> Decimal:
 def allocate(amount: Decimal, dues: Iterable[Charge], chosen: Mapping[int, Decimal] | None = None) -> Allotment:
     """Share an amount received among the open dues: as ``chosen`` (by due id), otherwise the oldest first.
 
-    No part exceeds what its due still owes, and their sum never exceeds the amount. Raises :class:`TooMuch`.
+    A due that owes exactly the amount comes before all. No part exceeds what its due still owes, and their sum never
+    exceeds the amount. Raises :class:`TooMuch`.
     """
     open_dues = {due.id: due for due in sorted(dues, key=lambda due: (due.due_on, due.id)) if due.balance > 0}
     parts: dict[int, Decimal] = {}
     if chosen is None:
         left = amount
-        for due in open_dues.values():
+        for due in sorted(open_dues.values(), key=lambda due: due.balance != amount):
             if left <= 0:
                 break
             parts[due.id] = min(left, due.balance)
@@ -165,6 +166,11 @@ def allocate(amount: Decimal, dues: Iterable[Charge], chosen: Mapping[int, Decim
     if rest < 0:
         raise TooMuch(N_("The dues chosen add up to more than the payment: lower one of them."))
     return Allotment(parts=parts, rest=rest)
+
+
+def after(dues: Iterable[Charge], parts: Mapping[int, Decimal]) -> tuple[Charge, ...]:
+    """The same dues once they have received these parts, by due id."""
+    return tuple(replace(due, paid=due.paid + parts[due.id]) if due.id in parts else due for due in dues)
 
 
 def standing_of(

@@ -2,13 +2,13 @@
 
 from secretariat.dues.service.campaigns import CampaignActions
 from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, keep_numbered
-from secretariat.dues.service.payments import PaymentActions
 from secretariat.dues.service.scales import ScaleActions
 from secretariat.dues.service.single import DueActions
+from secretariat.dues.service.slips import SlipActions
 from secretariat.store.undo import UndoLog
 
 
-class DuesService(CampaignActions, DueActions, InvoiceActions, PaymentActions, ScaleActions):
+class DuesService(CampaignActions, DueActions, InvoiceActions, ScaleActions, SlipActions):
     """Calls dues, receives payments and keeps scales; each public method is one action or one read."""
 
     def register_counters(self, log: UndoLog) -> None:

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from itertools import chain
 from typing import Any
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import select
 
 from secretariat.association.actions import Actions, reading
 from secretariat.base.dates import add_months
@@ -19,12 +18,12 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.money import Currency, check_amount
 from secretariat.base.progress import Progress
 from secretariat.dues import reads
-from secretariat.dues.commands import BankCheque, CancelPayment, RecordPayment, SharePayment
-from secretariat.dues.reads.ledger import is_kept
+from secretariat.dues.commands import CancelPayment, RecordPayment, SharePayment
 from secretariat.dues.reads.payments import credits_of
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Allocation, Due, Payment
-from secretariat.dues.rules import ZERO, Allotment, Charge, TooMuch, allocate
+from secretariat.dues.records import Allocation, Due, Payment, Slip
+from secretariat.dues.rules import ZERO, Allotment, Charge, PaymentMethod, TooMuch, after, allocate
+from secretariat.dues.service.doubles import beside_kept, payer_of, refuse_same
 from secretariat.members.records import Party
 from secretariat.store.undo import NothingToUndo, UndoLog
 from secretariat.store.units import WriteUnit
@@ -39,10 +38,6 @@ class Overpaid(Refusal):
     """More was received than the member owes."""
 
 
-class SamePayment(Refusal):
-    """The same amount of the same day, or the same cheque, was recorded for this member before."""
-
-
 class OwedOtherwise(Refusal):
     """What the member owes changed while the payment was typed."""
 
@@ -53,6 +48,10 @@ class NothingLeft(Refusal):
 
 class PaymentCancelled(Refusal):
     """The payment was cancelled already."""
+
+
+class NotAtHand(Refusal):
+    """The payment is at the bank, or was cancelled: it is no longer a line of a pile."""
 
 
 class PaymentActions(Actions):
@@ -69,38 +68,47 @@ class PaymentActions(Actions):
     def record_payment(self, command: RecordPayment) -> int:
         """Record money received and share it among the member's dues; the payment's id.
 
-        Raises ``Invalid`` (wrong day, fraction of a franc), ``TooMuch``, ``Overpaid``, ``SamePayment``,
-        ``OwedOtherwise``.
+        A cheque waits for its slip. Raises ``Invalid`` (wrong day, fraction of a franc), ``TooMuch``, ``Overpaid``,
+        ``SameCheque``, ``SamePayment``, ``OwedOtherwise``.
         """
         with self._store.write(N_("Payment recorded")) as unit:
-            currency = currency_of(unit.session)
-            party_id = command.party_id
-            name = command.payer if party_id is None else unit.get(Party, party_id).name
-            unit.label(
-                N_("Payment of {amount} recorded for {name}"), amount=money(command.amount, currency), name=name
-            )
-            day = self._today(unit)
-            _check(command, currency, day)
-            others = command.allocation or {}
-            # On a server another seat may be paying the same dues: wait for it, then look at what is left.
-            theirs = (Due.party_id == party_id) | Due.id.in_(others)
-            unit.session.execute(select(Due.id).where(theirs).with_for_update())
-            same = select(Payment.id).where(Payment.operation == command.operation)
-            if command.operation and (known := unit.session.scalar(same)):
-                return known
-            if not command.is_another:
-                _refuse_same(unit, command, currency)
-            by_party = reads.open_charges(unit.session, [party_id], others)
-            owed = sum((charge.balance for charge in by_party.get(party_id or 0, ())), ZERO)
-            if not command.is_another and command.owed not in (None, owed):
-                raise owed_otherwise(name, owed, currency)
-            shared = _share(command, tuple(chain(*by_party.values())), name, currency)
-            number = f"PAI-{day.year}-{unit.take_number(f'PAI-{day.year}'):04d}"
-            is_kept = command.deposit_from is not None and command.deposit_from > day
-            payment = unit.save(Payment, None, command, number=number)
-            allocate_to(unit, payment.id, shared, None if is_kept else command.paid_on)
+            return self._record(unit, command)
+
+    def _record(self, unit: WriteUnit, command: RecordPayment, corrected: Payment | None = None) -> int:
+        """Write a new payment, or over one that is ``corrected`` and has no allocations any more."""
+        currency = currency_of(unit.session)
+        party_id = command.party_id
+        name = command.payer if party_id is None else unit.get(Party, party_id).name
+        unit.label(N_("Payment of {amount} recorded for {name}"), amount=money(command.amount, currency), name=name)
+        day = self._today(unit)
+        _check(command, currency, day)
+        others = command.allocation or {}
+        # On a server another seat may be paying the same dues: wait for it, then look at what is left.
+        theirs = (Due.party_id == party_id) | Due.id.in_(others)
+        unit.session.execute(select(Due.id).where(theirs).with_for_update())
+        same = select(Payment.id).where(Payment.operation == command.operation)
+        if corrected is None and command.operation and (known := unit.session.scalar(same)):
+            return known
+        # Taking a number waits for the seat that is typing the same cheque under another name.
+        payment = corrected or Payment(
+            number=f"PAI-{day.year}-{unit.take_number(f'PAI-{day.year}'):04d}", operation=command.operation
+        )
+        refuse_same(unit, command, currency, but=corrected.id if corrected else 0)
+        by_party = reads.open_charges(unit.session, [party_id], others)
+        owed = sum((charge.balance for charge in by_party.get(party_id or 0, ())), ZERO)
+        if not command.is_another and command.owed not in (None, owed):
+            raise owed_otherwise(name, owed, currency)
+        charges = tuple(chain(*by_party.values()))
+        shared = beside_kept(unit, command, charges, _share(command, charges, name, currency), currency)
+        first = max(command.deposit_from or command.paid_on, command.paid_on)
+        waits = first if command.method is PaymentMethod.CHEQUE else None
+        own = {"operation": payment.operation, "deposit_from": waits}
+        for column, value in (Payment.told_by(command) | own).items():
+            setattr(payment, column, value)
+        allocate_to(unit, unit.add(payment).id, shared, None if first > command.paid_on else command.paid_on)
+        if corrected is None:
             unit.countered_by(_COUNTER, first_id=payment.id, last_id=payment.id)
-            return payment.id
+        return payment.id
 
     def record_payments(self, commands: Sequence[RecordPayment], progress: Progress | None = None) -> int:
         """Record many payments in one step; how many. Raises as :meth:`record_payment`, leaving nothing."""
@@ -119,7 +127,7 @@ class PaymentActions(Actions):
             used = ZERO
             for credit in credits_of(unit.session, [party_id]).get(party_id, ()):
                 parts = allocate(credit.amount, charges).parts
-                charges = _after(charges, parts)
+                charges = after(charges, parts)
                 used += sum(parts.values(), ZERO)
                 if parts:
                     move(unit, credit, parts, self._today(unit))
@@ -144,34 +152,6 @@ class PaymentActions(Actions):
             except TooMuch as refusal:
                 raise Invalid({"allocation": refusal}) from refusal
             move(unit, held, shared.parts, self._today(unit))
-            unit.touch(payment)
-
-    def bank_cheque(self, command: BankCheque) -> None:
-        """Bring a cheque that was kept to the bank: it is received from that day on.
-
-        What its dues no longer owe then is kept as credit. Raises ``Invalid`` for another day than it may go, and
-        ``NothingLeft`` when it is not kept.
-        """
-        with self._store.write(N_("Cheque brought to the bank")) as unit:
-            payment = unit.load(Payment, command.id, command.version)
-            unit.label(N_("Cheque {number} brought to the bank"), number=payment.cheque_number or payment.number)
-            held = unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id, is_kept())).all()
-            if not held:
-                raise NothingLeft(N_("The payment {number} is no cheque that is kept."), number=payment.number)
-            first, today = payment.deposit_from or payment.paid_on, self._today(unit)
-            if not first <= command.banked_on <= today:
-                refusal = Refusal(N_("This cheque goes to the bank from {date} on: type a day from then until today."),
-                                  date=short_date(first))  # fmt: skip
-                raise Invalid({"banked_on": refusal})
-            due_ids = [each.due_id for each in held if each.due_id is not None]
-            charges = chain(*reads.open_charges(unit.session, (), due_ids).values())
-            left = {charge.id: charge.balance for charge in charges}
-            for each in held:
-                each.begins_on = command.banked_on
-                if each.due_id is not None:
-                    unit.touch(unit.get(Due, each.due_id))
-                    if (room := left.get(each.due_id, ZERO)) < each.amount:
-                        move(unit, each, {each.due_id: room} if room else {}, command.banked_on)
             unit.touch(payment)
 
     def cancel_payment(self, command: CancelPayment) -> None:
@@ -201,6 +181,7 @@ class PaymentActions(Actions):
         if not rows:
             raise NothingToUndo(N_("This payment was cancelled already."))
         for payment in rows:
+            refuse_gone(unit, payment)
             self._cancel(unit, payment, _("Entered by mistake"))
 
     def _cancel(self, unit: WriteUnit, payment: Payment, reason: str, ended_on: date | None = None) -> None:
@@ -218,6 +199,17 @@ def end_payment(unit: WriteUnit, payment: Payment, reason: str, today: date, end
             each.ends_on = max(ended_on, each.begins_on)
         if each.due_id is not None:
             unit.touch(unit.get(Due, each.due_id))
+
+
+def refuse_gone(unit: WriteUnit, payment: Payment, *, is_matched: bool = False) -> None:
+    """Raise :class:`NotAtHand` for a payment that was cancelled, is on a slip, or ``is_matched`` with a bank line."""
+    if payment.cancelled_on is not None:
+        raise NotAtHand(N_("The payment {number} was cancelled already."), number=payment.number)
+    if payment.slip_id is not None:
+        raise NotAtHand(N_("The cheque of {name} is on the slip {number}: first undo that."),
+                        name=payer_of(unit, payment), number=unit.get(Slip, payment.slip_id).number)  # fmt: skip
+    if is_matched:
+        raise NotAtHand(N_("The payment of {name} is on a statement of the bank."), name=payer_of(unit, payment))
 
 
 def allocate_to(unit: WriteUnit, payment_id: int, shared: Allotment, on: date | None) -> None:
@@ -259,7 +251,7 @@ def insert_payments(
         whose = {command.party_id or 0, *(owing.get(due_id, 0) for due_id in command.allocation or ())}
         open_dues = [charge for party_id in whose for charge in charges.get(party_id, ())]
         shared = _share(command, open_dues, command.reference or str(command.party_id), currency)
-        charges |= {party_id: _after(charges.get(party_id, ()), shared.parts) for party_id in whose}
+        charges |= {party_id: after(charges.get(party_id, ()), shared.parts) for party_id in whose}
         number = f"{series}-{first + index:04d}"
         payments.append({"id": id_, "number": number, **Payment.told_by(command)})
         parts.extend(
@@ -294,25 +286,6 @@ def _check(command: RecordPayment, currency: Currency, day: date) -> None:
         raise Invalid(errors)
 
 
-def _refuse_same(unit: WriteUnit, command: RecordPayment, currency: Currency) -> None:
-    same: ColumnElement[bool] = (Payment.paid_on == command.paid_on) & (Payment.amount == command.amount)
-    if command.cheque_number:
-        # Two cheques of one day are two payments; one cheque is one, whatever the day and the amount that were typed.
-        same = Payment.cheque_number == command.cheque_number
-    by_same = Payment.party_id == command.party_id if command.party_id else Payment.payer == command.payer
-    if command.cheque_number:  # it may have been put under a namesake
-        by_same |= Payment.amount == command.amount
-    found = unit.session.scalars(select(Payment).where(by_same, Payment.cancelled_on.is_(None), same)).first()
-    if found is not None:
-        raise SamePayment(
-            N_("{amount} from {name} are recorded already, received on {date}: payment {number}."),
-            amount=money(found.amount, currency),
-            name=found.payer if found.party_id is None else unit.get(Party, found.party_id).name,
-            date=short_date(found.paid_on),
-            number=found.number,
-        )
-
-
 def _share(command: RecordPayment, charges: Sequence[Charge], name: str, currency: Currency) -> Allotment:
     try:
         shared = allocate(command.amount, charges, command.allocation)
@@ -326,7 +299,3 @@ def _share(command: RecordPayment, charges: Sequence[Charge], name: str, currenc
             rest=money(shared.rest, currency),
         )
     return shared
-
-
-def _after(charges: Sequence[Charge], parts: Mapping[int, Decimal]) -> tuple[Charge, ...]:
-    return tuple(replace(charge, paid=charge.paid + parts.get(charge.id, ZERO)) for charge in charges)

@@ -12,7 +12,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.rows import PaymentDraft
-from secretariat.dues.service.payments import SamePayment
+from secretariat.dues.service.doubles import SamePayment
 from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.payment import PaymentPanel

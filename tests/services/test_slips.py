@@ -1,0 +1,205 @@
+"""Cheques wait for their slip, which has a number without a gap; no cheque is recorded twice, nor on two slips."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.bank.records import BankAccount, BankLine, BankMatch, BankStatement
+from secretariat.bank.rules.kinds import MatchKind
+from secretariat.base.clock import FixedClock
+from secretariat.dues.commands import CancelPayment, CorrectPayment, RecordPayment
+from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.service.doubles import SameCheque, SamePayment
+from secretariat.dues.service.payments import NotAtHand, NothingLeft
+from secretariat.dues.service.slips import SlipStays
+from tests.documents.papers import texts
+from tests.helpers.seats import elsewhere
+from tests.helpers.tables import assert_undoable, tables_of
+from tests.services.dues_sample import called, terms
+from tests.services.test_payers import JULY, KEPT_UNTIL, TODAY, due_of
+
+
+def cheque(party_id: int | None, amount: str, number: str, **more: Any) -> RecordPayment:
+    usual = {"paid_on": TODAY, "method": PaymentMethod.CHEQUE, "bank": "Banque du Val"}
+    return RecordPayment(party_id=party_id, amount=Decimal(amount), cheque_number=number, **usual | more)
+
+
+def three(app: Application) -> list[int]:
+    """The cheques of TV-COT-05."""
+    members = called(app)
+    typed = (("Nacelle", "480.00"), ("Brume", "235.50"), ("Caillou", "120.00"))
+    return [app.dues.record_payment(cheque(members[name], amount, f"100{rank}"))
+            for rank, (name, amount) in enumerate(typed)]  # fmt: skip
+
+
+def credit(app: Application, **what: Any) -> None:
+    """The bank says that it has the money."""
+    with app.store.write("Matched") as unit:
+        account = unit.add(BankAccount(name="Compte")).id
+        told = {"file_name": "", "layout": "", "first_on": TODAY, "last_on": TODAY, "line_count": 1}
+        statement = unit.add(BankStatement(account_id=account, total=Decimal(1), **told)).id
+        line = BankLine(account_id=account, statement_id=statement, booked_on=TODAY, amount=Decimal(1), fingerprint=1)
+        unit.add(BankMatch(line_id=unit.add(line).id, amount=Decimal(1), matched_on=TODAY, **what))
+
+
+def test_a_slip_has_two_copies_with_its_cheques_in_their_order_and_the_total_in_words(
+    app: Application, tmp_path: Path
+) -> None:
+    """TV-COT-05"""
+    ids = three(app)
+    assert (app.dues.waiting_cheques().ids, app.dues.pile().number) == (tuple(ids), "REM-2027-001")
+    slip = app.dues.make_slip(ids[::-1])
+    assert (slip.number, slip.cheque_count, slip.total) == ("REM-2027-001", 3, Decimal("835.50"))
+    assert (app.dues.waiting_cheques().ids, app.dues.pile(ids).lines) == ((), ())
+    assert {row.slip for row in app.dues.payments()} == {slip.number}
+    assert app.dues.write_slip(slip.id, tmp_path / "slip.pdf") == 2
+    bank, kept = (" ".join(page.split()) for page in texts((tmp_path / "slip.pdf").read_bytes()))
+    for page in (bank, kept):
+        assert "3 chèques, au total 835,50 €" in page
+        assert "huit cent trente-cinq euros et cinquante centimes" in page
+        assert page.index("Nacelle") < page.index("Atelier Brume") < page.index("715,50") < page.index("Caillou")
+    assert ("COT-2027-0001" in bank, "COT-2027-0001" in kept) == (False, True)
+
+
+def test_a_slip_that_is_undone_keeps_its_number_and_its_cheques_wait_again(app: Application, tmp_path: Path) -> None:
+    ids = three(app)
+    first = app.dues.make_slip(ids)
+    made = tables_of(app.store)
+    app.undo()
+    assert app.dues.waiting_cheques().ids == tuple(ids)
+    app.redo()
+    assert tables_of(app.store) == made
+    assert_undoable(app, lambda: app.dues.undo_slip(first.id))
+    for refused in (lambda: app.dues.undo_slip(first.id), lambda: app.dues.write_slip(first.id, tmp_path / "a.pdf")):
+        with pytest.raises(SlipStays):
+            refused()
+    assert app.dues.pile().number == app.dues.make_slip(ids).number == "REM-2027-002"
+    assert [(row.number, row.cancelled_on) for row in app.dues.slips()] == [
+        ("REM-2027-002", None), ("REM-2027-001", TODAY),
+    ]  # fmt: skip
+
+
+def test_a_slip_that_the_bank_has_credited_is_no_longer_undone(app: Application) -> None:
+    slip = app.dues.make_slip(three(app))
+    entry = app.undo_log.next_undo()
+    credit(app, kind=MatchKind.SLIP, slip_id=slip.id)
+    for refused in (lambda: app.dues.undo_slip(slip.id), lambda: app.undo(entry)):
+        with pytest.raises(SlipStays, match="crédité"):
+            refused()
+
+
+def test_a_cheque_is_on_one_slip_whatever_the_seat_and_a_refusal_takes_no_number(app: Application) -> None:
+    ids = three(app)
+    with elsewhere(app) as other:
+        other.dues.make_slip(ids[1:2])
+    with pytest.raises(NotAtHand, match="REM-2027-001"):
+        app.dues.make_slip(ids)
+    with pytest.raises(NothingLeft):
+        app.dues.make_slip(())
+    assert app.dues.make_slip(app.dues.waiting_cheques().ids).number == "REM-2027-002"
+
+
+def test_a_cheque_on_a_slip_may_come_back_and_is_neither_corrected_nor_taken_away(app: Application) -> None:
+    last = three(app)[-1]
+    entry = app.undo_log.next_undo()
+    slip = app.dues.make_slip([last])
+    row = app.dues.payments()[0]
+    corrected = CorrectPayment(id=last, version=row.version, payment=cheque(row.party_id, "10", "1"))
+    for refused in (lambda: app.undo(entry), lambda: app.dues.withdraw_payment(last),
+                    lambda: app.dues.correct_payment(corrected)):  # fmt: skip
+        with pytest.raises(NotAtHand):
+            refused()
+    app.dues.cancel_payment(CancelPayment(id=last, version=row.version, reason="Sans provision"))
+    assert ([line.id for line in app.dues.slip_lines(slip.id)], app.dues.slips()[0].total) == ([last], 120)
+
+
+def test_what_went_to_the_bank_otherwise_waits_for_no_slip(app: Application) -> None:
+    first, second, third = three(app)
+    transfer = app.dues.record_payment(RecordPayment(payer="Untel", paid_on=TODAY, amount=Decimal(5)))
+    app.dues.record_payments([cheque(None, "5", "9", payer="D’une liste")])
+    assert_undoable(app, lambda: app.dues.bank_cheques([first]))
+    credit(app, kind=MatchKind.PAYMENT, payment_id=second)
+    assert app.dues.waiting_cheques().ids == (third,)
+    for gone, refusal in ((transfer, NothingLeft), (first, NothingLeft), (second, NotAtHand)):
+        with pytest.raises(refusal):
+            app.dues.make_slip([gone])
+
+
+def test_a_kept_cheque_is_received_from_its_slip_on_and_kept_again_when_that_is_undone(
+    app: Application, clock: FixedClock
+) -> None:
+    company = called(app)["Caillou"]
+    kept = app.dues.record_payment(cheque(company, "300", "7", deposit_from=KEPT_UNTIL))
+    assert (app.dues.waiting_cheques().ids, app.dues.pile([kept]).lines[0].kept_until) == ((), KEPT_UNTIL)
+    with pytest.raises(NothingLeft, match="30/06/2027"):
+        app.dues.make_slip([kept])
+    clock.instant = JULY
+    assert (app.dues.waiting_cheques().since, due_of(app, company).balance) == (KEPT_UNTIL, 300)
+    before = tables_of(app.store)["allocation"]
+    slip = app.dues.make_slip([kept])
+    assert due_of(app, company).balance == 0
+    assert company in {row.party_id for row in app.dues.debts(date(2027, 7, 4))}
+    app.dues.undo_slip(slip.id)
+    assert tables_of(app.store)["allocation"] == before
+
+
+def test_what_a_kept_cheque_pays_is_not_paid_again_unasked(app: Application) -> None:
+    company = called(app)["Brume"]
+    app.dues.call_dues(terms(1, year=2028, called_on=TODAY))
+    for number in "12":
+        app.dues.record_payment(cheque(company, "600", number, deposit_from=KEPT_UNTIL))
+    assert sorted(row.allocated_to[:8] for row in app.dues.payments()) == ["COT-2027", "COT-2028"]
+    assert (app.dues.owings()[company].amount, app.dues.owings()[company].owed) == (0, 1200)
+    again = RecordPayment(party_id=company, paid_on=date(2027, 5, 30), amount=Decimal(600))
+    for each in (again, replace(again, allocation={due_of(app, company).id: Decimal(600)})):
+        with pytest.raises(SamePayment, match="gardé"):
+            app.dues.record_payment(each)
+    app.dues.record_payment(replace(again, is_another=True))
+
+
+def test_the_same_cheque_of_the_same_bank_is_refused_whoever_insists(app: Application) -> None:
+    members = called(app)
+    first = app.dues.record_payment(cheque(members["Brume"], "100", "0812234"))
+    again = cheque(members["Nacelle"], "50", "812234", bank="banque du val", is_another=True)
+    with pytest.raises(SameCheque, match="Atelier Brume, le 01/06/2027"):
+        app.dues.record_payment(again)
+    app.dues.record_payment(replace(again, bank="Crédit des Monts", is_another=False))
+    app.dues.withdraw_payment(first)
+    app.dues.record_payment(again)
+    assert sorted(row.number for row in app.dues.payments()) == [f"PAI-2027-000{rank}" for rank in (1, 2, 3)]
+
+
+def test_a_cheque_that_was_typed_without_its_number_is_asked_about_with_it(app: Application) -> None:
+    company = called(app)["Nacelle"]
+    app.dues.record_payment(cheque(company, "100", ""))
+    with pytest.raises(SamePayment):
+        app.dues.record_payment(cheque(company, "100", "55"))
+
+
+def test_a_line_that_is_corrected_keeps_its_number_and_its_place(app: Application) -> None:
+    members = called(app)
+    ids = [app.dues.record_payment(cheque(members[name], "300", name, operation=name)) for name in ("Caillou", "Brume")]
+    assert [app.dues.owings(without)[members["Caillou"]].amount for without in (None, ids[0])] == [0, 300]
+    right = CorrectPayment(id=ids[0], version=1, payment=cheque(members["Nacelle"], "1200", "Caillou"))
+    assert_undoable(app, lambda: app.dues.correct_payment(right))
+    assert [(line.name, line.shares[0].left) for line in app.dues.pile(ids).lines] == [
+        ("Nacelle", 0), ("Atelier Brume", 300),
+    ]  # fmt: skip
+    assert (due_of(app, members["Caillou"]).balance, len(app.dues.payments())) == (300, 2)
+
+
+def test_the_bank_of_the_last_cheque_and_who_paid_for_a_member_are_known(app: Application) -> None:
+    members = called(app)
+    due = due_of(app, members["Caillou"])
+    paid = app.dues.record_payment(cheque(members["Nacelle"], "100", "1", allocation={due.id: Decimal(100)}))
+    found = app.dues.owings()
+    assert (found[members["Nacelle"]].bank, found[members["Nacelle"]].bank_year) == ("Banque du Val", 2027)
+    assert (found[due.party_id].paid_by, found[due.party_id].amount) == ({"Nacelle": 2027}, 200)
+    assert app.dues.owings_after([paid], [due.id]) == {each: found[each] for each in (due.party_id, members["Nacelle"])}
