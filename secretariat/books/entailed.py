@@ -69,7 +69,7 @@ class _Past:
         yield _Fact(self._day(Slip.deposited_on, row.slip_id), row.slip_id)
         was_received = exists().where(Allocation.payment_id == row.id, Allocation.begins_on <= self.until)
         if row.deposit_from is not None and row.paid_on <= self.until and self._session.scalar(select(was_received)):
-            yield _Fact(row.paid_on, "waits for its slip")
+            yield _Fact(row.paid_on, ("waits for its slip", row.deposit_from))
 
     def allocation(self, row: Any) -> Iterator[_Fact]:
         if row.begins_on is not None and (row.ends_on is None or row.ends_on > row.begins_on):
