@@ -11,6 +11,14 @@ from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rules import PaymentMethod
 from secretariat.members.rows import Reader
 
+METHODS = {
+    PaymentMethod.TRANSFER: N_("Transfer"),
+    PaymentMethod.CHEQUE: N_("Cheque"),
+    PaymentMethod.CARD: N_("Card payment"),
+    PaymentMethod.DEBIT: N_("Direct debit"),
+    PaymentMethod.CASH: N_("Cash"),
+    PaymentMethod.UNKNOWN: N_("Means not known"),
+}
 _BY = {
     PaymentMethod.TRANSFER: N_("by transfer"),
     PaymentMethod.CHEQUE: N_("by cheque"),

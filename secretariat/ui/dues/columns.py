@@ -8,19 +8,12 @@ from decimal import Decimal
 
 from secretariat.base.formats import day_month, money, short_date, short_money
 from secretariat.base.i18n import N_, _, pgettext
+from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import DueRow, PaymentRow, state_word
-from secretariat.dues.rules import ZERO, PaymentMethod, Prorata, Standing
+from secretariat.dues.rules import ZERO, Prorata, Standing
 from secretariat.dues.rules.scales import bracket_text
 from secretariat.ui.widgets.columns import Column
 
-METHODS: Mapping[PaymentMethod, str] = {
-    PaymentMethod.TRANSFER: N_("Transfer"),
-    PaymentMethod.CHEQUE: N_("Cheque"),
-    PaymentMethod.CARD: N_("Card payment"),
-    PaymentMethod.DEBIT: N_("Direct debit"),
-    PaymentMethod.CASH: N_("Cash"),
-    PaymentMethod.UNKNOWN: N_("Means not known"),
-}
 PRORATAS: Mapping[Prorata, str] = {
     Prorata.NONE: N_("The whole year, whatever the day of joining"),
     Prorata.MONTH: N_("By month, the month of joining included"),
@@ -125,17 +118,20 @@ def due_columns(setting: Setting) -> tuple[Column, ...]:
 
 
 def payment_columns(setting: Setting) -> tuple[Column, ...]:
-    """The payments, the latest first."""
+    """The payments, the latest first. In a file, what is not received is at zero: the column adds up (DUES-14)."""
 
     def tone(row: PaymentRow) -> str:
         return "text3" if row.cancelled_on else "text"
 
+    number, name = Column(key="member_number", title=lambda: _("No.")), Column(key="name", title=lambda: _("Member"))
+    received = Column(key="amount", title=lambda: pgettext("payment", "Amount"),
+                      value=lambda row: row.amount if row.is_received else ZERO)  # fmt: skip
     return (
         Column(key="paid_on", title=lambda: pgettext("payment", "Date"), text=lambda row: short_date(row.paid_on),
                value=lambda row: row.paid_on, width=104, tone=tone, is_brief=True),
         Column(key="number", title=lambda: _("Receipt n°"), width=122, kind="muted"),
         Column(key="name", title=lambda: _("Member"), sort=lambda row: row.sort_key, kind="strong", width=180,
-               min_width=100, stretch=1, tone=tone),
+               min_width=100, stretch=1, tone=tone, written=(number, name)),
         Column(key="method", title=lambda: pgettext("payment", "Means"), text=lambda row: _(METHODS[row.method]),
                width=112, is_brief=True),
         Column(key="cheque", title=lambda: _("Cheque n°"), text=lambda row: row.cheque_number, width=96,
@@ -146,7 +142,7 @@ def payment_columns(setting: Setting) -> tuple[Column, ...]:
                min_width=114, stretch=1, kind="muted", is_brief=True),
         Column(key="amount", title=lambda: pgettext("payment", "Amount"),
                text=lambda row: short_money(row.amount, setting.currency), value=lambda row: row.amount, width=94,
-               kind="amount", tone=tone, is_brief=True),
+               kind="amount", tone=tone, is_brief=True, written=(received,)),
         Column(key="state", title=lambda: pgettext("payment", "State"), text=payment_state, width=108, kind="pill",
                tone=lambda row: payment_look(row)[0], sign=lambda row: payment_look(row)[1]),
     )  # fmt: skip

@@ -10,13 +10,14 @@ from PySide6.QtCore import Signal
 from secretariat.application import Application
 from secretariat.base.formats import date_text, day_month, money, short_date
 from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rows.debts import DebtRow
 from secretariat.dues.rules.reminders import Level
 from secretariat.mailing.rows import MessageRow
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.columns import METHODS, Setting
+from secretariat.ui.dues.columns import Setting
 from secretariat.ui.dues.debt_words import level_text
 from secretariat.ui.dues.payment import WIDTH
 from secretariat.ui.live import Live

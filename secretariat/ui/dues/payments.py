@@ -14,11 +14,12 @@ from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import Acknowledging, OneMember
 from secretariat.dues.commands import CancelPayment
+from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import PaymentRow, ScaleSheet
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.columns import METHODS, Setting, payment_columns, payment_look, payment_state
+from secretariat.ui.dues.columns import Setting, payment_columns, payment_look, payment_state
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.payment import WIDTH
 from secretariat.ui.dues.side import ListWithSide, cancel_payment_form
