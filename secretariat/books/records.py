@@ -22,7 +22,8 @@ class AccountNumber(Record):
 
 class Handover(Record):
     """A file that was made for the accountant. ``digest`` is that of its bytes, which are kept as an attachment;
-    ``figures`` that of its entries, whatever the members are called; ``contents`` names its pieces."""
+    ``figures`` that of its entries, whatever the members are called; ``words`` that of all it says;
+    ``contents`` names its pieces. It ``is_withdrawn`` once its period was unlocked."""
 
     __tablename__ = "books_file"
 
@@ -33,4 +34,5 @@ class Handover(Record):
     contents: Mapped[str]
     digest: Mapped[str]
     figures: Mapped[str]
+    words: Mapped[str]
     is_withdrawn: Mapped[bool] = mapped_column(default=False)

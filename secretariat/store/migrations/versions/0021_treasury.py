@@ -118,6 +118,7 @@ def _books() -> None:
         sa.Column("contents", sa.String(), nullable=False),
         sa.Column("digest", sa.String(), nullable=False),
         sa.Column("figures", sa.String(), nullable=False),
+        sa.Column("words", sa.String(), nullable=False),
         sa.Column("is_withdrawn", sa.Boolean(), nullable=False),
         sqlite_autoincrement=True,
     )

@@ -1,0 +1,86 @@
+"""What the page, the commands and the first page of the file say of the accounts, in the same words."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from secretariat.base.formats import date_text, full_day_month, money, short_date
+from secretariat.base.i18n import _, ngettext
+from secretariat.books.rows import Accounts, Gap, Lack, Total
+from secretariat.books.rules.periods import Span
+from secretariat.books.rules.totals import Term
+
+
+def span_text(span: Span) -> str:
+    """« du 1er janvier au 31 décembre 2026 »."""
+    first = full_day_month if span.first_on.year == span.last_on.year else date_text
+    return _("from {first} to {last}", first=first(span.first_on), last=date_text(span.last_on))
+
+
+def file_name(accounts: Accounts) -> str:
+    """« Dossier-2026.zip »."""
+    return _("Accounts-{period}", period=accounts.year or "_".join(map(date.isoformat, accounts.span))) + ".zip"
+
+
+def term_words(accounts: Accounts, total: Total) -> tuple[str, str, str]:
+    """The sign, the name and the count of a line of the sum; its amount is shown without a sign."""
+    span, year, count = accounts.span, accounts.year, total.count
+    plus, minus = "+−" if total.amount >= 0 else "−+"
+    members = ngettext("{count} member", "{count} members", count) if count else ""
+    match total.term:
+        case Term.OWED_BEFORE:
+            return "", _("Still owed on {date}", date=date_text(span.first_on)), members
+        case Term.CALLED:
+            name = _("Called in {year}", year=year) if year else _("Called in the period")
+            return plus, name, ngettext("{count} call for dues", "{count} calls for dues", count) if count else ""
+        case Term.RECEIVED:
+            name = _("Received in {year}", year=year) if year else _("Received in the period")
+            return minus, name, ngettext("{count} payment", "{count} payments", count) if count else ""
+        case Term.ADVANCES:
+            return plus, _("Received in advance") if total.amount >= 0 else _("Paid by earlier advances"), ""
+    return "=", _("Owed on {date}", date=date_text(span.last_on)), members
+
+
+def difference_text(accounts: Accounts, total: Total) -> str:
+    """« 300,00 € d’écart »; nothing where both ways of counting agree."""
+    shown = money(abs(total.difference), accounts.association.currency)
+    return _("{amount} of difference", amount=shown) if total.difference else ""
+
+
+def gap_words(gap: Gap, code: str) -> tuple[str, str]:
+    """What is missing, and what becomes of it in the accounts."""
+    count, amount = gap.count, money(gap.amount, code)
+    match gap.lack:
+        case Lack.STATEMENT:
+            assert gap.days is not None
+            said = _("Statement from {first} to {last}", first=short_date(gap.days[0]), last=short_date(gap.days[1]))
+            return said, _("{account}: without it, the balance is not verified", account=gap.account)
+        case Lack.LATE_LINES:
+            said = ngettext("{count} bank line came after the lock", "{count} bank lines came after the lock", count)
+            return said, _("{amount}, left out of the accounts", amount=amount)
+        case Lack.CHEQUES:
+            said = ngettext("{count} cheque not brought to the bank", "{count} cheques not brought to the bank", count)
+            return said, _("{amount}, noted as “to be banked”", amount=amount)
+        case Lack.BOUNCES:
+            said = ngettext("{count} unpaid cheque to see to", "{count} unpaid cheques to see to", count)
+            return said, _("{amount}, still counted as received", amount=amount)
+        case Lack.LINES:
+            said = ngettext("{count} bank line not explained", "{count} bank lines not explained", count)
+            return said, _("{amount}, in the suspense account", amount=amount)
+        case Lack.SLIPS:
+            said = ngettext("{count} slip without its bank line", "{count} slips without their bank lines", count)
+            return said, _("{amount}, counted as being at the bank", amount=amount)
+        case Lack.CREDITS:
+            said = ngettext("{count} payment with money left", "{count} payments with money left", count)
+            return said, _("{amount}, given to no dues", amount=amount)
+    said = ngettext("{count} due of a member who left", "{count} dues of members who left", count)
+    return said, _("{amount}, still counted as owed", amount=amount)
+
+
+def standing_text(accounts: Accounts) -> str:
+    """Whether the figures may still change; nothing where they may, and the period is over."""
+    if (locking := accounts.locking) is None:
+        return "" if accounts.is_over else _("The period is not over: these figures are provisional.")
+    if locking.locked_by:
+        return _("Locked on {date}, by {name}.", date=date_text(locking.locked_on), name=locking.locked_by)
+    return _("Locked on {date}", date=date_text(locking.locked_on)) + "."

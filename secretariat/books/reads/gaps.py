@@ -1,0 +1,70 @@
+"""What is missing in a period, and still can be seen to: a cheque that was banked in January lacks nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+
+from sqlalchemy.orm import Session
+
+from secretariat.bank import reads as bank
+from secretariat.base.text import fold
+from secretariat.books.reads.stories import Stories
+from secretariat.books.rows import Booked, Gap, Lack
+from secretariat.books.rules.chart import Account
+from secretariat.books.rules.periods import DAY, Span
+from secretariat.dues.reads import debts
+from secretariat.dues.reads.ledger import LATEST
+from secretariat.dues.records import Due
+from secretariat.dues.rules import ZERO
+
+_QUIET = timedelta(days=7)
+"""A file begins with its first movement: so many days before it may have had none."""
+_AWAITED = timedelta(days=40)
+"""The statement of a month that is running has not come yet."""
+
+
+def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span, today: date) -> tuple[Gap, ...]:
+    """The gravest first."""
+    waiting = [line for line in lines if line.is_waiting]
+    bounces = [line for line in waiting if line.amount < 0 and "impaye" in fold(line.text)]
+    matched = {match.slip_id for matches in stories.matches.values() for match in matches}
+    told_until = max((row.booked_on for row in stories.line_rows.values() if not row.is_online), default=date.min)
+    slips = [row for id_, row in stories.slip_rows.items() if id_ not in matched and span.holds(row.deposited_on)]
+    received = [story for story in stories.payments.values() if story.amount_on(span.last_on)]
+    in_hand = [story for story in received if story.held_in is Account.CHEQUES and story.banking is None]
+    amounts: dict[Lack, list[Decimal]] = {
+        Lack.LATE_LINES: [abs(row.amount) for row in stories.late_lines if span.holds(row.booked_on)],
+        Lack.CHEQUES: [story.amount_on(LATEST) for story in in_hand],
+        Lack.BOUNCES: [-line.amount for line in bounces],
+        Lack.LINES: [abs(line.amount) for line in waiting if line not in bounces],
+        Lack.SLIPS: [row.total for row in slips if lines and row.deposited_on <= told_until],
+        Lack.CREDITS: [
+            sum((share.amount for share in each.shares if share.due_id is None and share.ends_on is None), ZERO)
+            for each in received
+        ],
+        Lack.LEFT: [row.balance for row in debts(session, today, Due.called_on <= span.last_on) if row.has_left],
+    }  # fmt: skip
+    counted = {lack: [amount for amount in each if amount] for lack, each in amounts.items()}
+    others = (Gap(lack=lack, count=len(each), amount=sum(each, ZERO)) for lack, each in counted.items() if each)
+    return (*_statements(session, span, today), *others)
+
+
+def _statements(session: Session, span: Span, today: date) -> Iterator[Gap]:
+    """The days of the period that no file told, of each account that was known by its end."""
+    found = list(bank.missing(session))
+    for account in bank.accounts(session):
+        told = bank.statements(session, account.id)
+        if account.is_online or not told or told[0].first_on > span.last_on:
+            continue
+        days = [Span(each.finding.first_on, each.finding.last_on) for each in found if each.account.id == account.id]
+        if told[0].first_on - span.first_on > _QUIET:
+            days.insert(0, Span(span.first_on, told[0].first_on - DAY))
+        reached = max(each.last_on for each in told)
+        if span.last_on < today or today - reached > _AWAITED:
+            days.append(Span(reached + DAY, today))
+        for first_on, last_on in days:
+            within = Span(max(first_on, span.first_on), min(last_on, span.last_on))
+            if within.first_on <= within.last_on:
+                yield Gap(lack=Lack.STATEMENT, days=within, account=account.name)

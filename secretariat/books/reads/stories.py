@@ -1,0 +1,119 @@
+"""Everything that ever happened to money, read once, in the shapes from which entries follow."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.association.reads import association_row, standing_locks
+from secretariat.bank.records import BankAccount, BankLine, BankMatch, BankStatement
+from secretariat.bank.rules.kinds import MatchKind
+from secretariat.books.rules.chart import Account
+from secretariat.books.rules.entries import (
+    Banking,
+    Change,
+    DueStory,
+    Invoiced,
+    LineStory,
+    PaymentStory,
+    Share,
+    statement_piece,
+)
+from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Invoice, Payment, Slip
+from secretariat.dues.rules import LineKind, PaymentMethod
+from secretariat.members.records import Membership, Party
+
+_HELD_IN = {PaymentMethod.CASH: Account.CASH, PaymentMethod.CARD: Account.CARDS}
+
+
+class Stories:
+    """``dues``, ``payments`` and ``lines`` by id, in a constant number of statements; the ``…_rows`` are their records.
+
+    Lines in another currency are left out, and so are the ``late_lines``: those told after their day was locked.
+    """
+
+    def __init__(self, session: Session) -> None:
+        self._session = session
+        named = select(Party.id, Membership.number, Party.name).outerjoin(Membership, Membership.party_id == Party.id)
+        concerned = Party.id.in_(select(Due.party_id)) | Party.id.in_(select(Payment.party_id))
+        found = session.execute(named.where(concerned).order_by(Membership.number))
+        self.members = {id_: (number or "", name) for id_, number, name in found}
+        self.slip_rows = self._rows(Slip, Slip.cancelled_on.is_(None))
+        self.payment_rows = self._rows(Payment)
+        self.dues = self._dues()
+        self.payments = {id_: self._payment(row) for id_, row in self.payment_rows.items()}
+        self._share()
+        self.line_rows, self.late_lines = self._line_rows()
+        self.matches: dict[int, list[Any]] = {}
+        for match in self._rows(BankMatch).values():
+            self.matches.setdefault(match.line_id, []).append(match)
+        self.lines = {id_: self._line(row) for id_, row in self.line_rows.items()}
+
+    def _rows(self, kind: Any, *which: Any) -> dict[int, Any]:
+        return {row.id: row for row in self._session.execute(select(kind.__table__).where(*which).order_by(kind.id))}
+
+    def _dues(self) -> dict[int, DueStory]:
+        years = self._rows(Campaign)
+        dues = {
+            id_: DueStory(
+                reference=row.reference, party_id=row.party_id, name=self.members[row.party_id][1],
+                year=years[row.campaign_id].label or str(years[row.campaign_id].year),
+                year_on=years[row.campaign_id].starts_on, called_on=row.called_on, amount=row.amount,
+                cancelled_on=row.cancelled_on,
+            )
+            for id_, row in self._rows(Due).items()
+        }  # fmt: skip
+        for line in self._rows(DueLine).values():
+            dues[line.due_id].changes.append(Change(line.noted_on, line.amount, line.kind is LineKind.VAT))
+        for row in self._rows(Invoice).values():
+            dues[row.due_id].invoices.append(Invoiced(row.issued_on, row.number, None if row.cancels_id else row.tax))
+        return dues
+
+    def _payment(self, row: Any) -> PaymentStory:
+        slip = self.slip_rows.get(row.slip_id)
+        return PaymentStory(
+            number=row.number,
+            name=self.members[row.party_id][1] if row.party_id else row.payer,
+            held_in=Account.CHEQUES if row.deposit_from else _HELD_IN.get(row.method, Account.BANK),
+            banking=Banking(slip.deposited_on, slip.number, Account.BANK) if slip else None,
+        )
+
+    def _share(self) -> None:
+        ever_counted = Allocation.ends_on.is_(None) | (Allocation.ends_on > Allocation.begins_on)
+        for row in self._rows(Allocation, Allocation.begins_on.is_not(None), ever_counted).values():
+            due = self.dues.get(row.due_id)
+            party_id = due.party_id if due else self.payment_rows[row.payment_id].party_id
+            share = Share(row.due_id, party_id, row.amount, row.begins_on, row.ends_on)
+            self.payments[row.payment_id].shares.append(share)
+            if due:
+                due.shares.append(share)
+
+    def _line_rows(self) -> tuple[dict[int, Any], list[Any]]:
+        session, locks = self._session, standing_locks(self._session)
+        query = (
+            select(BankLine.id, BankLine.booked_on, BankLine.amount, BankLine.text, BankLine.payer, BankAccount.name,
+                   BankAccount.is_online, BankStatement.file_name)
+            .join(BankAccount, BankAccount.id == BankLine.account_id)
+            .join(BankStatement, BankStatement.id == BankLine.statement_id)
+            .where(BankAccount.currency.in_(("", association_row(session).currency)))
+            .order_by(BankLine.booked_on, BankLine.id)
+        )  # fmt: skip
+        rows = {row.id: row for row in session.execute(query)}
+        late = [id_ for id_, row in rows.items() if any(lock.is_without(id_, row.booked_on) for lock in locks)]
+        return rows, [rows.pop(id_) for id_ in late]
+
+    def _line(self, row: Any) -> LineStory:
+        """Also tells the payments that it explains when they reached the bank."""
+        account, matches = Account.CARDS if row.is_online else Account.BANK, self.matches.get(row.id, ())
+        for match in matches:
+            if match.kind is MatchKind.PAYMENT:
+                payment = self.payments[match.payment_id]
+                if payment.banking is None or row.booked_on < payment.banking.on:
+                    payment.banking = Banking(row.booked_on, statement_piece(row.booked_on), account)
+        own = [(each.heading, each.amount) for each in matches if each.kind in (MatchKind.CLASSED, MatchKind.IGNORED)]
+        return LineStory(
+            on=row.booked_on, text=row.text or row.payer, account=account,
+            parts=own if matches else [(None, row.amount)],
+        )  # fmt: skip
