@@ -14,7 +14,21 @@ from secretariat import __version__
 from secretariat.base.errors import Cancelled, SecretariatError
 from secretariat.base.i18n import N_, _
 from secretariat.base.settings import Settings
-from secretariat.cli import assemblies, bank, dues, events, files, letters, mail, meetings, members, payments, slips
+from secretariat.cli import (
+    accounts,
+    assemblies,
+    bank,
+    dues,
+    events,
+    files,
+    invoices,
+    letters,
+    mail,
+    meetings,
+    members,
+    payments,
+    slips,
+)
 from secretariat.cli.console import complain
 from secretariat.cli.context import CommandContext, CommandRefused, NoAssociation
 
@@ -65,7 +79,8 @@ def build_parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
-    for part in (files, members, dues, payments, slips, bank, events, meetings, assemblies, mail, letters):
+    money = (dues, payments, slips, bank, invoices, accounts)
+    for part in (files, members, *money, events, meetings, assemblies, mail, letters):
         part.add_commands(commands)
     return parser
 

@@ -1,0 +1,49 @@
+"""The accounts and the invoices on the command line."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from tests.cli.conftest import Run
+from tests.helpers.reading import pages_of
+
+
+def test_a_year_is_shown_given_locked_and_unlocked(run: Run, demo: Path, tmp_path: Path) -> None:
+    def told(*words: object) -> Any:
+        ran = run("--db", demo, *words, "--json")
+        assert ran.code == 0, ran.err
+        return json.loads(ran.out)
+
+    year = max(row["year"] for row in told("debts")) - 1
+    shown, lines = told("accounts", "show", "--year", year), told("accounts", "journal", "--year", year)
+    owed = sum(Decimal(row["balance"]) for row in told("debts", "--on", f"31/12/{year}"))
+    assert (shown["last_on"], shown["lock"], Decimal(shown["totals"][-1]["amount"])) == (f"{year}-12-31", None, owed)
+    assert sum(Decimal(row["debit"]) - Decimal(row["credit"]) for row in lines if row["account"] == "411000") == owed
+    made = told("accounts", "file", tmp_path / "a.zip", "--year", year, "--without", "dues")
+    assert made["sha256"] == hashlib.sha256((tmp_path / "a.zip").read_bytes()).hexdigest()
+    assert made["holds"][1].endswith(f"FEC{year}1231.txt")
+    assert told("accounts", "lock", f"31/12/{year}") == {"locked_until": f"{year}-12-31"}
+    assert "Verrouillé le" in run("--db", demo, "accounts", "show", "--from", f"1/1/{year}", "--to", f"31/3/{year}").out
+    assert told("accounts", "unlock", f"1/1/{year}", "--reason", "Oubli") == {"locked_until": f"{year - 1}-12-31"}
+    for wrong in (("show", "--from", "1/1/2020"), ("file", tmp_path / "a.pdf"), ("lock", f"31/12/{year + 2}")):
+        refused = run("--db", demo, "accounts", *wrong)
+        assert (refused.code, len(refused.err.splitlines())) == (1, 1)
+
+
+def test_an_invoice_is_issued_once_printed_and_cancelled(run: Run, demo: Path, tmp_path: Path) -> None:
+    def told(*words: object) -> Any:
+        return json.loads(run("--db", demo, *words, "--json").out)
+
+    due = told("debts")[-1]
+    assert "--tax" in run("--db", demo, "invoices", "issue", due["reference"]).err
+    (invoice,) = told("invoices", "issue", due["reference"], "--tax", "vat-20", "--order", "BC-12")
+    assert told("invoices", "issue", due["reference"]) == [invoice]
+    assert run("--db", demo, "invoices", "print", invoice["number"], tmp_path / "f.pdf").code == 0
+    assert invoice["number"] in pages_of((tmp_path / "f.pdf").read_bytes())
+    (note,) = told("invoices", "credit", invoice["number"], "--reason", "Erreur")
+    assert [row["cancelled_by"] for row in told("invoices", "list")] == [note["number"], ""]
+    assert run("--db", demo, "invoices", "credit", "FAC-1", "--reason", "?").code == 1
