@@ -90,11 +90,20 @@ class Application:
         "members.transfer.service:ImportsService", dues="application.lists:listed_dues"
     )
     cards: CardsService = _service("members.service.cards:CardsService")
-    dues: DuesService = _service("dues.service:DuesService", matches="application.matches:matches")
-    dues_letters: DuesLettersService = _service(
-        "dues.service.letters:DuesLettersService", next_vote="meetings.reads.ruling:next_vote_on"
+    dues: DuesService = _service(
+        "dues.service:DuesService", matches="application.matches:matches", at_bank="bank.reads.matching:at_the_bank"
     )
-    bank: BankService = _service("bank.service:BankService")
+    dues_letters: DuesLettersService = _service(
+        "dues.service.letters:DuesLettersService",
+        next_vote="meetings.reads.ruling:next_vote_on",
+        at_bank="bank.reads.matching:at_the_bank",
+    )
+    bank: BankService = _service(
+        "bank.service:BankService",
+        record="dues.service.payments:insert_payments",
+        end="dues.service.payments:end_payment",
+        tickets="application.matches:tickets",
+    )
     books: BooksService = _service("books.service:BooksService")
     events: EventsService = _service("events.service:EventsService")
     event_letters: EventLettersService = _service("events.service.letters:EventLettersService")
@@ -174,7 +183,7 @@ class Application:
     def undo_log(self) -> UndoLog:
         """What takes actions back, or counters those that must leave a trace."""
         log = answering(UndoLog(self.store))
-        for service in (self.dues, self.register, self.outbox):
+        for service in (self.dues, self.bank, self.register, self.outbox):
             service.register_counters(log)
         log.guard(_later("meetings.voting.service.course:refuse_replaying"))
         return log

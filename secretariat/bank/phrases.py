@@ -1,11 +1,18 @@
-"""What is said of statements in words."""
+"""What is said of statements, and of what their lines are, in words."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+
 from secretariat.bank.rows import AccountFinding, TakenFile
 from secretariat.bank.rules import FindingKind
-from secretariat.base.formats import money, short_date
-from secretariat.base.i18n import N_, _, ngettext
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.rules.known import Movement
+from secretariat.bank.rules.proposals import Clue, Proof, Proposal, Share
+from secretariat.base.formats import date_text, enumeration, money, month_year, short_date
+from secretariat.base.i18n import N_, _, ngettext, pgettext
 
 QUESTIONS = {
     "column": N_("Which column holds the amounts?"),
@@ -46,3 +53,63 @@ def taken_text(taken: TakenFile) -> str:
     if known:
         said += ngettext(", {count} was there already", ", {count} were there already", known)
     return f"{said}."
+
+
+def clue_text(clue: Clue, currency: str) -> str:
+    """« a déjà payé pour lui le 4 juin 2026 »."""
+
+    def shown(value: object) -> object:
+        if isinstance(value, tuple):
+            return " + ".join(money(each, currency) for each in value)
+        if isinstance(value, date):
+            return date_text(value)
+        return money(value, currency) if isinstance(value, Decimal) else value
+
+    return _(clue.message, **{name: shown(value) for name, value in clue.values.items()})
+
+
+def proof_text(proposal: Proposal) -> str:
+    """Why a proposal is certain: « Référence lue », « Comme en avril »."""
+    if proposal.proof is Proof.HABIT:
+        return _(proposal.proof.label, month=month_year(proposal.clues[0].values["day"]).rpartition(" ")[0])
+    return _(proposal.proof.label) if proposal.proof else ""
+
+
+def share_texts(share: Share) -> tuple[str, str]:
+    """Whom or what a share is for, and what is noted of it."""
+    if share.heading is not None:
+        way = _("Money in") if share.amount > 0 else _("Expense")
+        is_told = share.label and share.heading is not Heading.OTHER
+        return share.label or _(share.heading.label), _(share.heading.label) if is_told else way
+    if share.kind is MatchKind.SLIP:
+        return _("Slip {number}", number=share.number), _("Cheques brought to the bank")
+    if share.kind is MatchKind.IGNORED:
+        return pgettext("bank line", "Ignored"), ""
+    if share.kind is not MatchKind.PAYMENT:
+        said = _("{number} came back unpaid") if share.kind is MatchKind.BOUNCE else _("{number} refunded")
+        return share.name, said.format(number=share.number)
+    if share.payment_id is not None:
+        return share.name, _("Payment {number}", number=share.number)
+    return share.name, _("Dues {number}", number=share.number) if share.due_id else _("Kept as credit")
+
+
+def shares_text(shares: Sequence[Share]) -> str:
+    """All that a line is, on one line."""
+    return " + ".join(" · ".join(filter(None, share_texts(share))) for share in shares)
+
+
+def done_text(line: Movement, shares: Sequence[Share], currency: str) -> str:
+    """What became of one line."""
+    first, shown = shares[0], money(abs(line.amount), currency)
+    if first.kind is MatchKind.BOUNCE:
+        return _("The payment of {name} came back: {amount} are owed again.", name=first.name, amount=shown)
+    if first.kind is MatchKind.IGNORED:
+        return _("Line of {amount} ignored: it stays in the list.", amount=shown)
+    names = enumeration(list(dict.fromkeys(share_texts(share)[0] for share in shares)))
+    return _("{amount} noted: {names}.", amount=shown, names=names)
+
+
+def accepted_text(count: int, total: Decimal, currency: str) -> str:
+    """« 41 lignes acceptées, 13 914,22 € »."""
+    shown = money(total, currency)
+    return ngettext("{count} line accepted, {amount}", "{count} lines accepted, {amount}", count, amount=shown)

@@ -7,6 +7,8 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.bank.rules import Finding
+from secretariat.bank.rules.known import Movement
+from secretariat.bank.rules.proposals import Proposal, Share
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -102,3 +104,53 @@ class TakenFile:
     @property
     def line_count(self) -> int:
         return sum(each.line_count for each in self.statements)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MatchRow:
+    """A line that waits, with its ``proposals``, the best first; or one that its ``shares`` explain."""
+
+    id: int
+    account_id: int
+    currency: str
+    line: Movement
+    proposals: tuple[Proposal, ...] = ()
+    shares: tuple[Share, ...] = ()
+    matched_by: str = ""
+    matched_on: date | None = None
+    is_remembered: bool = True
+    is_locked: bool = False
+
+    @property
+    def is_certain(self) -> bool:
+        return bool(self.proposals) and self.proposals[0].is_certain
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountSheet:
+    """An account with its latest statement, the oldest of the lines that wait, and the last that were explained.
+
+    ``locked`` are lines of a locked period that nothing explains. ``paid_out_on`` is the day on which a bank received
+    what HelloAsso's latest file tells.
+    """
+
+    account: AccountRow
+    currency: str
+    statement: StatementRow | None
+    waiting_count: int
+    waiting: tuple[MatchRow, ...]
+    locked: tuple[MatchRow, ...]
+    explained: tuple[MatchRow, ...]
+    findings: tuple[AccountFinding, ...]
+    paid_out_on: date | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BankSheet:
+    """« Banque »."""
+
+    accounts: tuple[AccountSheet, ...]
+
+    @property
+    def waiting_count(self) -> int:
+        return sum(each.waiting_count for each in self.accounts)

@@ -1,4 +1,4 @@
-"""Commands on the accounts of the association: bank import, list, check."""
+"""Commands on the accounts of the association: bank import, list, check, and what explains their lines."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from secretariat.base.errors import NotFound, SecretariatError
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.base.text import fold
+from secretariat.cli.bank_matches import add_matching
 from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_rows, say_table
 from secretariat.cli.context import CommandContext, CommandRefused, calendar_year, command, group
 
@@ -34,6 +35,7 @@ def add_commands(commands: Any) -> None:
     for each in (importing, listing):
         each.add_argument("--account", metavar=_("NAME"), help=_("the account, by its name or number"))
     command(bank, "check", check, _("whether a statement or a line is missing"), has_json=True)
+    add_matching(bank)
 
 
 def import_files(context: CommandContext, arguments: Any) -> None:
@@ -102,7 +104,7 @@ def list_lines(context: CommandContext, arguments: Any) -> None:
     """``bank list``."""
     rows = context.app.bank.lines(_account(context.app, arguments.account), arguments.year)
     if arguments.json:
-        say_rows(rows, "account booked_on amount currency text payer iban email reference")
+        say_rows(rows, "id account booked_on amount currency text payer iban email reference")
         return
     say_table(
         (_("Date"), _("Account"), _("Text"), _("Payer"), _("Amount")),

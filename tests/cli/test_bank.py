@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
+from typing import Any
 
 from tests.cli.conftest import Run
 from tests.interchange.statement_samples import LISTS
+from tests.services.bank_sample import statement
 
 
 def test_statements_are_imported_listed_and_checked(run: Run, demo: Path, tmp_path: Path) -> None:
@@ -24,3 +26,31 @@ def test_statements_are_imported_listed_and_checked(run: Run, demo: Path, tmp_pa
     assert run("--db", demo, "bank", "check").out.endswith("Rien ne manque.\n")
     assert json.loads(run("--db", demo, "bank", "check", "--json").out)["accounts"][0]["balance"] == "2653.78"
     assert "bank check" in run("--db", demo, "bank", "list", "--account", "Livret").err
+
+
+def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tmp_path: Path) -> None:
+    first, second = json.loads(run("--db", demo, "debts", "--json").out)[:2]
+    amounts = [each["balance"].replace(".", ",") for each in (first, second)]
+    file = tmp_path / "mai.csv"
+    file.write_bytes(statement(
+        f"20/05/2027;VIR {first['name']} {first['reference']};;{amounts[0]}", f"21/05/2027;VIR XY;;{amounts[1]}",
+        "22/05/2027;FRAIS DE TENUE DE COMPTE;12,90;", "23/05/2027;PRLV SCI;820,00;", "24/05/2027;ESSAI;0,01;",
+    ))  # fmt: skip
+
+    def bank(*words: object) -> Any:
+        return json.loads(run("--db", demo, "bank", *words, "--json").out)
+
+    bank("import", file)
+    sure, other, fees, rent, trial = bank("waiting")
+    assert sure["proposals"][0]["certain"] == "reference"
+    assert "Référence lue" in run("--db", demo, "bank", "waiting").out
+    assert bank("accept") == {"accepted": [sure["id"]], "total": first["balance"], "waiting": 4}
+    assert bank("match", other["id"], "--dues", second["reference"])["shares"][0]["number"] == second["reference"]
+    assert "bank waiting" in run("--db", demo, "bank", "match", rent["id"]).err
+    assert bank("match", fees["id"])["shares"][0]["heading"] == "fees"
+    assert "Loyer" in run("--db", demo, "bank", "class", rent["id"], "other", "--label", "Loyer").out
+    bank("ignore", trial["id"])
+    kinds = [row["shares"][0]["kind"] for row in bank("explained")]
+    assert kinds == ["payment", "payment", "classed", "classed", "ignored"]
+    assert run("--db", demo, "bank", "reopen", trial["id"]).code == 0
+    assert [row["id"] for row in bank("waiting")] == [trial["id"]]

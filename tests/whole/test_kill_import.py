@@ -17,6 +17,8 @@ from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
 from secretariat.store.store import Store
 from tests.helpers.tables import tables_of
+from tests.services.bank_sample import BRUME, CAILLOU, arrive
+from tests.services.dues_sample import called
 
 MEMBERS = 1500
 # The child is killed when it reports its n-th step; the last ones are the writing and the commit.
@@ -97,6 +99,22 @@ def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
     content = _killed(SCRIPT.replace("app.imports", "app.bank"), file, statement, step)
     assert len(content["bank_line"]) == (5_000 if step == 10_000 else 0)
     assert len(content["bank_account"]) == len(content["bank_statement"]) == (step == 10_000)
+
+
+@pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="there is no SIGKILL here")
+@pytest.mark.parametrize("step", [0, 1, 2, 10_000])
+def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(tmp_path: Path, step: int) -> None:
+    """It dies after the payments, their allocations, the matches, and the commit."""
+    file = tmp_path / "a.secretariat"
+    app = Application(Store.create(file, actor="A", seat="s"))
+    called(app)
+    arrive(app, *(each.replace("/2027", "/2026").replace("COT", "") for each in (BRUME, CAILLOU)))
+    app.store.close()
+    accept = "from tests.services.bank_sample import take; take(app, *app.bank.waiting())"
+    content = _killed(
+        SCRIPT.replace("app.imports.import_file(Path(source), progress=Dies())", accept), file, file, step
+    )
+    assert {len(content[name]) for name in ("payment", "allocation", "bank_match")} == {2 if step == 10_000 else 0}
 
 
 def _killed(script: str, file: Path, source: Path, step: int) -> dict[str, list[tuple[Any, ...]]]:

@@ -20,7 +20,8 @@ _COMMON_TEXT = """
     operation paiement par prelevement prlv recu reference remise retrait sepa transfer transfert versement vir virement
     virements votre
 """
-_COMMON = frozenset(_COMMON_TEXT.split())
+COMMON = frozenset(_COMMON_TEXT.split())
+"""The words of all banks."""
 
 
 class FindingKind(enum.StrEnum):
@@ -73,7 +74,7 @@ def is_same_account(one: str, other: str) -> bool:
 def are_same_words(one: str, other: str) -> bool:
     """Whether two texts may tell of one movement: beside the words of all banks they share one, or have no other."""
     first, second = (
-        {word for word in re.findall(r"\w{3,}", fold(text)) if word not in _COMMON} for text in (one, other)
+        {word for word in re.findall(r"\w{3,}", fold(text)) if word not in COMMON} for text in (one, other)
     )
     return not first or not second or not first.isdisjoint(second)
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import enum
 
+from secretariat.base.i18n import N_, Labelled
+
 
 class MatchKind(enum.StrEnum):
     """What explains a line, or a part of it."""
@@ -19,13 +21,13 @@ class MatchKind(enum.StrEnum):
     """A payment that the association gave back."""
 
 
-class Heading(enum.StrEnum):
+class Heading(Labelled):
     """What money is that is no dues; whether it came in or was spent, its sign tells."""
 
-    GRANT = "grant"
-    EVENT = "event"
-    GIFT = "gift"
-    FEES = "fees"
-    TRANSFER = "transfer"
+    GRANT = "grant", N_("Grant")
+    EVENT = "event", N_("Event")
+    GIFT = "gift", N_("Gift")
+    FEES = "fees", N_("Bank fees")
+    TRANSFER = "transfer", N_("Internal transfer")
     """From one account of the association to another, HelloAsso being one."""
-    OTHER = "other"
+    OTHER = "other", N_("Other")

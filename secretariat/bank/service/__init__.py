@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from decimal import Decimal
 from pathlib import Path
 
-from secretariat.association.actions import Actions, reading
+from secretariat.association.actions import reading
 from secretariat.bank import reads
 from secretariat.bank.phrases import QUESTIONS
+from secretariat.bank.records import BankStatement
 from secretariat.bank.rows import AccountFinding, TakenFile
+from secretariat.bank.service.matches import MatchActions
 from secretariat.bank.transfer import Arrival
 from secretariat.base.errors import Cancelled, Refusal
 from secretariat.base.i18n import N_
@@ -29,8 +32,8 @@ class _OnlyTried(Cancelled):
     """All that was written is taken back: the user only wanted to know."""
 
 
-class BankService(Actions):
-    """Reads bank statements, and payments of HelloAsso, and keeps each of their lines once."""
+class BankService(MatchActions):
+    """Reads bank statements, and payments of HelloAsso, keeps each of their lines once, and what it is."""
 
     accounts = reading(reads.accounts)
     statements = reading(reads.statements)
@@ -40,6 +43,12 @@ class BankService(Actions):
         """The days and the money that no file told."""
         with self._store.read() as unit:
             return tuple(reads.missing(unit.session))
+
+    def set_balance(self, statement_id: int, closing: Decimal) -> None:
+        """Note the balance at the end of a statement whose file told none."""
+        with self._store.write(N_("Balance of the statement typed")) as unit:
+            statement = unit.get(BankStatement, statement_id)
+            statement.closing, statement.closing_on = closing, statement.last_on
 
     def import_file(
         self,

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.base.text import search_key
 from secretariat.dues.reads.campaigns import campaign_rows
-from secretariat.dues.reads.debtors import debtors
+from secretariat.dues.reads.debtors import AtBank, debtors
 from secretariat.dues.reads.debts import debts
 from secretariat.dues.reads.payments import payments_rows
 from secretariat.dues.reads.scales import currency_of
@@ -23,9 +23,9 @@ from secretariat.dues.rules.reminders import Held, Hold, Level, next_level, remi
 from secretariat.mailing.reads import refused_addresses
 
 
-def debts_sheet(session: Session, on: date) -> DebtsSheet:
+def debts_sheet(session: Session, on: date, at_bank: AtBank | None = None) -> DebtsSheet:
     """Who owes what on a day, in a constant number of statements."""
-    found, refused = debtors(session, on, debts(session, on)), refused_addresses(session)
+    found, refused = debtors(session, on, debts(session, on), at_bank), refused_addresses(session)
     rows = sorted((_row(each, on, refused) for each in found), key=lambda row: row.since)
     label = next((each.label for each in campaign_rows(session)), "")
     return DebtsSheet(rows=tuple(rows), label=label, currency=currency_of(session).code, on=on)

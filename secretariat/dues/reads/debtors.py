@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import date
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -30,9 +30,13 @@ from secretariat.members.rules import ENDED
 from secretariat.store.base import Record
 from secretariat.store.journal import journal_change
 
+AtBank = Callable[[Session], Mapping[int, date]]
+"""Finds the members whom a bank line that waits probably pays for, with its day: the bank stands above dues."""
 
-def debtors(session: Session, on: date, dues: Iterable[DueRow]) -> tuple[Debtor, ...]:
-    """Those who owe these dues, in the order of names. Seven statements."""
+
+def debtors(session: Session, on: date, dues: Iterable[DueRow], at_bank: AtBank | None = None) -> tuple[Debtor, ...]:
+    """Those who owe these dues, in the order of names. Seven statements, and those of ``at_bank``."""
+    seen = at_bank(session) if at_bank is not None else {}
     owed: dict[int, list[DueRow]] = {}
     for due in dues:
         owed.setdefault(due.party_id, []).append(due)
@@ -43,6 +47,7 @@ def debtors(session: Session, on: date, dues: Iterable[DueRow]) -> tuple[Debtor,
             reader=reader,
             dues=tuple(owed[party_id]),
             left_on=left.get(party_id),
+            at_bank_on=seen.get(party_id),
             written=tuple(written.get(party_id, ())),
         )
         for party_id, reader in readers(session, on, DUES_TO, owed).items()

@@ -181,13 +181,15 @@ class CampaignSheet:
 class Debtor:
     """A member who is written to about dues: those owed, the oldest first, and the reminders made before.
 
-    ``left_on`` is the day on which the membership ended, if it did.
+    ``left_on`` is the day on which the membership ended, if it did; ``at_bank_on`` that of a bank line which waits, and
+    probably pays these dues.
     """
 
     reader: Reader
     dues: tuple[DueRow, ...]
     left_on: date | None = None
     written: tuple[Written, ...] = ()
+    at_bank_on: date | None = None
 
     @property
     def owed(self) -> Decimal:
@@ -201,7 +203,7 @@ class Debtor:
     def held(self, on: date, *, is_notice: bool) -> Held | None:
         """Why no reminder of these dues, which are late, is written on a day, or no formal notice."""
         return left_out(
-            self.since, self.written, on, is_notice=is_notice,
+            self.since, self.written, on, is_notice=is_notice, at_bank_on=self.at_bank_on,
             is_disputed=any(due.is_disputed for due in self.dues),
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None), left_on=self.left_on,

@@ -36,6 +36,7 @@ class Hold(Labelled):
     DISPUTED = "disputed", N_("contests what is asked")
     PROMISED = "promised", N_("promised to pay by {date}")
     CHEQUE = "cheque", N_("gave a cheque that is kept until {date}")
+    AT_BANK = "at_bank", N_("seems to have paid: a bank line of {date} is still to be decided")
     UNSENT = "unsent", N_("the letter of {date} has not left yet")
     REMINDED = "reminded", N_("reminded on {date}")
     RECENT = "recent", N_("late since {date} only")
@@ -90,16 +91,20 @@ def left_out(
     is_disputed: bool = False,
     promised_on: date | None = None,
     kept_until: date | None = None,
+    at_bank_on: date | None = None,
     left_on: date | None = None,
 ) -> Held | None:
     """Why who is late ``since`` a day is not written to, the first reason that holds; nothing for who gets the letter.
 
-    ``promised_on`` is the last day promised for any of what is late, ``kept_until`` that of a cheque for it.
+    ``promised_on`` is the last day promised for any of what is late, ``kept_until`` that of a cheque for it,
+    ``at_bank_on`` that of a bank line which probably pays it.
     """
     if since is None:
         return Held(Hold.NOT_LATE)
     if left_on is not None:
         return Held(Hold.LEFT, left_on)
+    if at_bank_on is not None:
+        return Held(Hold.AT_BANK, at_bank_on)
     if is_disputed:
         return Held(Hold.DISPUTED)
     if promised_on is not None and promised_on >= on:

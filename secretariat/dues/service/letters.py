@@ -28,7 +28,7 @@ from secretariat.dues.phrases.wordings import (
 from secretariat.dues.printing.invoices import InvoiceLetters
 from secretariat.dues.printing.letters import CallLetters, NoticeLetters, ReminderLetters
 from secretariat.dues.printing.receipts import CertificateLetters, ReceiptLetters
-from secretariat.dues.reads.debtors import acknowledged, asked_by, debtors, payers, reminders_stamp
+from secretariat.dues.reads.debtors import AtBank, acknowledged, asked_by, debtors, payers, reminders_stamp
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Campaign, Due, Payment
@@ -54,10 +54,14 @@ class DuesLettersService(WritingActions):
     """
 
     def __init__(
-        self, store: Store, *, next_vote: Callable[[Session, date], date | None] = lambda _session, _on: None
+        self,
+        store: Store,
+        *,
+        next_vote: Callable[[Session, date], date | None] = lambda _session, _on: None,
+        at_bank: AtBank | None = None,
     ) -> None:
         super().__init__(store)
-        self._next_vote = next_vote
+        self._next_vote, self._at_bank = next_vote, at_bank
 
     def calls(self, year: int) -> CallLetters:
         """The calls for the dues of a year, with what is still owed of earlier ones. Raises ``NotFound``."""
@@ -185,7 +189,7 @@ class DuesLettersService(WritingActions):
             for due in reads.debts(session, on)
             if due.overdue and (not party_ids or due.party_id in party_ids)
         ]
-        found = debtors(session, on, late)
+        found = debtors(session, on, late, self._at_bank)
         is_notice = kind is FORMAL_NOTICE
 
         def aside(debtor: Debtor) -> Reason | None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
 from sqlalchemy import select
 
@@ -15,6 +16,7 @@ from secretariat.base.money import Currency, check_amount
 from secretariat.dues import reads
 from secretariat.dues.commands import AddLines, AdjustDue, AgreeInstalments, CancelDue, FollowDue
 from secretariat.dues.reads.collecting import debts_sheet, payments_for
+from secretariat.dues.reads.debtors import AtBank
 from secretariat.dues.reads.ledger import LATEST, Ledger
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Due, DueLine, Instalment
@@ -22,6 +24,7 @@ from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.dues.rules import LineKind, StandingResult, vat_on
 from secretariat.dues.service.invoices import refuse_invoiced
+from secretariat.store.store import Store
 from secretariat.store.units import WriteUnit
 
 
@@ -31,6 +34,10 @@ class DuePaid(Refusal):
 
 class DueActions(Actions):
     """What is done to the due of one member."""
+
+    def __init__(self, store: Store, *, at_bank: AtBank | None = None, **others: Any) -> None:
+        super().__init__(store, **others)
+        self._at_bank = at_bank
 
     def dues_of(self, party_id: int, on: date | None = None) -> tuple[DueRow, ...]:
         """The dues of one member, the latest first."""
@@ -50,7 +57,7 @@ class DueActions(Actions):
     def debts_sheet(self, on: date | None = None) -> DebtsSheet:
         """The same member by member, with the letter that each gets today, or why none."""
         with self._store.read() as unit:
-            return debts_sheet(unit.session, on or self._today(unit))
+            return debts_sheet(unit.session, on or self._today(unit), self._at_bank)
 
     def payments_for(self, party_id: int) -> tuple[PaymentRow, ...]:
         """What a member paid, and what others paid for it, the latest first."""

@@ -18,6 +18,7 @@ _HELD = {
     Hold.LEFT: (N_("No longer a member"), "neutral", "none"),
     Hold.DISPUTED: (N_("Disputed"), "neutral", "none"),
     Hold.PROMISED: (N_("Promised for {day}"), "warn", "part"),
+    Hold.AT_BANK: (N_("At the bank on {day}"), "info", "wait"),
     Hold.CHEQUE: (N_("Cheque kept until {day}"), "info", "wait"),
     Hold.UNSENT: (N_("Letter still to leave"), "warn", "part"),
     Hold.REMINDED: (N_("Reminded on {day}"), "neutral", "none"),

@@ -1,0 +1,126 @@
+"""What the file knows that lines are matched with, in a constant number of statements."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import Select, exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.bank.records import BankAccount, BankLine, BankMatch
+from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid, Ticket
+from secretariat.bank.rules.owing import FAR
+from secretariat.dues.reads.invoices import is_credited
+from secretariat.dues.reads.ledger import LATEST, Ledger, plans, stands
+from secretariat.dues.records import Allocation, Campaign, Due, Invoice, Payment, Slip
+from secretariat.dues.rules import PaymentMethod
+from secretariat.members.records import Contact, Membership, Party
+
+Tickets = Callable[[Session, date], Sequence[Ticket]]
+"""Finds what is paid for the events from a day on: they stand above the bank."""
+
+_REMEMBERED = timedelta(days=3 * 366)
+
+
+def movements(*others: Any) -> Select[Any]:
+    """The columns of a :class:`Movement`, then others."""
+    own = (getattr(BankLine, name) for name in Movement._fields[:-1])
+    joined = select(*own, BankAccount.is_online, *others).select_from(BankLine)
+    return joined.join(BankAccount, BankAccount.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
+
+
+def known(session: Session, since: date, tickets: Tickets | None = None) -> Known:
+    """What may explain the lines from a day on."""
+    early = since - timedelta(days=FAR)
+    slips = select(*(getattr(Slip, name) for name in Deposit._fields)).where(
+        Slip.cancelled_on.is_(None), ~exists().where(BankMatch.slip_id == Slip.id)
+    )
+    return Known(
+        members=list(_members(session)), dues=list(_dues(session)), payments=list(_payments(session, early)),
+        slips=[Deposit(*row) for row in session.execute(slips)], tickets=tickets(session, early) if tickets else (),
+        lessons=list(_lessons(session, since - _REMEMBERED)), online=online_days(session),
+    )  # fmt: skip
+
+
+def online_days(session: Session) -> list[tuple[date, Decimal]]:
+    """What HelloAsso took in, day by day."""
+    days = select(BankLine.booked_on, func.sum(BankLine.amount)).join(BankAccount).where(BankAccount.is_online)
+    return [
+        (day, total) for day, total in session.execute(days.group_by(BankLine.booked_on).order_by(BankLine.booked_on))
+    ]
+
+
+def _members(session: Session) -> Iterator[Member]:
+    people: defaultdict[int, list[str]] = defaultdict(list)
+    emails: defaultdict[int, list[str]] = defaultdict(list)
+    contacts = select(Contact.organisation_id, Party.name, Contact.email, Party.email)
+    for party_id, name, *theirs in session.execute(
+        contacts.join(Party, Party.id == Contact.person_id).where(Contact.until.is_(None))
+    ):
+        people[party_id].append(name)
+        emails[party_id] += theirs
+    query = select(Party.id, Party.name, Party.short_name, Party.parent_id, Party.iban, Party.email)
+    for id_, name, short_name, parent_id, *marks in session.execute(
+        query.where(exists().where(Membership.party_id == Party.id)).order_by(Party.id)
+    ):
+        yield Member(id_, name, short_name, parent_id, tuple(people[id_]), (*marks, *emails[id_]))
+
+
+def _dues(session: Session) -> Iterator[Owed]:
+    standing = select(Invoice.due_id, Invoice.number).where(Invoice.cancels_id.is_(None), ~is_credited())
+    invoices, agreed, ledger = dict(session.execute(standing).all()), plans(session, LATEST), Ledger()
+    query = ledger.dues(Due.id, Due.party_id, Due.reference, Campaign.year, Due.called_on, ledger.amount, ledger.paid)
+    for id_, party_id, reference, year, called_on, amount, paid in session.execute(
+        query.where(stands()).order_by(Due.due_on, Due.id)
+    ):
+        parts = tuple(part.amount for part in agreed.get(id_, ()))
+        yield Owed(id_, party_id, reference, year, called_on, amount - paid, invoices.get(id_, ""), parts)
+
+
+def _payments(session: Session, since: date) -> Iterator[Paid]:
+    """Those that counted for a day at least, and that no line took back."""
+    gone = exists().where(BankMatch.payment_id == Payment.id, BankMatch.kind != MatchKind.PAYMENT)
+    counted = Allocation.begins_on.is_not(None) & (
+        Allocation.ends_on.is_(None) | (Allocation.ends_on > Allocation.begins_on)
+    )
+    where: defaultdict[int, dict[int, int]] = defaultdict(dict)
+    parts = select(Allocation.payment_id, Due.id, Due.party_id).select_from(Allocation).join(Payment).outerjoin(Due)
+    for payment_id, due_id, party_id in session.execute(parts.where(counted, Payment.paid_on >= since)):
+        where[payment_id].update({due_id: party_id} if due_id else {})
+    query = select(
+        Payment.id, Payment.number, func.coalesce(Party.name, Payment.payer), Payment.paid_on, Payment.amount,
+        Payment.party_id, Payment.cheque_number, Payment.method, Payment.cancelled_on,
+        Payment.slip_id.is_(None) & ~exists().where(BankMatch.payment_id == Payment.id),
+    ).outerjoin(Party, Party.id == Payment.party_id)  # fmt: skip
+    for id_, number, name, paid_on, amount, payer_id, cheque, method, cancelled_on, is_free in session.execute(
+        query.where(Payment.paid_on >= since, ~gone).order_by(Payment.id)
+    ):
+        if id_ in where:
+            is_cheque, parties = method is PaymentMethod.CHEQUE, {*filter(None, [payer_id]), *where[id_].values()}
+            yield Paid(
+                id_, number, name, paid_on, amount, tuple(parties), tuple(where[id_]), cheque, is_cheque,
+                is_awaited=bool(is_free) and (is_cheque or cancelled_on is None), is_spare=not where[id_],
+            )  # fmt: skip
+
+
+def _lessons(session: Session, since: date) -> Iterator[Lesson]:
+    """Whom lines paid for, and how those were classed that were nothing else."""
+    kept = (BankMatch.is_remembered, BankLine.booked_on >= since)
+    whose = func.coalesce(Due.party_id, Payment.party_id)
+    paid = (
+        movements(whose).join(BankMatch).join(Payment, Payment.id == BankMatch.payment_id)
+        .join(Allocation).outerjoin(Due)
+        .where(*kept, BankMatch.kind == MatchKind.PAYMENT, whose.is_not(None))
+    )  # fmt: skip
+    for *line, party_id in session.execute(paid):
+        yield Lesson(Movement(*line), (party_id,))
+    classed = movements(BankMatch.heading, BankMatch.label).join(BankMatch)
+    for *line, heading, label in session.execute(
+        classed.where(*kept, BankMatch.kind == MatchKind.CLASSED, BankMatch.amount == BankLine.amount)
+    ):
+        yield Lesson(Movement(*line), heading=heading, label=label)

@@ -1,0 +1,138 @@
+"""The lines that wait, each with what it may be; and those that were explained."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import replace
+from datetime import date
+
+from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.association.reads import locked_until
+from secretariat.bank.reads import accounts, missing, statements
+from secretariat.bank.reads.known import Tickets, known, movements, online_days
+from secretariat.bank.records import BankAccount, BankLine, BankMatch
+from secretariat.bank.rows import AccountSheet, BankSheet, MatchRow
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.rules.known import Movement
+from secretariat.bank.rules.matching import Payouts, propose, propose_for
+from secretariat.bank.rules.proposals import PROBABLE, Proposal, Share
+from secretariat.dues.reads.scales import currency_of
+from secretariat.dues.records import Payment, Slip
+from secretariat.dues.rules import ZERO
+from secretariat.members.records import Party
+
+_AT_ONCE = 20_000  # lines that get proposals, the oldest first
+_LAST = 300  # explained lines that the page shows of an account
+
+
+def waits() -> ColumnElement[bool]:
+    """Whether nothing explains a line yet."""
+    return ~exists().where(BankMatch.line_id == BankLine.id)
+
+
+def waiting(session: Session, tickets: Tickets | None = None) -> tuple[MatchRow, ...]:
+    """The lines to decide, the oldest first. Those of another currency than the dues get no proposal."""
+    rows = _rows(session, waits(), _is_open(session))
+    if not rows:
+        return ()
+    own = currency_of(session).code
+    lines = (row.line for row in rows if row.currency == own)
+    found = propose(lines, known(session, rows[0].line.booked_on, tickets))
+    return tuple(replace(row, proposals=found.get(row.id, ())) for row in rows)
+
+
+def proposals_for(session: Session, line_id: int, party_id: int) -> tuple[Proposal, ...]:
+    """What a line may be once the user has said whose it is."""
+    rows = _rows(session, BankLine.id == line_id)
+    return propose_for(rows[0].line, party_id, known(session, rows[0].line.booked_on)) if rows else ()
+
+
+def _is_open(session: Session) -> ColumnElement[bool]:
+    return BankLine.booked_on > (locked_until(session) or date.min)
+
+
+def _rows(session: Session, *which: ColumnElement[bool], most: int | None = _AT_ONCE) -> list[MatchRow]:
+    own, until = currency_of(session).code, locked_until(session) or date.min
+    found = session.execute(movements(BankLine.account_id, BankAccount.currency).where(*which).limit(most))
+    lines = ((Movement(*line), account_id, currency) for *line, account_id, currency in found)
+    return [
+        MatchRow(id=line.id, account_id=of, currency=currency or own, line=line, is_locked=line.booked_on <= until)
+        for line, of, currency in lines
+    ]
+
+
+def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, ...]:
+    """The lines that were matched, classed or ignored, the oldest first."""
+    query = (
+        select(BankMatch, func.coalesce(Party.name, Payment.payer, ""), func.coalesce(Payment.number, Slip.number, ""))
+        .join(BankLine).outerjoin(Payment, Payment.id == BankMatch.payment_id)
+        .outerjoin(Party, Party.id == Payment.party_id).outerjoin(Slip, Slip.id == BankMatch.slip_id)
+    )  # fmt: skip
+    shares: defaultdict[int, list[Share]] = defaultdict(list)
+    last: dict[int, BankMatch] = {}
+    for match, name, number in session.execute(query.where(*which).order_by(BankMatch.id)):
+        last[match.line_id] = match
+        shares[match.line_id].append(
+            Share(
+                match.kind, match.amount, payment_id=match.payment_id, slip_id=match.slip_id, heading=match.heading,
+                label=match.label, name=name, number=number,
+            )
+        )  # fmt: skip
+    return tuple(
+        replace(
+            row, shares=tuple(shares[row.id]), matched_by=last[row.id].matched_by, matched_on=last[row.id].matched_on,
+            is_remembered=last[row.id].is_remembered,
+        )
+        for row in _rows(session, ~waits(), *which, most=None)
+    )  # fmt: skip
+
+
+def bank_sheet(session: Session, tickets: Tickets) -> BankSheet:
+    """All that the page shows."""
+    rows, findings, own = waiting(session, tickets), tuple(missing(session)), currency_of(session).code
+    is_open = _is_open(session)
+    counted = select(BankLine.account_id, func.count()).where(waits(), is_open).group_by(BankLine.account_id)
+    counts, sheets = dict(session.execute(counted).all()), []
+    ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.kind == MatchKind.IGNORED).correlate(None))
+    for account in accounts(session):
+        its = BankLine.account_id == account.id
+        recent = select(BankMatch.line_id).join(BankLine).where(its).order_by(BankMatch.id.desc()).limit(_LAST)
+        last = max(statements(session, account.id), key=lambda each: (each.last_on, each.id), default=None)
+        sheets.append(
+            AccountSheet(
+                account=account, currency=account.currency or own, statement=last,
+                waiting_count=counts.get(account.id, 0),
+                locked=tuple(_rows(session, its, waits(), ~is_open, most=_LAST)),
+                waiting=tuple(row for row in rows if row.account_id == account.id),
+                explained=explained(session, its, ignored | BankLine.id.in_(recent.correlate(None))),
+                findings=tuple(each for each in findings if each.account.id == account.id),
+                paid_out_on=_paid_out_on(session, last.last_on) if account.is_online and last else None,
+            )
+        )  # fmt: skip
+    return BankSheet(accounts=tuple(sheets))
+
+
+def at_the_bank(session: Session) -> dict[int, date]:
+    """The members whose dues a line that waits probably pays, with its day."""
+    if session.scalar(select(BankLine.id).where(waits(), BankLine.amount > ZERO).limit(1)) is None:
+        return {}
+    likely = ((row, row.proposals[0]) for row in waiting(session) if row.proposals)
+    return {
+        share.party_id: row.line.booked_on
+        for row, first in likely
+        for share in first.shares
+        if first.score >= PROBABLE and share.party_id and share.due_id
+    }
+
+
+def _paid_out_on(session: Session, last_on: date) -> date | None:
+    """The day of the transfer on a statement that pays out what HelloAsso took in until a day."""
+    payouts = Payouts(online_days(session))
+    is_transfer = exists().where(BankMatch.line_id == BankLine.id, BankMatch.heading == Heading.TRANSFER)
+    query = movements().where(~BankAccount.is_online, BankLine.booked_on >= last_on, waits() | is_transfer)
+    for line in map(Movement._make, session.execute(query.limit(_AT_ONCE))):
+        if (days := payouts.days(line)) and days[1] >= last_on:
+            return line.booked_on
+    return None

@@ -1,0 +1,108 @@
+"""What the file knows when lines are matched, as plain values."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.bank.rules.kinds import Heading
+
+
+class Movement(NamedTuple):
+    """A line of the bank, or of HelloAsso when it ``is_online``; money that came in is above zero."""
+
+    id: int
+    booked_on: date
+    amount: Decimal
+    text: str
+    payer: str = ""
+    iban: str = ""
+    email: str = ""
+    reference: str = ""
+    is_online: bool = False
+
+
+class Member(NamedTuple):
+    """Who may pay: the ``people`` who belong to it, and its ``marks``, the IBAN and e-mails that the file holds."""
+
+    id: int
+    name: str
+    short_name: str = ""
+    parent_id: int | None = None
+    people: tuple[str, ...] = ()
+    marks: tuple[str, ...] = ()
+
+
+class Owed(NamedTuple):
+    """A due with what is ``left`` of it, if anything, and the ``parts`` that were agreed."""
+
+    id: int
+    party_id: int
+    reference: str
+    year: int
+    called_on: date
+    left: Decimal
+    invoice: str = ""
+    parts: tuple[Decimal, ...] = ()
+
+
+class Paid(NamedTuple):
+    """A payment for some members and dues.
+
+    It ``is_awaited`` as long as no line and no slip stands for it, and ``is_spare`` when it went to no due.
+    """
+
+    id: int
+    number: str
+    name: str
+    paid_on: date
+    amount: Decimal
+    party_ids: tuple[int, ...] = ()
+    due_ids: tuple[int, ...] = ()
+    cheque_number: str = ""
+    is_cheque: bool = False
+    is_awaited: bool = True
+    is_spare: bool = False
+
+
+class Deposit(NamedTuple):
+    """A slip that no line stands for yet."""
+
+    id: int
+    number: str
+    deposited_on: date
+    total: Decimal
+    cheque_count: int
+
+
+class Ticket(NamedTuple):
+    """What somebody who is registered pays for an event."""
+
+    email: str
+    price: Decimal
+    title: str
+
+
+class Lesson(NamedTuple):
+    """What a line was before: money for these members, or all of it under a heading."""
+
+    line: Movement
+    party_ids: tuple[int, ...] = ()
+    heading: Heading | None = None
+    label: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Known:
+    """All of it; dues and lessons the oldest first. ``online`` is what HelloAsso took in, day by day."""
+
+    members: Sequence[Member] = ()
+    dues: Sequence[Owed] = ()
+    payments: Sequence[Paid] = ()
+    slips: Sequence[Deposit] = ()
+    tickets: Sequence[Ticket] = ()
+    lessons: Sequence[Lesson] = ()
+    online: Sequence[tuple[date, Decimal]] = ()

@@ -1,0 +1,251 @@
+"""What each line of the bank may be, the most likely first (domain 4.9). Everything is found by a look-up.
+
+A proposal is certain when it has a proof, and nothing else that is nearly as good could be meant.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from itertools import accumulate
+from operator import attrgetter
+
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.rules.known import Deposit, Known, Lesson, Movement, Paid, Ticket
+from secretariat.bank.rules.owing import FAR, NEAR, Owing, typed_clue, typed_share
+from secretariat.bank.rules.payers import Lead, Payers
+from secretariat.bank.rules.proposals import CERTAIN, PROBABLE, About, Clue, Proof, Proposal, Share, classed
+from secretariat.bank.rules.texts import BOUNCED, CHEQUES, DEBITED, PAID_OUT, REFUNDED, Said, mark, numbers
+from secretariat.base.i18n import N_
+from secretariat.base.text import fold
+
+_SHOWN, _FEW, _LESSONS = 5, 3, 12
+_SURE, _GOOD, _HINTED, _WEAK = 99, 90, 74, 50
+_RIVAL = 66
+"""From this score on another answer is possible: a member of the payer's group who owes just as much."""
+_PAYOUT_DAYS = 45
+_PAID_ON = attrgetter("paid_on")
+
+
+def propose(lines: Iterable[Movement], known: Known) -> dict[int, tuple[Proposal, ...]]:
+    """The proposals of each line, by its id. No two lines are certain of the same due, payment or slip."""
+    matcher = _Matcher(known)
+    return {line.id: matcher.judge(line) for line in sorted(lines, key=attrgetter("booked_on", "id"))}
+
+
+def propose_for(line: Movement, party_id: int, known: Known) -> tuple[Proposal, ...]:
+    """What a line may be for the member whom the user names."""
+    return _Matcher(known).of_member(line, party_id)
+
+
+class Payouts:
+    """Tells which days of HelloAsso a transfer pays out."""
+
+    def __init__(self, online: Sequence[tuple[date, Decimal]]) -> None:
+        self._days = [day for day, _amount in online]
+        self._sums = [Decimal(0), *accumulate(amount for _day, amount in online)]
+        self._places = {total: at for at, total in enumerate(self._sums)}
+
+    def days(self, line: Movement) -> tuple[date, date] | None:
+        """The first and the last of the days in a row, shortly before a line, whose payments add up to it."""
+        least = bisect_left(self._days, line.booked_on - timedelta(days=_PAYOUT_DAYS))
+        for last in range(bisect_right(self._days, line.booked_on), least, -1):
+            if (first := self._places.get(self._sums[last] - line.amount, last)) < last:
+                return self._days[first], self._days[last - 1]
+        return None
+
+
+class _Matcher:
+    """Judges lines in the order of their days."""
+
+    def __init__(self, known: Known) -> None:
+        self._payers = Payers(known)
+        self._owing = Owing(known, self._payers)
+        self._payouts = Payouts(known.online) if known.online else None
+        self._slips: defaultdict[Decimal, list[Deposit]] = defaultdict(list)
+        self._awaited: defaultdict[Decimal, list[Paid]] = defaultdict(list)
+        self._cheques: defaultdict[Decimal, list[Paid]] = defaultdict(list)
+        self._paid: defaultdict[tuple[object, Decimal], list[Paid]] = defaultdict(list)  # by member, and by cheque
+        self._tickets: defaultdict[tuple[str, Decimal], list[Ticket]] = defaultdict(list)
+        self._habits: defaultdict[tuple[str, bool], list[Lesson]] = defaultdict(list)
+        self._claimed: set[object] = set()  # by an earlier line, probably
+        self._taken: set[object] = set()  # certainly
+        for slip in known.slips:
+            self._slips[slip.total].append(slip)
+        for paid in sorted(known.payments, key=_PAID_ON):
+            for key in filter(None, (*paid.party_ids, paid.cheque_number.lstrip("0"))):
+                self._paid[key, paid.amount].append(paid)
+            if paid.is_awaited:
+                self._awaited[paid.amount].append(paid)
+            if paid.is_cheque:
+                self._cheques[paid.amount].append(paid)
+        for ticket in known.tickets:
+            self._tickets[mark(ticket.email), ticket.price].append(ticket)
+        for lesson in known.lessons:
+            if lesson.heading is not None:
+                self._habits[Said(lesson.line).key, lesson.line.amount > 0].append(lesson)
+                self._claimed.add((mark(lesson.line.email), lesson.label))
+
+    def judge(self, line: Movement) -> tuple[Proposal, ...]:
+        said = Said(line)
+        leads = self._payers.leads(said)
+        found = [*self._as_before(said, leads), *self._hinted(said)]
+        if line.amount > 0:
+            found += (*self._owing.proposals(said, leads), *self._deposited(said, leads), *self._online(said))
+        elif line.amount < 0:
+            found += self._gone_back(said, leads)
+        best: dict[tuple[Share, ...], Proposal] = {}
+        for each in sorted(found, key=lambda each: (-each.score, each.proof is None)):
+            if self._taken.isdisjoint(_claims(line, each)):
+                best.setdefault(each.shares, each._replace(score=min(each.score, CERTAIN - 1)))
+        ranked = list(best.values())[:_SHOWN]
+        if not ranked:
+            return ()
+        first, claims = ranked[0], _claims(line, ranked[0])
+        if first.proof and not self._claimed.isdisjoint(claims):
+            twice = Clue(About.DATE, "against", N_("an earlier line seems to pay the same"))
+            ranked[0] = first._replace(clues=(*first.clues[:3], twice))
+        elif first.proof and not any(_is_rival(first, other) for other in ranked[1:]):
+            ranked[0] = first._replace(score=_SURE)
+            self._owing.settle(first.shares[0])
+            self._taken.update(claims if first.proof is not Proof.TICKET else ())
+        if first.score >= _RIVAL:
+            self._claimed.update(claims)
+        return tuple(ranked)
+
+    def of_member(self, line: Movement, party_id: int) -> tuple[Proposal, ...]:
+        if party_id not in self._payers.members:
+            return ()
+        said = Said(line)
+        lead = next((each for each in self._payers.leads(said) if each.party_id == party_id), Lead(party_id))
+        lead.is_chosen, lead.score = True, _GOOD
+        found = self._owing.proposals(said, [lead]) if line.amount > 0 else self._gone_back(said, [lead])
+        theirs = (each for each in found if each.clues[0] == lead.clues[0])
+        return tuple(sorted(theirs, key=lambda each: -each.score)[:_SHOWN])
+
+    def _as_before(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
+        """The same text was classed before: proposed, and certain once that was done alike in two months."""
+        amount = said.line.amount
+        lessons = self._habits.get((said.key, amount > 0), [])[-_LESSONS:] if said.key else []
+        if not lessons or (last := lessons[-1]).heading is None:
+            return
+        is_members = any(lead.is_payer or lead.quoted for lead in leads)
+        # A shop sells all kinds of things: only what is taken by itself may vary.
+        leeway = abs(amount) / 4 if DEBITED.search(said.folded) or last.heading is Heading.FEES else 0
+        is_habit = (
+            len({(each.heading, each.label) for each in lessons}) == 1
+            and len({each.line.booked_on.replace(day=1) for each in lessons}) > 1
+            and any(abs(amount - each.line.amount) <= leeway for each in lessons)
+            and not is_members
+        )
+        clue = Clue(About.TEXT, "for", N_("the same was classed so on {day}"), {"day": last.line.booked_on})
+        share, score = classed(amount, last.heading, last.label), _HINTED if is_members else _GOOD
+        yield Proposal((share,), score, (clue,), Proof.HABIT if is_habit else None)
+
+    def _hinted(self, said: Said) -> Iterator[Proposal]:
+        if said.hint is not None:
+            heading, word = said.hint
+            clue = Clue(About.TEXT, "open", N_("“{name}” is in the text"), {"name": word.upper()})
+            yield Proposal((classed(said.line.amount, heading),), _HINTED - 4, (clue,))
+
+    def _deposited(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
+        """A slip of that total; or a payment of that amount, of those days, where the line names nobody."""
+        line, is_cheques = said.line, bool(CHEQUES.search(said.folded))
+        same = self._slips.get(line.amount, ())
+        slips = [each for each in same if -NEAR <= (line.booked_on - each.deposited_on).days <= FAR]
+        slips.sort(key=lambda each: abs(line.booked_on - each.deposited_on))
+        for rank, slip in enumerate(slips[:_FEW]):
+            is_quoted = not set(numbers(fold(slip.number))).isdisjoint(said.numbers)
+            short = slip.number.rpartition("-")[2].lstrip("0")
+            is_named = is_quoted or (is_cheques and f"bordereau {short} " in " ".join((*_figures(said), "")))
+            clues = (
+                Clue(About.AMOUNT, "for", N_("the total of the slip of {day}"), {"day": slip.deposited_on}),
+                Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": slip.number})
+                if is_named else Clue(About.REFERENCE, "open", N_("none in the text")),
+            )  # fmt: skip
+            share = Share(MatchKind.SLIP, line.amount, slip_id=slip.id, number=slip.number)
+            score = CERTAIN if is_named else (_GOOD if is_cheques else _WEAK) - rank
+            yield Proposal((share,), score, clues, Proof.NUMBER if is_named else None)
+        if not said.hint and not any(lead.is_payer for lead in leads):
+            near = _between(self._awaited.get(line.amount, []), line.booked_on, NEAR, NEAR)
+            for paid in near:
+                score = (PROBABLE if len(near) == 1 else _HINTED) if is_cheques and paid.is_cheque else _WEAK
+                yield Proposal((typed_share(paid),), score, (typed_clue(paid, is_near=True),))
+
+    def _online(self, said: Said) -> Iterator[Proposal]:
+        """A ticket that was paid at HelloAsso, or what HelloAsso pays out."""
+        line = said.line
+        for ticket in self._tickets.get((mark(line.email), line.amount), ()) if line.is_online else ():
+            clue = Clue(About.PAYER, "for", N_("is registered, at this price"))
+            yield Proposal((classed(line.amount, Heading.EVENT, ticket.title),), _GOOD, (clue,), Proof.TICKET)
+        if self._payouts is not None and not line.is_online and PAID_OUT.search(said.folded):
+            share = classed(line.amount, Heading.TRANSFER, "HelloAsso")
+            if days := self._payouts.days(line):
+                message, values = N_("the payments from {first} to {last}"), {"first": days[0], "last": days[1]}
+                yield Proposal((share,), CERTAIN, (Clue(About.AMOUNT, "for", message, values),), Proof.PAYOUT)
+            else:
+                clue = Clue(About.AMOUNT, "against", N_("no payments of HelloAsso add up to it: import them"))
+                yield Proposal((share,), CERTAIN if said.hint else _HINTED, (clue,))
+
+    def _gone_back(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
+        """A payment that the bank took back, or that was given back: never certain."""
+        line, is_bounce = said.line, bool(BOUNCED.search(said.folded))
+        found: list[tuple[Paid, int, tuple[Clue, ...]]] = []
+        for word in _figures(said) if is_bounce else ():
+            clue = Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": word})
+            found += ((paid, CERTAIN, (clue,)) for paid in self._paid.get((word, -line.amount), ()))
+        less = 0 if is_bounce or REFUNDED.search(said.folded) else NEAR
+        for lead in leads:
+            theirs = self._paid.get((lead.party_id, -line.amount), [])[: -_FEW - 1 : -1]
+            theirs.sort(key=lambda paid: not (paid.is_cheque if is_bounce else paid.is_spare))
+            found += ((paid, lead.score - less - rank, lead.clues) for rank, paid in enumerate(theirs))
+        if is_bounce:
+            last = _between(self._cheques.get(-line.amount, []), line.booked_on, FAR, 0)
+            found += ((paid, PROBABLE if len(last) == 1 else _WEAK, ()) for paid in last)
+        for paid, score, clues in found:
+            if paid.paid_on <= line.booked_on:
+                kind = MatchKind.BOUNCE if is_bounce else MatchKind.REFUND
+                share = Share(kind, line.amount, payment_id=paid.id, name=paid.name, number=paid.number)
+                same = Clue(About.AMOUNT, "for", N_("that of the payment of {day}"), {"day": paid.paid_on})
+                yield Proposal((share,), score, (*clues, same))
+
+
+def _figures(said: Said) -> list[str]:
+    """The words of a line, numbers without the zeros before them."""
+    return [word.lstrip("0") for word in said.words]
+
+
+def _between(payments: Sequence[Paid], day: date, before: int, after: int) -> list[Paid]:
+    """The last few of the payments, which are in order, around a day; the latest first."""
+    first = bisect_left(payments, day - timedelta(days=before), key=_PAID_ON)
+    last = bisect_right(payments, day + timedelta(days=after), key=_PAID_ON)
+    return list(reversed(payments[max(first, last - _FEW) : last]))
+
+
+def _claims(line: Movement, proposal: Proposal) -> list[object]:
+    """What only one line can be."""
+    if proposal.proof is Proof.TICKET:
+        return [(mark(line.email), proposal.shares[0].label)]
+    return [
+        (each.kind, each.due_id, each.payment_id, each.slip_id)
+        for each in proposal.shares
+        if (each.due_id and not each.left) or each.payment_id or each.slip_id
+    ]
+
+
+def _is_rival(first: Proposal, other: Proposal) -> bool:
+    """Whether another answer is possible too. A payment that was typed before always is: nothing is recorded twice."""
+    share = other.shares[0]
+    if first.proof is Proof.NUMBER:
+        return other.proof is not None
+    if share.kind is MatchKind.CLASSED and other.score < PROBABLE:  # a word in the text, no more
+        return False
+    if share.payment_id is not None and other.score > _WEAK:
+        return True
+    is_same_member = share.party_id is not None and share.party_id == first.shares[0].party_id
+    if first.proof is Proof.REFERENCE and (is_same_member or other.score < PROBABLE):
+        return False
+    return other.score >= _RIVAL

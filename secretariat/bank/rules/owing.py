@@ -1,0 +1,175 @@
+"""Which dues, or which payment that was typed before, money from members is for."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from itertools import combinations
+
+from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.known import Known, Owed, Paid
+from secretariat.bank.rules.payers import Lead, Payers
+from secretariat.bank.rules.proposals import PROBABLE, About, Clue, Proof, Proposal, Share, classed
+from secretariat.bank.rules.texts import BILLED, Said
+from secretariat.base.i18n import N_
+
+NEAR, FAR = 15, 180
+"""Days between a payment that was typed and its line: as a rule, and at most."""
+_MOST_DUES = 8  # of several members, among which sums are looked for
+_FEW = 3
+_BY_AMOUNT = 45
+_EXPLAINED, _MORE, _PART, _SPARE = 4, 14, 18, 22  # what is taken off a score where the amount is not what is owed
+
+
+class Owing:
+    """What is owed, less what the lines before were certain to pay."""
+
+    def __init__(self, known: Known, payers: Payers) -> None:
+        self._members = payers.members
+        self._open: defaultdict[int, dict[int, Owed]] = defaultdict(dict)
+        self._by_amount: defaultdict[Decimal, list[Owed]] = defaultdict(list)
+        self._typed: defaultdict[tuple[int, Decimal], list[Paid]] = defaultdict(list)
+        for due in known.dues:
+            if due.left > 0 and due.party_id in self._members:
+                self._open[due.party_id][due.id] = due
+                self._by_amount[due.left].append(due)
+        for paid in known.payments:
+            for party_id in paid.party_ids if paid.is_awaited else ():
+                self._typed[party_id, paid.amount].append(paid)
+
+    def settle(self, share: Share) -> None:
+        """A line is certain to pay all of a due."""
+        self._open[share.party_id or 0].pop(share.due_id or 0, None)
+
+    def proposals(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
+        """All that money which came in may be for members."""
+        for lead in leads:
+            yield from self._typed_before(said, lead)
+            yield from self._of_one(said, lead)
+        yield from self._of_several(said, leads)
+        same = self._by_amount.get(said.line.amount, ())
+        if len(same) <= _FEW and not said.hint and not any(lead.is_payer for lead in leads):
+            for due in same:
+                if due.id in self._open[due.party_id]:
+                    clues = (_exact(due), *Lead(due.party_id).clues)
+                    yield Proposal((self._share(due, due.left),), _BY_AMOUNT, clues)
+
+    def _typed_before(self, said: Said, lead: Lead) -> Iterator[Proposal]:
+        for paid in self._typed.get((lead.party_id, said.line.amount), ()):
+            days = abs((said.line.booked_on - paid.paid_on).days)
+            quoted = next((due for due in lead.quoted if due.id in paid.due_ids), None)
+            if quoted or days <= FAR:
+                is_near = days <= NEAR and not paid.is_cheque
+                clues = (*lead.clues, typed_clue(paid, is_near=days <= NEAR), _reference(said, lead, quoted))
+                score = lead.score + 1 if is_near else lead.score - (1 if quoted else _MORE)
+                yield Proposal((typed_share(paid),), score, clues, _proof(said, lead, quoted) if is_near else None)
+
+    def _of_one(self, said: Said, lead: Lead) -> Iterator[Proposal]:
+        amount, quoted = said.line.amount, {due.id for due in lead.quoted}
+        dues = sorted(
+            self._open[lead.party_id].values(), key=lambda due: (due.id not in quoted, str(due.year) not in said.words)
+        )
+        exact = [due for due in dues if due.left == amount]
+        for rank, due in enumerate(exact):
+            named = due if due.id in quoted else None
+            clues = (*lead.clues, _exact(due), _reference(said, lead, named))
+            proof = _proof(said, lead, named) if named or _fits(said, due) else None
+            score = lead.score - (_PART if rank and exact[0].id in quoted else rank)
+            yield Proposal(
+                (self._share(due, amount),), score, clues, proof if due.called_on <= said.line.booked_on else None
+            )
+        if exact or not (lead.is_payer or lead.quoted or (lead.naming and dues)):
+            return
+        shares, rest = [], amount
+        for due in dues:
+            if rest > 0 and (due is dues[0] or not said.hint or due.left <= rest):
+                shares.append(self._share(due, min(rest, due.left)))
+                rest -= shares[-1].amount
+        owed = sum((due.left for due in dues), Decimal(0))
+        if rest:
+            spare = Share(MatchKind.PAYMENT, rest, lead.party_id, name=self._members[lead.party_id].name)
+            shares.append(classed(rest, said.hint[0]) if said.hint and dues else spare)
+            message = N_("{rest} more than what is owed") if dues else N_("this member owes nothing")
+            less = _SPARE if not dues else _EXPLAINED if said.hint else _MORE
+            clue = Clue(About.AMOUNT, "open" if dues else "against", message, {"rest": rest})
+        elif not shares[-1].left:
+            less, clue = 1, _sum(shares)
+        elif amount in dues[0].parts:
+            less, clue = 1, Clue(About.AMOUNT, "for", N_("that of an instalment"))
+        else:
+            less, clue = _PART, Clue(About.AMOUNT, "open", N_("a part of the {owed} that are owed"), {"owed": owed})
+        reference = _reference(said, lead, next(iter(lead.quoted), None))
+        yield Proposal(tuple(shares), lead.score - less, (*lead.clues, clue, reference))
+
+    def _of_several(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
+        """Dues of several members that add up to the line: never certain."""
+        amount = said.line.amount
+        pool = [(lead, due) for lead in leads for due in self._open[lead.party_id].values() if due.left < amount]
+        pool = sorted(pool, key=lambda each: each[1] not in each[0].quoted)[:_MOST_DUES]
+        if sum(due.left for _lead, due in pool) < amount:
+            return
+        for size in range(2, len(pool) + 1):
+            for chosen in combinations(pool, size):
+                if sum(due.left for _lead, due in chosen) == amount and _are_several([lead for lead, _due in chosen]):
+                    shares = tuple(self._share(due, due.left) for _lead, due in chosen)
+                    score = sum(lead.score for lead, _due in chosen) // size
+                    first, last = chosen[0][0], chosen[-1][0]
+                    clues = (*last.clues[:1], _sum(shares), _reference(said, first, next(iter(first.quoted), None)))
+                    yield Proposal(shares, max(score, min(first.score, PROBABLE) - 1), clues)
+
+    def _share(self, due: Owed, amount: Decimal) -> Share:
+        name = self._members[due.party_id].name
+        return Share(
+            MatchKind.PAYMENT, amount, due.party_id, due.id, name=name, number=due.reference, left=due.left - amount
+        )
+
+
+def typed_share(paid: Paid) -> Share:
+    """A line that is a payment which was typed before."""
+    return Share(MatchKind.PAYMENT, paid.amount, payment_id=paid.id, name=paid.name, number=paid.number)
+
+
+def typed_clue(paid: Paid, *, is_near: bool) -> Clue:
+    """When it was received."""
+    message = N_("the same amount was typed as received on {day}")
+    return Clue(About.DATE, "for" if is_near else "open", message, {"day": paid.paid_on})
+
+
+def _proof(said: Said, lead: Lead, quoted: Owed | None) -> Proof | None:
+    """A number proves nothing when a stranger pays, a payer nothing when the text speaks of something else."""
+    if quoted is not None:
+        return Proof.REFERENCE if lead.is_payer or not (said.key or said.marks) else None
+    if lead.is_marked and not (said.hint or said.numbers or BILLED.search(said.folded)):
+        return Proof.EMAIL if said.line.is_online else Proof.PAYER
+    return None
+
+
+def _are_several(leads: Sequence[Lead]) -> bool:
+    """Two companies of one name are not named both by it."""
+    return len({lead.naming.places if lead.naming and not lead.paid_on else lead.party_id for lead in leads}) > 1
+
+
+def _fits(said: Said, due: Owed) -> bool:
+    """Whether the text names no other year than that of a due."""
+    years = {word for word in said.words if len(word) == 4 and word.startswith("20")}
+    return not years or str(due.year) in years
+
+
+def _exact(due: Owed) -> Clue:
+    return Clue(About.AMOUNT, "for", N_("exactly what is left of {year}"), {"year": str(due.year)})
+
+
+def _sum(shares: Sequence[Share]) -> Clue:
+    values = {"parts": tuple(each.amount for each in shares), "total": sum(each.amount for each in shares)}
+    return Clue(About.AMOUNT, "for", N_("{parts} = {total}"), values)
+
+
+def _reference(said: Said, lead: Lead, quoted: Owed | None) -> Clue:
+    if quoted is not None:
+        return Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": quoted.reference})
+    if lead.quoted:
+        return Clue(About.REFERENCE, "open", N_("that of another of its calls"))
+    if said.numbers:
+        return Clue(About.REFERENCE, "against", N_("the text gives another one"))
+    return Clue(About.REFERENCE, "open", N_("none in the text"))

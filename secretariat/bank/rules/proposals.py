@@ -1,0 +1,84 @@
+"""What a line may be, how sure that is, and why."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Any, Literal, NamedTuple
+
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.base.i18n import N_, Labelled
+
+CERTAIN, PROBABLE = 95, 80
+"""Scores, out of 100, from which a proposal is accepted in a batch, and called probable."""
+
+
+class About(Labelled):
+    """What a clue is about."""
+
+    PAYER = "payer", N_("Payer")
+    AMOUNT = "amount", N_("Amount")
+    REFERENCE = "reference", N_("Reference")
+    NAME = "name", N_("Name")
+    TEXT = "text", N_("Text")
+    DATE = "date", N_("Date")
+
+
+class Proof(Labelled):
+    """Why a proposal is certain."""
+
+    REFERENCE = "reference", N_("Reference read")
+    PAYER = "payer", N_("Payer known")
+    EMAIL = "email", N_("E-mail and amount")
+    NUMBER = "number", N_("Number and amount")
+    HABIT = "habit", N_("As in {month}")
+    TICKET = "ticket", N_("Registration found")
+    PAYOUT = "payout", N_("Sum of HelloAsso")
+
+
+class Clue(NamedTuple):
+    """What speaks for a proposal, against it, or neither: an ``N_`` message with raw values."""
+
+    about: About
+    verdict: Literal["for", "open", "against"]
+    message: str
+    values: Mapping[str, Any] = {}
+
+
+class Share(NamedTuple):
+    """A part of a line, with its sign, and what it is.
+
+    A payment names the one that was typed before, or else the member and perhaps the due that a new one goes to:
+    without a due, the member's oldest first, and the rest as credit. ``name``, ``number`` and what is ``left`` of the
+    due afterwards are for people to read.
+    """
+
+    kind: MatchKind
+    amount: Decimal
+    party_id: int | None = None
+    due_id: int | None = None
+    payment_id: int | None = None
+    slip_id: int | None = None
+    heading: Heading | None = None
+    label: str = ""
+    name: str = ""
+    number: str = ""
+    left: Decimal | None = None
+
+
+class Proposal(NamedTuple):
+    """Shares that add up to a line. One with a ``proof`` is certain unless something else is possible too."""
+
+    shares: tuple[Share, ...]
+    score: int
+    clues: tuple[Clue, ...] = ()
+    proof: Proof | None = None
+
+    @property
+    def is_certain(self) -> bool:
+        return self.score >= CERTAIN
+
+
+def classed(amount: Decimal, heading: Heading, label: str = "") -> Share:
+    """Money that is no dues."""
+    return Share(MatchKind.CLASSED, amount, heading=heading, label=label)

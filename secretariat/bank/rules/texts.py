@@ -1,0 +1,134 @@
+"""What the words of a line tell: numbers of calls, names of members, and what kind of money it is."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from itertools import accumulate, pairwise
+from typing import NamedTuple
+
+from secretariat.bank.rules import COMMON
+from secretariat.bank.rules.kinds import Heading
+from secretariat.bank.rules.known import Member, Movement
+from secretariat.base.text import fold, sort_name, words
+
+WHOLE, CUT, PERSON, PARTLY = 86, 84, 82, 60
+"""What a name is worth, as a score: all of it, what a bank leaves of it, somebody of the member, half of it."""
+
+_LEFT_BY_BANKS = 16  # letters of a long name
+_NAMESAKES = 40  # a word that more names have finds none of them
+_NUMBER = re.compile(r"(cot|fac|rem)[a-z]*\W*(?:no?\W*)?(20\d\d)\W*(\d{3,6})(?!\d)")
+_MONTHS_TEXT = "janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre"
+_MONTHS = frozenset(_MONTHS_TEXT.split())
+_IDLE_TEXT = "adhesion annuelle au aux cb chq cot cotis cotisation d de des du en et fac l la le les m mme motif n ref"
+_IDLE = COMMON | frozenset(_IDLE_TEXT.split())
+_RECEIVED = (
+    (Heading.GRANT, re.compile(r"\bsubv")),
+    (Heading.GIFT, re.compile(r"\b(?:dons?|mecenat)\b")),
+    (Heading.EVENT, re.compile(r"\b(?:billet|repas|diner|dejeuner|soiree|gala\b|formation|stand\b|inscription)")),
+)
+_SPENT = ((Heading.FEES, re.compile(r"(?<!note de )\b(?:frais|commissions?|agios|cotis\w* carte)\b")),)
+BOUNCED = re.compile(r"\b(?:impaye|rejet|sans provision|retourne)")
+REFUNDED = re.compile(r"\b(?:rembours|rembt|rbt|trop percu)")
+BILLED = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
+DEBITED = re.compile(r"\b(?:prlv|prelevement)\b")
+CHEQUES = re.compile(r"\b(?:chq|cheques?|remise|bordereau)\b")
+PAID_OUT = re.compile(r"\b(?:hello ?asso|stripe|lemon ?way)")
+
+
+def numbers(folded: str) -> list[str]:
+    """The numbers of calls, invoices and slips in a text, however they are spaced: « cot20270042 »."""
+    return ["".join(found) for found in _NUMBER.findall(folded)]
+
+
+def mark(text: str) -> str:
+    """An IBAN or an e-mail as it is compared."""
+    return text.replace(" ", "").casefold()
+
+
+class Said:
+    """The words of one line, read once.
+
+    ``key`` is the same for the same text of another month, and empty where it holds the words of all banks only.
+    """
+
+    def __init__(self, line: Movement) -> None:
+        self.line = line
+        payer, text = fold(line.payer), fold(line.text)
+        self.folded = text if payer in text else f"{payer} {text}"
+        self.words = words(self.folded)
+        self.numbers = numbers(f"{self.folded} {fold(line.reference)}")
+        self.marks = [mark(each) for each in (line.iban, line.email) if each]
+        kept = [word for word in self.words if word.isalpha() and word not in _MONTHS]
+        self.key = "" if _IDLE.issuperset(kept) else " ".join(kept)
+        self.payer_key = " ".join(word for word in (words(payer) or kept) if word not in _IDLE)
+        hints = _RECEIVED if line.amount > 0 else _SPENT
+        self.hint = next(((heading, found[0]) for heading, sign in hints if (found := sign.search(self.folded))), None)
+
+
+class Naming(NamedTuple):
+    """How well a line names a member, by which ``name``, and with which of its words, by their places."""
+
+    worth: int
+    name: str
+    places: frozenset[int]
+
+
+class _Name(NamedTuple):
+    party_id: int
+    written: str
+    telling: tuple[str, ...]
+    bare: str
+    worth: int
+
+
+class Names:
+    """Finds members in a line by the words of their names, in a time that does not grow with their number."""
+
+    def __init__(self, members: Iterable[Member]) -> None:
+        by_word: defaultdict[str, list[_Name]] = defaultdict(list)
+        for member in members:
+            own = ((name, WHOLE) for name in (member.name, member.short_name) if name)
+            for written, worth in (*own, *((name, PERSON) for name in member.people)):
+                parts = words(sort_name(written))
+                if telling := tuple(word for word in parts if word not in _IDLE):
+                    name = _Name(member.id, written, telling, "".join(parts), worth)
+                    for word in {*telling, name.bare, *map("".join, pairwise(parts))}:
+                        by_word[word].append(name)
+        self._by_word = {word: names for word, names in by_word.items() if len(names) <= _NAMESAKES}
+
+    def found(self, said: Said) -> dict[int, Naming]:
+        """By member. « ORME CONSEIL » does not name Orme too, nor half of any other name."""
+        sought = (*said.words, *map("".join, pairwise(said.words)))
+        names = dict.fromkeys(name for word in sought for name in self._by_word.get(word, ()))
+        best: dict[int, Naming] = {}
+        for party_id, naming in _namings(names, said.words):
+            if party_id not in best or naming.worth > best[party_id].worth:
+                best[party_id] = naming
+        sure = [each.places for each in best.values() if each.worth > PARTLY]
+        return {
+            party_id: each
+            for party_id, each in best.items()
+            if not any(each.places < other or (each.worth <= PARTLY and each.places & other) for other in sure)
+        }
+
+
+def _namings(names: Iterable[_Name], told: tuple[str, ...]) -> Iterator[tuple[int, Naming]]:
+    bare, starts = "".join(told), [0, *accumulate(map(len, told))]
+    ends = {start: at for at, start in enumerate(starts)}
+    places = {word: at for at, word in enumerate(told)}
+    for name in names:
+        begins = bare.rfind(name.bare[:_LEFT_BY_BANKS])
+        if begins in ends:
+            fits = [at for start, at in ends.items() if start > begins and name.bare.startswith(bare[begins:start])]
+            length = starts[fits[-1]] - begins if fits else 0
+            if length == len(name.bare) or length >= _LEFT_BY_BANKS:
+                worth = name.worth if length == len(name.bare) else min(name.worth, CUT)
+                yield name.party_id, Naming(worth, name.written, frozenset(range(ends[begins], fits[-1])))
+                continue
+        there = [word for word in name.telling if word in places]
+        is_all = len(there) == len(name.telling)
+        if is_all or (name.worth == WHOLE and 2 * sum(map(len, there)) >= sum(map(len, name.telling))):
+            worth = name.worth if is_all else PARTLY
+            yield name.party_id, Naming(worth, name.written, frozenset(places[word] for word in there))

@@ -1,0 +1,178 @@
+"""Turns what lines are said to be into payments and matches, after checking that it still holds."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import InstrumentedAttribute
+
+from secretariat.bank.commands import MatchLine
+from secretariat.bank.reads.known import movements
+from secretariat.bank.records import BankAccount, BankLine, BankMatch
+from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.known import Movement
+from secretariat.bank.rules.proposals import Share
+from secretariat.bank.rules.texts import CHEQUES
+from secretariat.base.errors import Invalid, NotFound, Refusal
+from secretariat.base.formats import money, short_date
+from secretariat.base.i18n import N_, _
+from secretariat.base.text import fold, squeeze
+from secretariat.dues.commands import RecordPayment
+from secretariat.dues.reads import open_charges
+from secretariat.dues.reads.scales import currency_of
+from secretariat.dues.records import Due, Payment, Slip
+from secretariat.dues.rules import PaymentMethod, TooMuch, allocate
+from secretariat.members.records import Party
+from secretariat.store.units import WriteUnit
+
+RecordPayments = Callable[[WriteUnit, Sequence[RecordPayment], date], list[int]]
+EndPayment = Callable[[WriteUnit, Payment, str, date, date | None], None]
+
+_BLOCK = 5_000
+
+
+class MatchedMeanwhile(Refusal):
+    """The line, or what it was to be, has its match already: another seat was quicker."""
+
+
+class Explaining:
+    """The lines of one action. Raises ``MatchedMeanwhile``, ``NotFound`` and ``Invalid``."""
+
+    ENDING = (MatchKind.BOUNCE, MatchKind.REFUND)
+
+    def __init__(self, unit: WriteUnit, commands: Sequence[MatchLine], today: date, end: EndPayment) -> None:
+        self._unit, self._commands, self._today, self._end = unit, commands, today, end
+        self._currency = currency_of(unit.session)
+        self.lines: dict[int, Movement] = {}
+        self._foreign: set[int] = set()
+        self._named: set[object] = set()
+        for among in _blocks(BankLine.id, (each.line_id for each in commands)):
+            done = select(BankLine.booked_on, BankMatch.matched_by).join(BankMatch).where(among)
+            if (found := unit.session.execute(done.limit(1)).first()) is not None:
+                message = N_("The line of {day} was explained meanwhile, by {name}: look at the list again.")
+                raise MatchedMeanwhile(message, day=short_date(found[0]), name=found[1])
+            for *line, currency in unit.session.execute(movements(BankAccount.currency).where(among)):
+                self.lines[line[0]] = Movement(*line)
+                self._foreign.update(() if currency in ("", self._currency.code) else line[:1])
+        if len(self.lines) != len(commands):
+            raise NotFound(N_("This line is no longer there, or was named twice: look at the list again."))
+        parties = {share.party_id for each in commands for share in each.shares if share.party_id}
+        for among in _blocks(Due.party_id, parties):  # another seat may be paying them: wait, then see what is left
+            unit.session.execute(select(Due.id).where(among).order_by(Due.id).with_for_update())
+        self._charges = open_charges(unit.session, parties if len(parties) < _BLOCK else None)
+
+    def matches(self, record: RecordPayments) -> list[dict[str, Any]]:
+        """Record and end payments; the rows of the matches that say so."""
+        rows: list[dict[str, Any]] = []
+        new: list[tuple[dict[str, Any], RecordPayment]] = []
+        for command in self._commands:
+            line, first = self.lines[command.line_id], len(rows)
+            self._check(line, command.shares)
+            paying = [each for each in command.shares if each.kind is MatchKind.PAYMENT and each.payment_id is None]
+            if paying:
+                payment = self._payment(line, paying)
+                rows.append(self._row(line, 0, Share(MatchKind.PAYMENT, payment.amount), is_recorded=True))
+                new.append((rows[-1], payment))
+            for share in command.shares:
+                if share not in paying:
+                    rows.append(self._row(line, len(rows) - first, share, is_recorded=self._apply(line, share)))
+        ids = record(self._unit, [payment for _row, payment in new], self._today) if new else []
+        for (row, payment), id_ in zip(new, ids, strict=True):
+            row["payment_id"] = id_
+            for due_id in (payment.allocation or ()) if payment.party_id is None else ():
+                self._unit.touch(self._unit.get(Due, due_id))  # no payment bears the name of its member
+        return rows
+
+    def _row(self, line: Movement, rank: int, share: Share, *, is_recorded: bool) -> dict[str, Any]:
+        return BankMatch.told_by(share) | {
+            "line_id": line.id, "rank": rank, "is_recorded": is_recorded, "matched_by": self._unit.actor,
+            "matched_on": self._today,
+        }  # fmt: skip
+
+    def _check(self, line: Movement, shares: Sequence[Share]) -> None:
+        if rest := line.amount - sum(share.amount for share in shares):
+            raise _wrong(N_("{rest} are left to share: the amounts must add up to the line."), rest=self._shown(rest))
+        if line.id in self._foreign and any(each.kind not in (MatchKind.CLASSED, MatchKind.IGNORED) for each in shares):
+            raise _wrong(N_("This account is kept in another currency than the dues: class the line."))
+
+    def _payment(self, line: Movement, shares: Sequence[Share]) -> RecordPayment:
+        """One payment for all members of a line; only a member who is alone keeps what is left as credit."""
+        parties = {share.party_id or 0 for share in shares}
+        parts: defaultdict[int, Decimal] = defaultdict(Decimal)
+        for share in sorted(shares, key=lambda each: each.due_id is None):
+            party_id = share.party_id or 0
+            charges = self._charges.get(party_id, ())
+            try:
+                shared = allocate(share.amount, charges, {share.due_id: share.amount} if share.due_id else None)
+            except TooMuch as refusal:
+                raise Invalid({"shares": refusal}) from refusal
+            if shared.rest:
+                name = self._unit.get(Party, party_id).name
+                if len(parties) > 1:
+                    owed = self._shown(share.amount - shared.rest)
+                    raise _wrong(N_("{name} owes {owed} only: lower its share."), name=name, owed=owed)
+            self._charges[party_id] = tuple(
+                replace(each, paid=each.paid + shared.parts.get(each.id, 0)) for each in charges
+            )
+            for due_id, part in shared.parts.items():
+                parts[due_id] += part
+        is_one, is_cheque = len(parties) == 1, CHEQUES.search(fold(line.text))
+        method = PaymentMethod.CARD if line.is_online else PaymentMethod.CHEQUE if is_cheque else PaymentMethod.TRANSFER
+        return RecordPayment(
+            party_id=shares[0].party_id if is_one else None, payer="" if is_one else line.payer or line.text or "?",
+            paid_on=min(line.booked_on, self._today), amount=sum((share.amount for share in shares), Decimal(0)),
+            method=method, reference=squeeze(line.reference or line.text), allocation=parts, keep_credit=True,
+        )  # fmt: skip
+
+    def _apply(self, line: Movement, share: Share) -> bool:
+        """Check a share against the slip or the payment that it names; whether it ends that payment."""
+        if share.slip_id is not None:
+            slip = self._unit.get(Slip, share.slip_id)
+            self._refuse_other(share, slip.number, slip.total, BankMatch.slip_id == slip.id, slip.cancelled_on)
+        if share.payment_id is None:
+            return False
+        payment, is_ending = self._unit.get(Payment, share.payment_id), share.kind in self.ENDING
+        same = (BankMatch.payment_id == payment.id) & BankMatch.kind.in_(self.ENDING if is_ending else (share.kind,))
+        is_spared = is_ending or payment.method is PaymentMethod.CHEQUE  # one that came back was at the bank before
+        amount = -payment.amount if is_ending else payment.amount
+        self._refuse_other(share, payment.number, amount, same, None if is_spared else payment.cancelled_on)
+        if not is_ending:
+            if payment.slip_id is not None:
+                raise _wrong(N_("The payment {number} is on a slip: match the slip."), number=payment.number)
+            return False
+        if line.booked_on < payment.paid_on:
+            raise _wrong(N_("The payment {number} was received after this line."), number=payment.number)
+        if payment.cancelled_on is not None:
+            return False
+        reason = _("Returned unpaid by the bank") if share.kind is MatchKind.BOUNCE else _("Refunded")
+        self._end(self._unit, payment, reason, self._today, min(line.booked_on, self._today))
+        return True
+
+    def _refuse_other(self, share: Share, number: str, amount: Decimal, same: Any, cancelled_on: date | None) -> None:
+        key = (number, share.kind in self.ENDING)
+        if key in self._named or self._unit.session.scalar(select(BankMatch.id).where(same).limit(1)):
+            raise MatchedMeanwhile(N_("{number} has its line already: look at the list again."), number=number)
+        self._named.add(key)
+        if cancelled_on is not None:
+            raise _wrong(N_("{number} was cancelled meanwhile: look at the list again."), number=number)
+        if share.amount != amount:
+            raise _wrong(N_("{number} is of another amount: {amount}."), number=number, amount=self._shown(abs(amount)))
+
+    def _shown(self, amount: Decimal) -> str:
+        return money(amount, self._currency)
+
+
+def _wrong(message: str, **values: object) -> Invalid:
+    return Invalid({"shares": Refusal(message, **values)})
+
+
+def _blocks(column: InstrumentedAttribute[int], ids: Iterable[int]) -> Iterator[Any]:
+    """Conditions that find these ids, no more of them in one than a database takes."""
+    wanted = sorted(ids)
+    return (column.in_(wanted[at : at + _BLOCK]) for at in range(0, len(wanted), _BLOCK))

@@ -1,0 +1,158 @@
+"""What a line of the bank may be, and when that is certain."""
+
+from __future__ import annotations
+
+import os
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from benchmarks.bank_year import Year
+from benchmarks.matching import judged
+from secretariat.bank.phrases import clue_text, proof_text
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid, Ticket
+from secretariat.bank.rules.matching import propose
+from secretariat.bank.rules.proposals import PROBABLE, Proof, Proposal
+
+MAY, IBAN = date(2027, 5, 20), "FR7630001007941234567890185"
+MEMBERS = (
+    Member(1, "Ardoise Cloud SAS", people=("Karim Khelifi",), marks=("karim@ardoise.example",)),
+    Member(2, "Orme"), Member(3, "Orme Conseil"), Member(4, "Société Nouvelle des Ateliers de Belle-Rive"),
+    Member(5, "Mistral Capteurs", parent_id=9), Member(6, "Horizon Libre", parent_id=9),
+    Member(7, "Dupont"), Member(8, "Dupont"),
+)  # fmt: skip
+DUES = tuple(
+    Owed(10 + each.id, each.id, f"COT-2027-000{each.id}", 2027, date(2027, 1, 4), Decimal(600)) for each in MEMBERS
+)
+
+
+def line(text: str, amount: object = 600, *, id_: int = 1, day: date = MAY, **others: Any) -> Movement:
+    return Movement(id_, day, Decimal(str(amount)), text, **others)
+
+
+def first(movement: Movement, **known: Any) -> Proposal:
+    return propose([movement], Known(**{"members": MEMBERS, "dues": DUES, **known}))[movement.id][0]
+
+
+def paid_before(*party_ids: int) -> list[Lesson]:
+    return [Lesson(line("VIR CASSIN", day=date(2026, 6, 4), iban=IBAN), party_ids)]
+
+
+@pytest.mark.parametrize("written", ["COT-2027-0001", "cot 2027 0001", "REF:COT20270001", "Cotisation n° 2027-0001"])
+def test_the_number_of_a_call_is_certain_however_it_is_spaced(written: str) -> None:
+    found = first(line(f"VIR SEPA RECU ARDOISE CLOUD {written}"))
+    assert (found.is_certain, proof_text(found), found.shares[0].due_id) == (True, "Référence lue", 11)
+
+
+def test_a_mistyped_number_gives_way_to_the_name_and_is_not_certain() -> None:
+    found = first(line("VIR ARDOISE CLOUD COT-2027-0002"))
+    assert (found.is_certain, found.shares[0].party_id) == (False, 1)
+    assert found.clues[-1].verdict == "against"
+
+
+@pytest.mark.parametrize("text", ["VIR FIDUCIAIRE DU VAL COT-2027-0007", "VIR DUPONT COT-2027-0007"])
+def test_a_number_from_a_stranger_or_from_one_of_two_namesakes_is_only_probable(text: str) -> None:
+    found = first(line(text))
+    assert (found.is_certain, found.score >= PROBABLE, found.shares[0].party_id) == (False, True, 7)
+
+
+@pytest.mark.parametrize(
+    ("text", "party_id"),
+    [("VIR ORME CONSEIL", 3), ("VIR ORME", 2), ("VIR SOCIETE NOUVELLE DES ATELIE ADHESION", 4), ("M KHELIFI KARIM", 1),
+     ("VIR SAS ARDOISECLOUD", 1), ("VIR ORME COTISATION HORIZON LIBRE", 6)],
+)  # fmt: skip
+def test_a_name_is_probable_whole_cut_short_or_that_of_a_contact(text: str, party_id: int) -> None:
+    found = first(line(text))
+    assert (found.shares[0].party_id, found.score >= PROBABLE, found.is_certain) == (party_id, True, False)
+
+
+def test_a_payer_who_was_matched_once_is_known_by_the_iban() -> None:
+    found = first(line("VIR CASSIN", iban=IBAN), lessons=paid_before(2))
+    assert (found.is_certain, found.proof, found.shares[0].party_id) == (True, Proof.PAYER, 2)
+    assert clue_text(found.clues[0], "EUR").replace("\u00a0", " ") == "a déjà payé pour lui le 4 juin 2026"
+
+
+@pytest.mark.parametrize("text", ["DON", "STAND SALON", "FACTURE 118", "COTISATION 2028", "POUR ARDOISE CLOUD"])
+def test_a_known_payer_who_speaks_of_something_else_is_not_certain(text: str) -> None:
+    assert not first(line(f"VIR CASSIN {text}", iban=IBAN), lessons=paid_before(2)).is_certain
+
+
+def test_a_payer_whose_group_owes_just_as_much_is_not_certain() -> None:
+    assert not first(line("VIR CASSIN", iban=IBAN), lessons=paid_before(5)).is_certain
+
+
+def test_money_for_several_members_is_shared_and_never_certain() -> None:
+    found = first(line("VIR CASSIN FILIALES", 1200, iban=IBAN), lessons=paid_before(5, 6))
+    assert ([each.due_id for each in found.shares], found.is_certain) == ([15, 16], False)
+
+
+def test_what_exceeds_the_dues_is_the_meal_that_the_text_names_or_else_credit() -> None:
+    meal, more = (first(line(f"VIR ORME {text}", 648)).shares[1] for text in ("ADHESION+REPAS", ""))
+    assert (meal.heading, meal.amount) == (Heading.EVENT, 48)
+    assert (more.kind, more.party_id, more.due_id, more.amount) == (MatchKind.PAYMENT, 2, None, 48)
+
+
+def test_the_same_call_paid_twice_is_certain_once() -> None:
+    twice = [line("VIR ORME COT-2027-0002", id_=id_, day=MAY + timedelta(days=id_)) for id_ in (2, 1)]
+    found = propose(twice, Known(members=MEMBERS, dues=DUES))
+    assert [(found[id_][0].is_certain, found[id_][0].shares[0].due_id) for id_ in (1, 2)] == [(True, 12), (False, None)]
+
+
+def test_a_payment_that_was_typed_before_comes_first_and_keeps_another_due_from_being_certain() -> None:
+    typed = Paid(40, "PAI-2027-0001", "Orme", MAY - timedelta(days=2), Decimal(600), (2,), (3,))
+    found = first(line("VIR ORME COT-2027-0002"), payments=[typed])
+    assert (found.shares[0].payment_id, found.is_certain) == (40, False)
+
+
+def test_a_slip_is_certain_by_its_number_and_probable_by_its_total() -> None:
+    slips = [Deposit(3, "REM-2027-011", MAY - timedelta(days=2), Decimal(1850), 3)]
+    named, other = (first(line(text, 1850), slips=slips) for text in ("REMISE CHEQUES BORDEREAU 11", "REM CHQ 4471"))
+    assert (named.is_certain, other.is_certain, other.shares[0].slip_id) == (True, False, 3)
+
+
+def test_a_cheque_that_comes_back_is_found_by_its_number() -> None:
+    cheques = [Paid(id_, "", "", MAY, Decimal(600), (id_,), (), f"517772{id_}", is_cheque=True) for id_ in (1, 2)]
+    found = first(line("CHQ IMPAYE 5177721 SANS PROVISION", -600), payments=cheques)
+    assert (found.shares[0].kind, found.shares[0].payment_id, found.is_certain) == (MatchKind.BOUNCE, 1, False)
+
+
+def test_the_same_text_is_proposed_next_month_then_certain() -> None:
+    before = [
+        Lesson(
+            line(f"PRLV SCI LOYER {name} 2027", -820, day=date(2027, month, 5)), heading=Heading.OTHER, label="Loyer"
+        )
+        for month, name in ((3, "MARS"), (4, "AVRIL"))
+    ]
+    once, twice = (first(line("PRLV SCI LOYER MAI 2027", -820), lessons=each) for each in (before[1:], before))
+    assert (once.is_certain, once.shares[0].label) == (False, "Loyer")
+    assert (twice.is_certain, proof_text(twice)) == (True, "Comme en avril")
+    assert not first(line("PRLV SCI LOYER MAI 2027", -8200), lessons=before).is_certain
+
+
+def test_helloasso_is_certain_by_e_mail_and_amount_and_a_ticket_only_once() -> None:
+    assert first(line("Cotisation", email="Karim@ardoise.example", is_online=True)).proof is Proof.EMAIL
+    twice = [line("Billet", 15, id_=id_, email="sami@quartz.example", is_online=True) for id_ in (1, 2)]
+    found = propose(twice, Known(tickets=[Ticket("sami@quartz.example", Decimal(15), "Petit déjeuner")]))
+    assert [found[id_][0].is_certain for id_ in (1, 2)] == [True, False]
+
+
+def test_what_helloasso_pays_out_is_certain_when_its_payments_add_up_to_it() -> None:
+    online = [(MAY - timedelta(days=days), Decimal(amount)) for days, amount in ((50, 70), (9, 300), (3, 45))]
+    right, wrong = (first(line("VIR HELLOASSO", amount), online=online) for amount in (345, 340))
+    assert (right.is_certain, wrong.is_certain, wrong.shares[0].heading) == (True, False, Heading.TRANSFER)
+
+
+def test_every_proposal_adds_up_to_its_line_and_gives_four_reasons_at_most() -> None:
+    for truth, proposals in Year(3).played():
+        for each in proposals:
+            assert sum(share.amount for share in each.shares) == truth.line.amount
+            assert 0 < len([clue_text(clue, "EUR") for clue in each.clues]) <= 4
+
+
+def test_nine_lines_in_ten_are_right_at_first_sight_and_none_is_certain_and_wrong() -> None:
+    found = judged(range(100 if os.environ.get("SECRETARIAT_PROOFS") else 10))
+    assert found["wrong"] == 0
+    assert found["right"] >= 0.9 * found["lines"]

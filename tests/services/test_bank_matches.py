@@ -1,0 +1,223 @@
+"""Lines of the bank become payments, or find the ones that were typed; nothing is recorded twice or by half."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.bank.commands import MatchLine
+from secretariat.bank.rows import MatchRow
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.rules.proposals import Share, classed
+from secretariat.bank.service.explaining import MatchedMeanwhile
+from secretariat.bank.service.matches import CameBack, NotMatched
+from secretariat.base.errors import Invalid, NotFound
+from secretariat.books.rules import Locked
+from secretariat.dues.commands import CancelPayment, RecordPayment
+from secretariat.dues.records import Slip
+from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules.reminders import Held, Hold
+from secretariat.members.records import Party
+from tests.helpers.seats import elsewhere
+from tests.helpers.tables import assert_undoable, tables_of
+from tests.services.bank_sample import BRUME, CAILLOU, arrive, take
+from tests.services.dues_sample import called
+
+MAY = date(2027, 5, 3)
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    return called(app)
+
+
+def owed(app: Application, on: date | None = None) -> dict[str, Decimal]:
+    return {due.name: due.balance for due in app.dues.debts(on)}
+
+
+def say(app: Application, row: MatchRow, *shares: Share) -> None:
+    app.bank.match([MatchLine(line_id=row.id, shares=shares)])
+
+
+def pays(party_id: int, amount: int) -> Share:
+    return Share(MatchKind.PAYMENT, Decimal(amount), party_id)
+
+
+def typed(app: Application, party_id: int, cheque: str = "") -> int:
+    method = PaymentMethod.CHEQUE if cheque else PaymentMethod.TRANSFER
+    return app.dues.record_payment(
+        RecordPayment(party_id=party_id, paid_on=MAY, amount=Decimal(600), method=method, cheque_number=cheque)
+    )
+
+
+def test_the_certain_lines_are_one_step_that_undo_takes_back_and_redo_makes_again(
+    app: Application, members: object
+) -> None:
+    rows = arrive(app, BRUME, CAILLOU)
+    assert all(row.is_certain for row in rows)
+    assert take(app, *rows) == 900
+    assert (owed(app), app.bank.waiting()) == ({"Nacelle": 1200}, ())
+    assert [
+        (each.paid_on.day, each.allocated_to) for each in app.dues.payments()
+    ] == [(4, "COT-2027-0002"), (3, "COT-2027-0001")]
+    app.undo()
+    assert (sum(owed(app).values()), app.bank.waiting()) == (2100, rows)
+    assert all(each.cancelled_on for each in app.dues.payments())
+    app.redo()
+    assert (owed(app), app.bank.waiting()) == ({"Nacelle": 1200}, ())
+
+
+def test_a_batch_of_which_one_due_was_paid_meanwhile_records_nothing(app: Application, members: dict[str, int]) -> None:
+    rows = arrive(app, CAILLOU, BRUME)
+    typed(app, members["Brume"])
+    before = tables_of(app.store)
+    with pytest.raises(Invalid, match="entre-temps"):
+        take(app, *rows)
+    assert tables_of(app.store) == before
+
+
+def test_a_payment_that_was_typed_before_is_matched_and_not_recorded_again(
+    app: Application, members: dict[str, int]
+) -> None:
+    payment_id, before = typed(app, members["Brume"]), app.dues.payments()
+    (row,) = arrive(app, BRUME)
+    assert (row.is_certain, row.proposals[0].shares[0].payment_id) == (True, payment_id)
+    assert_undoable(app, lambda: take(app, row))
+    assert app.dues.payments() == before
+    (other,) = arrive(app, BRUME.replace("03/05", "05/05"))
+    with pytest.raises(MatchedMeanwhile, match="PAI-2027-0001"):
+        say(app, other, *row.proposals[0].shares)
+
+
+def test_a_payment_that_was_cancelled_meanwhile_explains_no_line(app: Application, members: dict[str, int]) -> None:
+    payment_id = typed(app, members["Brume"])
+    (row,) = arrive(app, BRUME)
+    app.dues.cancel_payment(CancelPayment(id=payment_id, version=app.dues.payments()[0].version, reason="Erreur"))
+    with pytest.raises(Invalid, match="annulé"):
+        take(app, row)
+    assert app.bank.waiting()[0].proposals[0].shares[0].due_id
+
+
+def test_a_line_is_shared_among_members_and_a_heading_and_its_payer_is_remembered(
+    app: Application, members: dict[str, int]
+) -> None:
+    (row,) = arrive(app, "03/05/2027;VIR CASSIN PARTICIPATIONS;;948,00")
+    say(app, row, pays(members["Nacelle"], 600), pays(members["Caillou"], 300), classed(Decimal(48), Heading.EVENT))
+    (payment,) = app.dues.payments()
+    assert (payment.party_id, payment.amount, owed(app)) == (None, 900, {"Atelier Brume": 600, "Nacelle": 600})
+    (again,) = arrive(app, "20/05/2027;VIR CASSIN PARTICIPATIONS;;600,00")
+    assert again.proposals[0].shares[0].party_id == members["Nacelle"]
+    assert_undoable(app, lambda: app.bank.forget(row.id))
+    assert app.bank.waiting()[0].proposals[0].score < again.proposals[0].score
+
+
+def test_what_one_member_pays_too_much_is_its_credit(app: Application, members: dict[str, int]) -> None:
+    take(app, *arrive(app, "03/05/2027;VIR ATELIER BRUME;;650,00"))
+    assert app.dues.payment_draft(members["Brume"]).credit == 50
+
+
+def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str, int]) -> None:
+    (row,), brume, caillou = arrive(app, "03/05/2027;VIR CASSIN;;1000,00"), members["Brume"], members["Caillou"]
+    other = Share(MatchKind.PAYMENT, Decimal(1000), payment_id=typed(app, members["Nacelle"]))
+    before = tables_of(app.store)
+    for shares, sentence in (
+        ((pays(brume, 600),), "400,00"), ((pays(brume, 600), pays(caillou, 400)), "Caillou & Fils ne doit que 300,00"),
+        ((pays(brume, 1100), pays(caillou, -100)), "reçu"),
+        ((Share(MatchKind.CLASSED, Decimal(1000)),), "chaque montant"),
+        ((other,), "autre montant"),
+    ):  # fmt: skip
+        with pytest.raises(Invalid, match=sentence):
+            say(app, row, *shares)
+    with pytest.raises(NotFound):
+        app.bank.match([MatchLine(line_id=row.id + 1, shares=(pays(brume, 600),))])
+    assert tables_of(app.store) == before
+
+
+def test_a_cheque_that_comes_back_is_owed_again_from_the_day_of_the_bank(
+    app: Application, members: dict[str, int]
+) -> None:
+    typed(app, members["Brume"], "5177729")
+    (row,) = arrive(app, "19/05/2027;CHQ IMPAYE 5177729 SANS PROVISION;600,00;")
+    assert_undoable(app, lambda: take(app, row))
+    assert ["Atelier Brume" in owed(app, date(2027, 5, day)) for day in (18, 19)] == [False, True]
+
+
+def test_a_payment_made_twice_is_given_back_and_its_line_then_stays(app: Application, members: dict[str, int]) -> None:
+    take(app, *arrive(app, BRUME))
+    (twice,) = arrive(app, BRUME.replace("03/05", "10/05"))
+    take(app, twice)
+    take(app, *arrive(app, "20/05/2027;VIR EMIS ATELIER BRUME REMBOURSEMENT;600,00;"))
+    assert (app.dues.payment_draft(members["Brume"]).credit, "Atelier Brume" in owed(app)) == (0, False)
+    with pytest.raises(CameBack, match="20/05/2027"):
+        app.bank.unmatch(twice.id)
+
+
+def test_an_ignored_line_stays_and_any_line_can_be_decided_again(app: Application, members: object) -> None:
+    brume, odd = arrive(app, BRUME, "09/05/2027;ECRITURE TECHNIQUE;0,01;")
+    with pytest.raises(NotMatched):
+        app.bank.unmatch(brume.id)
+    assert_undoable(app, lambda: say(app, odd, Share(MatchKind.IGNORED, odd.line.amount)))
+    take(app, brume)
+    (account,) = app.bank.sheet().accounts
+    assert [(row.shares[0].kind, row.matched_by) for row in account.explained] == [
+        (MatchKind.PAYMENT, "Camille Morel"), (MatchKind.IGNORED, "Camille Morel"),
+    ]  # fmt: skip
+    assert_undoable(app, lambda: app.bank.unmatch(brume.id))
+    assert (owed(app)["Atelier Brume"], app.bank.waiting()) == (600, (brume,))
+
+
+def test_of_two_seats_that_accept_the_same_lines_at_once_one_is_told(app: Application, members: object) -> None:
+    rows = arrive(app, BRUME, CAILLOU)
+    with elsewhere(app) as other, ThreadPoolExecutor() as seats:
+        told = [each.exception() for each in [seats.submit(take, seat, *rows) for seat in (app, other)]]
+    (refusal,) = filter(None, told)
+    assert isinstance(refusal, MatchedMeanwhile)
+    assert ("Basile Cordier" if told[0] else "Camille Morel") in str(refusal)
+    assert len(app.dues.payments()) == 2
+
+
+def test_a_line_that_waits_holds_the_reminder_of_its_member_back(app: Application, members: dict[str, int]) -> None:
+    (row,) = arrive(app, "03/05/2027;VIR ATELIER BRUME;;600,00")
+
+    def held() -> list[int]:
+        return [each.id for each in app.dues.debts_sheet().rows if each.held and each.held.hold is Hold.AT_BANK]
+
+    assert held() == [members["Brume"]]
+    with app.store.write("Address") as unit:
+        unit.get(Party, members["Brume"]).email = "compta@brume.example"
+    (written,) = app.dues_letters.reminders([members["Brume"]]).addressees
+    assert written.aside == Held(Hold.AT_BANK, MAY).reason
+    say(app, row, classed(row.line.amount, Heading.GIFT))
+    assert held() == []
+
+
+def test_for_a_member_whom_the_user_names_what_was_typed_comes_before_a_new_payment(
+    app: Application, members: dict[str, int]
+) -> None:
+    payment_id = typed(app, members["Nacelle"])
+    (row,) = arrive(app, "04/05/2027;VIR FIDUCIAIRE;;600,00")
+    found = app.bank.proposals_for(row.id, members["Nacelle"])
+    assert [(each.shares[0].payment_id, each.shares[0].left) for each in found] == [(payment_id, None), (None, 0)]
+
+
+def test_the_lines_of_a_locked_period_are_not_to_be_decided(app: Application, members: object) -> None:
+    brume, caillou = arrive(app, BRUME, CAILLOU)
+    app.books.lock(MAY)
+    (account,) = app.bank.sheet().accounts
+    assert (account.waiting, account.waiting_count, [row.id for row in account.locked]) == ((caillou,), 1, [brume.id])
+    with pytest.raises(Locked):
+        take(app, brume)
+
+
+def test_a_slip_is_one_line_of_the_bank_and_only_one(app: Application, members: dict[str, int]) -> None:
+    with app.store.write("Slip") as unit:
+        unit.add(Slip(number="REM-2027-001", deposited_on=MAY, cheque_count=2, total=Decimal(900)))
+    first, second = arrive(app, *(f"0{day}/05/2027;REMISE CHEQUES REM-2027-001;;900,00" for day in (5, 6)))
+    assert (first.is_certain, second.proposals) == (True, ())
+    assert_undoable(app, lambda: take(app, first))
+    with pytest.raises(MatchedMeanwhile):
+        say(app, second, *first.proposals[0].shares)
