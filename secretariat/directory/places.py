@@ -80,9 +80,13 @@ class DuesOf(Dues):
 
 @dataclass(frozen=True)
 class NewPayment(Dues):
-    """A payment to type, of a member if one is named."""
+    """The payment of a member to type; where none is named, a pile of them."""
 
     party_id: int | None = None
+
+
+class NewSlip(Dues):
+    """The cheques that wait, ready for their slip."""
 
 
 class LateDues(Dues):

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
+from threading import Barrier
 from typing import Any
 
 import pytest
@@ -104,6 +107,24 @@ def test_a_cheque_is_on_one_slip_whatever_the_seat_and_a_refusal_takes_no_number
     with pytest.raises(NothingLeft):
         app.dues.make_slip(())
     assert app.dues.make_slip(app.dues.waiting_cheques().ids).number == "REM-2027-002"
+
+
+def test_of_two_seats_that_type_one_cheque_or_make_one_slip_at_once_one_is_told(app: Application) -> None:
+    members, together = called(app), Barrier(2)
+
+    def refusals(call: Callable[[Application, int], object]) -> set[type]:
+        def at_once(seat: Application, party_id: int) -> object:
+            together.wait(60)
+            return call(seat, party_id)
+
+        with elsewhere(app) as other, ThreadPoolExecutor(2) as pool:
+            tried = [pool.submit(at_once, *each) for each in ((app, members["Brume"]), (other, members["Nacelle"]))]
+            return {type(each.exception()) for each in tried}
+
+    assert refusals(lambda seat, who: seat.dues.record_payment(cheque(who, "100", "7"))) == {type(None), SameCheque}
+    ids = app.dues.waiting_cheques().ids
+    assert refusals(lambda seat, _who: seat.dues.make_slip(ids)) == {type(None), NotAtHand}
+    assert [(slip.number, slip.cheque_count) for slip in app.dues.slips()] == [("REM-2027-001", 1)]
 
 
 def test_a_cheque_on_a_slip_may_come_back_and_is_neither_corrected_nor_taken_away(app: Application) -> None:

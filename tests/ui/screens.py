@@ -19,6 +19,7 @@ from secretariat.directory.places import (
     MeetingStep,
     Members,
     MinutesRegister,
+    NewSlip,
     OneMeeting,
     Scales,
     WeeklyLetter,
@@ -60,6 +61,7 @@ SCREENS: dict[str, Way] = {
     "dues": lambda window: window.go_to(Dues()),
     "debts": lambda window: window.go_to(LateDues()),
     "payments": _payments,
+    "pile": lambda window: window.go_to(NewSlip()),
     "scales": lambda window: window.go_to(Scales()),
     **{step.value: _at(step) for step in (
         MeetingStep.PREPARE, MeetingStep.ROLL, MeetingStep.PROXIES, MeetingStep.REGISTER, MeetingStep.ATTEND,

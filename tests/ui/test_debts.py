@@ -129,11 +129,9 @@ def test_a_payment_can_begin_with_who_pays_and_the_panel_never_shows_who_has_pai
     view.list.table.select_id(row.id)
     hands.click(view.card.pay)
     hands.type(row.name)
-    hands.press("Down", "Return")
-    hands.wait(200)
-    assert view.paying.panel.party_id == row.id
-    hands.press("Ctrl+Return")
-    hands.press("Esc")
+    hands.press("Return", "Ctrl+Return")
+    assert an_app(opened).dues.payments()[0].party_id == row.id
+    opened.current_page().tabs.choose("debts")  # type: ignore[attr-defined]
     hands.wait(200)
     assert not view.list.model.shown_rows()
     assert not view.sheet.pay.isVisible()

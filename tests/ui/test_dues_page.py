@@ -325,7 +325,6 @@ def test_after_a_closed_panel_the_payment_is_that_of_the_chosen_row(screen: Scre
 @pytest.mark.parametrize("part", ["campaign", "payments"])
 def test_a_payment_begun_from_elsewhere_asks_who_pays(screen: Screen, part: str) -> None:
     """It began with the line that was highlighted last, and a cheque was credited to that member."""
-    view = screen.page.campaign
     screen.select("Nacelle")
     screen.page.tabs.choose(part)
     if part == "payments":
@@ -333,8 +332,9 @@ def test_a_payment_begun_from_elsewhere_asks_who_pays(screen: Screen, part: str)
     else:
         screen.page.go_to(NewPayment())
     screen.settle()
-    assert (view.payment.payer.text(), view.payment.amount.value()) == ("", None)
-    assert screen.page.focusWidget() is view.payment.payer
+    row = screen.page.pile.row
+    assert (row.name.text(), row.amount.value()) == ("", None)
+    assert screen.page.focusWidget() is row.name
 
 
 def test_a_member_is_found_by_words_in_any_order(screen: Screen) -> None:

@@ -339,6 +339,7 @@ def test_what_is_typed_stays_and_overwrites_nothing(opened: MainWindow, hands: H
 ELSEWHERE = {
     "dues/campaign_year.py": "steps, nothing typed",
     "dues/due_menu.py": "a step, nothing typed",
+    "dues/pile.py": "a line that was just typed: refused when the payment is no longer the same",
     "dues/side.py": "an amount and why: refused when the due is no longer the same",
     "events/actions.py": "steps, nothing typed",
     "home/help.py": "the version of the program",

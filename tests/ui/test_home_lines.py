@@ -122,4 +122,4 @@ def test_a_payment_can_be_typed_on_the_first_visit_of_the_dues(opened: MainWindo
     hands.click(opened.page("home").payment_button)  # type: ignore[attr-defined]
     page: Any = opened.page("dues")
     assert page.isVisible()
-    assert page.campaign.payment.isAncestorOf(QApplication.focusWidget())
+    assert page.pile.row.isAncestorOf(QApplication.focusWidget())

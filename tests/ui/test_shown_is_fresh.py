@@ -20,6 +20,7 @@ from secretariat.association.rules import MeetingKind
 from secretariat.base.settings import Settings
 from secretariat.bodies.commands import EndMandate
 from secretariat.dues.commands import RecordPayment
+from secretariat.dues.rules import PaymentMethod
 from secretariat.events.commands import CreateEvent
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.members.commands import EditMember, SaveCategory
@@ -40,7 +41,7 @@ pytestmark = pytest.mark.leaves_home
 def _pay(app: Application) -> None:
     due = next(row for row in app.dues.campaign_sheet(None).rows if row.balance > 0)
     app.dues.record_payment(RecordPayment(party_id=due.party_id, paid_on=_today(app), amount=Decimal("12.34"),
-                                          keep_credit=True, is_another=True))  # fmt: skip
+                                          method=PaymentMethod.CHEQUE, keep_credit=True, is_another=True))  # fmt: skip
 
 
 def _rename(app: Application) -> None:

@@ -107,6 +107,8 @@ def test_the_demonstration_of_before_keeps_every_figure(
     application = Application(Store.open(file))
     assert figures_now(application) == before
     assert application.check()["integrity"] == "ok"
+    assert any(row.method == "cheque" for row in application.dues.payments())
+    assert not application.dues.waiting_cheques().ids, "the cheques of before are at the bank"
     application.close()
 
 

@@ -9,6 +9,7 @@ from datetime import date, datetime
 from secretariat.association.rules import Period
 from secretariat.directory.places import Place
 from secretariat.dues.rows import CampaignSheet
+from secretariat.dues.rows.piles import Waiting
 from secretariat.events.rows import EventRow
 from secretariat.events.rules import EventStatus
 from secretariat.mailing.rows import MailingRow
@@ -124,6 +125,7 @@ class Facts:
     late_decisions: tuple[DecisionRow, ...] = ()
     recipient_counts: dict[int, int]
     campaign: CampaignSheet | None = None
+    cheques: Waiting | None = None
     events: tuple[EventRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None

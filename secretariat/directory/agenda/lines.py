@@ -23,6 +23,7 @@ from secretariat.directory.places import (
     MeetingStep,
     MembersImport,
     MissingCall,
+    NewSlip,
     OneEvent,
     OneMeeting,
     Sitting,
@@ -51,6 +52,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *_convocation_lines(facts),
         *preparation_lines(facts),
         *_dues_lines(facts),
+        *_cheque_lines(facts),
         *mailing_lines(facts),
         *_event_lines(facts),
         *_minutes_lines(facts),
@@ -139,6 +141,23 @@ def _minutes_lines(facts: Facts) -> Iterable[TodayLine]:
             verb=verb,
             place=OneMeeting(meeting.id, MeetingStep.MINUTES),
         )
+
+
+def _cheque_lines(facts: Facts) -> Iterable[TodayLine]:
+    if (waiting := facts.cheques) is not None and waiting.since is not None:
+        yield TodayLine(
+            key="cheques",
+            urgency=Urgency.TODAY if (facts.today - waiting.since).days >= 7 else Urgency.WEEK,
+            desk=Desk.TREASURER,
+            icon="cheque",
+            tone="warn",
+            title=ngettext("{count} cheque to bring to the bank", "{count} cheques to bring to the bank",
+                           len(waiting.ids)),
+            detail=formats.money(waiting.total, waiting.currency),
+            when=_("since {day}", day=formats.day_month(waiting.since, facts.today)),
+            verb=_("Make the slip"),
+            place=NewSlip(),
+        )  # fmt: skip
 
 
 def _dues_lines(facts: Facts) -> Iterable[TodayLine]:

@@ -11,7 +11,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.directory.places import Members, OneMember, Reminding
+from secretariat.directory.places import Members, NewPayment, OneMember, Reminding
 from secretariat.dues.rows import CampaignSheet, DueRow
 from secretariat.dues.rows.invoices import InvoiceBook
 from secretariat.dues.rules import Standing
@@ -205,7 +205,7 @@ class CampaignView(QWidget):
         """Type a payment, of the chosen member if there is one."""
         row, was_shown = self.list.table.current_row(), self._split.is_panel_shown
         if row is None:
-            self.type_payment(None)
+            self._context.go_to(NewPayment())
             return
         self._split.show_record()
         if was_shown:
@@ -213,14 +213,8 @@ class CampaignView(QWidget):
         else:
             self._enter(row.party_id)
 
-    def type_payment(self, party_id: int | None) -> None:
-        """Type a payment of a member, called or not, or begin with who pays."""
-        if party_id is None:
-            if self._sheet is not None and self._sheet.campaign is not None:
-                self._split.show_record()
-                self._follow.stop()
-                self.payment.begin_empty()
-            return
+    def type_payment(self, party_id: int) -> None:
+        """Type a payment of a member, called or not."""
         row = next((row for row in self.list.model.rows if row.party_id == party_id), None)
         if row is not None:
             self.list.clear_filters()

@@ -40,7 +40,6 @@ class DebtsView(QWidget):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._context, self._is_first = context, True
-        self._is_single = False  # the payment that is typed is followed by no other
         self.setting = Setting()
         self.card = DebtsCard()
         chips = {
@@ -54,6 +53,8 @@ class DebtsView(QWidget):
             hint=_("Member or reference"), name=pgettext("dues", "To collect"), nothing=_("Nobody here"),
         )  # fmt: skip
         self.sheet = DebtorSheet(context, self.setting)
+        for each in (self.card.pay, self.sheet.pay):
+            each.setEnabled(not context.opened.store.is_read_only)
         self._record, self._empty = stacked(self.sheet), EmptyState("euro", "")
         self._split = ListWithSide(self.card, self.list, empty=self._empty, record=self._record)
         self.setLayout(column(self._split, spacing=0))
@@ -75,7 +76,7 @@ class DebtsView(QWidget):
         self.list.shown_changed.connect(self._say_debtor)
         self.card.write_asked.connect(self._context.go_to)
         self.card.why_asked.connect(lambda: self.list.choose(Course.LEFT_OUT))
-        self.card.payment_asked.connect(self.type_payments)
+        self.card.payment_asked.connect(lambda: self._context.go_to(NewPayment()))
         sheet.previous_asked.connect(partial(table.step, -1))
         sheet.next_asked.connect(partial(table.step, 1))
         sheet.closed.connect(self.step_back)
@@ -91,7 +92,7 @@ class DebtsView(QWidget):
         add_page(self._record, made.panel)
         made.panel.set_tasks(())
         made.panel.closed.connect(self._back_to_list)
-        made.done.connect(self._paid)
+        made.done.connect(self._back_to_list)
         return made
 
     @property
@@ -174,18 +175,6 @@ class DebtsView(QWidget):
             self._split.hide_panel()
         self.list.table.setFocus()
 
-    def _show_payment(self, *, is_single: bool) -> None:
-        self._follow.stop()
-        self._say_debtor()
-        self._is_single = is_single
-        self.paying.panel.set_today(self.setting.today)
-        self._record.setCurrentWidget(self.paying.panel)
-        self._split.show_record()
-
-    def _paid(self) -> None:
-        if self._is_single:
-            self._back_to_list()
-
     def _open(self, form: SideForm) -> None:
         self._follow.stop()
         self._say_debtor()
@@ -197,21 +186,20 @@ class DebtsView(QWidget):
 
     def collect(self) -> None:
         """Type the payment of the chosen member, then come back to the list."""
-        if (row := self.list.table.row_in_hand()) is not None:
-            self._show_payment(is_single=True)
+        if (row := self.list.table.row_in_hand()) is not None and self.sheet.pay.isEnabled():
+            self._follow.stop()
+            self._say_debtor()
+            self.paying.panel.set_today(self.setting.today)
+            self._record.setCurrentWidget(self.paying.panel)
+            self._split.show_record()
             self.paying.begin(row.id)
 
     def new_record(self) -> None:
         """Ctrl+N: a payment, of the chosen member if there is one."""
-        (self.collect if self.list.table.current_row() is not None else self.type_payments)()
-
-    def type_payments(self) -> None:
-        """Type one payment after the other, each beginning with who pays."""
-        if not self.list.model.rows:
+        if self.list.table.current_row() is None:
             self._context.go_to(NewPayment())
-            return
-        self._show_payment(is_single=False)
-        self.paying.panel.begin_empty()
+        else:
+            self.collect()
 
     def edit_record(self) -> None:
         """Note a promise or a dispute: on the due that has one, else on the oldest of those that are late."""
@@ -231,7 +219,7 @@ class DebtsView(QWidget):
     def row_menu(self, row: DebtRow) -> QMenu:
         """What may be done about a member; with several dues, each has its own verbs."""
         menu = PlainMenu(self)
-        menu.addAction(_("Record a payment"), self.collect)
+        menu.addAction(_("Record a payment"), self.collect).setEnabled(self.sheet.pay.isEnabled())
         if row.late:
             menu.addAction(_("Give notice") if row.level is Level.NOTICE else pgettext("dues", "Remind"), self._remind)
         for due in reversed(row.dues):

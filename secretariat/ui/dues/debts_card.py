@@ -30,7 +30,7 @@ class DebtsCard(Card):
         self._is_compact, self._left_out = False, 0
         self.title, self.detail = label("", "title"), ElidedLabel("", "small")
         self.why = button("", "link", on=self.why_asked.emit)
-        self.pay = button(_("Record a payment"), icon="euro", on=self.payment_asked.emit)
+        self.pay = button(_("Type payments"), icon="euro", on=self.payment_asked.emit)
         self.notice = button("", icon="sign", on=lambda: self.write_asked.emit(GivingNotice()))
         self.remind = button("", "primary", icon="send", on=lambda: self.write_asked.emit(Reminding()))
         self.bar = StackBar(thickness=12)

@@ -5,15 +5,17 @@ from __future__ import annotations
 from functools import cached_property
 from typing import TypeVar
 
+from PySide6.QtCore import QSignalBlocker
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import DuesCall, DuesOf, LateDues, MissingCall, NewPayment, Place, Scales
+from secretariat.directory.places import DuesCall, DuesOf, LateDues, MissingCall, NewPayment, NewSlip, Place, Scales
 from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.campaign import CampaignView
 from secretariat.ui.dues.debts import DebtsView
 from secretariat.ui.dues.payments import PaymentsView
+from secretariat.ui.dues.pile import PileView
 from secretariat.ui.dues.scale import ScaleView
 from secretariat.ui.page import Page
 from secretariat.ui.widgets.basics import add_page, column
@@ -36,6 +38,7 @@ class DuesPage(Page):
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
         self._owing = 0
+        self._is_typing = False  # the pile stands in the place of the list of payments
         self.tabs.chosen.connect(lambda _key: self._show_part())
         self._stack.setCurrentWidget(self._current())
 
@@ -46,7 +49,8 @@ class DuesPage(Page):
         made.shown.connect(self._name_parts)
         return self._added("debts", made)
 
-    def _show_part(self) -> None:
+    def _show_part(self, *, is_typing: bool = False) -> None:
+        self._is_typing = is_typing
         self._stack.setCurrentWidget(self._current())
         self._count_debts()
 
@@ -81,6 +85,29 @@ class DuesPage(Page):
         return self._added("payments", made)
 
     @cached_property
+    def pile(self) -> PileView:
+        """Where payments are typed in a row."""
+        made = PileView(self.context)
+        made.closed.connect(self._leave_pile)
+        made.payment_asked.connect(self._leave_pile)
+        add_page(self._stack, made)
+        return made
+
+    def _type_pile(self, *, is_joining: bool) -> None:
+        with QSignalBlocker(self.tabs):  # the list of all payments is not read on the way
+            self.tabs.choose("payments")
+        self._show_part(is_typing=True)
+        self.pile.new_record()
+        if is_joining:
+            self.pile.live.when_shown(self.pile.join)
+
+    def _leave_pile(self, sought: str = "") -> None:
+        self._show_part()
+        self.payments.list.clear_filters()
+        self.payments.list.search.setText(sought)
+        self.payments.list.table.setFocus()
+
+    @cached_property
     def scale(self) -> ScaleView:
         """What each category pays."""
         return self._added("scale", ScaleView(self.context))
@@ -98,11 +125,13 @@ class DuesPage(Page):
     def activate(self) -> None:
         if self.tabs.current() == "debts":
             self.debts.list.table.setFocus()
+        elif self._is_typing:
+            self.pile.new_record()
 
     def search_field(self) -> SearchField | None:
         """The search of the list shown."""
         view = self._current()
-        return None if isinstance(view, ScaleView) else view.list.search
+        return None if isinstance(view, (ScaleView, PileView)) else view.list.search
 
     def new_record(self) -> None:
         """A new scale on the scale's part, elsewhere a payment."""
@@ -114,10 +143,20 @@ class DuesPage(Page):
 
     def edit_record(self) -> None:
         """Change the chosen due, or what is known of the chosen debt."""
-        if isinstance(view := self._current(), (DebtsView, CampaignView)):
+        if isinstance(view := self._current(), (DebtsView, CampaignView, PileView)):
             view.edit_record()
 
+    def print_rows(self) -> None:
+        """Of a pile of cheques, its slip."""
+        if self._is_typing and self.pile.is_cheques:
+            self.pile.print_slip()
+        else:
+            super().print_rows()
+
     def go_to(self, place: Place) -> None:
+        if place in (NewPayment(), NewSlip()):
+            self._type_pile(is_joining=place == NewSlip())
+            return
         self.tabs.choose("debts" if place == LateDues() else "scale" if place == Scales() else "campaign")
         match place:
             case LateDues():
@@ -125,7 +164,7 @@ class DuesPage(Page):
                 self.debts.live.when_shown(self.debts.list.table.setFocus)
             case DuesOf(party_id):
                 self.campaign.live.when_shown(lambda: self.campaign.show_record(party_id))
-            case NewPayment(payer_id):
+            case NewPayment(int(payer_id)):
                 self.campaign.live.when_shown(lambda: self.campaign.type_payment(payer_id))
             case DuesCall():
                 self.campaign.year.call_year()
@@ -148,6 +187,8 @@ class DuesPage(Page):
         """Échap."""
         self._current().step_back()
 
-    def _current(self) -> DebtsView | CampaignView | PaymentsView | ScaleView:
+    def _current(self) -> DebtsView | CampaignView | PaymentsView | ScaleView | PileView:
+        if self._is_typing:
+            return self.pile
         view: DebtsView | CampaignView | PaymentsView | ScaleView = getattr(self, self.tabs.current())
         return view

@@ -85,7 +85,7 @@ class PayerEdit(QLineEdit):
 
     def _show(self, payer: PayerRow | None) -> None:
         self._chosen = payer
-        self.setText(_words(payer) if payer is not None else "")
+        self.setText(payer_words(payer) if payer is not None else "")
         self.setCursorPosition(0)
         if self.hasFocus():
             self.selectAll()
@@ -135,7 +135,7 @@ class PayerEdit(QLineEdit):
 
     def _choose(self, payer: PayerRow) -> None:
         self._chosen, self.person = payer, _person(payer, self._sought)
-        self.setText(_words(payer))
+        self.setText(payer_words(payer))
         self.value_changed.emit(payer.party_id)
 
 
@@ -147,9 +147,10 @@ def _person(payer: PayerRow, words: Sequence[str]) -> str:
 
 
 def _found_as(payer: PayerRow, words: Sequence[str]) -> str:
-    return " — ".join(filter(None, (_person(payer, words), _words(payer))))
+    return " — ".join(filter(None, (_person(payer, words), payer_words(payer))))
 
 
-def _words(payer: PayerRow) -> str:
+def payer_words(payer: PayerRow) -> str:
+    """« Nacelle · 0003 »."""
     left = pgettext("member", "has left") if payer.has_left else ""
     return " · ".join(filter(None, (payer.name, payer.number, left)))

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
+from uuid import uuid4
 
 from PySide6.QtCore import QStringListModel, Qt, Signal
 from PySide6.QtGui import QKeyEvent
@@ -52,7 +53,7 @@ class MethodSegment(Segment):
 
     value_changed = Signal(object)
 
-    def __init__(self) -> None:
+    def __init__(self, *, stretch: bool = True) -> None:
         super().__init__(
             [
                 (PaymentMethod.TRANSFER, pgettext("means", "Transfer")),
@@ -62,7 +63,7 @@ class MethodSegment(Segment):
                 (PaymentMethod.CASH, pgettext("means", "Cash")),
             ],
             name=pgettext("payment", "Means"),
-            stretch=True,
+            stretch=stretch,
         )
         self.chosen.connect(lambda key: self.value_changed.emit(PaymentMethod(key)))
 
@@ -76,7 +77,7 @@ class MethodSegment(Segment):
 
 
 class PaymentPanel(SidePanel):
-    """Types one payment after the other; ``recorded`` gives the command."""
+    """Types the payment of the member who is chosen in a list; ``recorded`` gives the command."""
 
     recorded = Signal(object)
     payer_chosen = Signal(int)
@@ -87,6 +88,7 @@ class PaymentPanel(SidePanel):
         self._draft: PaymentDraft | None = None
         self._touched: set[str] = set()
         self._today = date.today()
+        self._operation = uuid4().hex  # of the payment that is typed: however often it is sent, it is recorded once
         self.set_head(4, label(_("Record a payment"), "sub"), None)
         self.payer = PayerEdit()
         self.amount = MoneyEdit()
@@ -100,6 +102,8 @@ class PaymentPanel(SidePanel):
         self.strip = ResultStrip("bad")
         self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
         self.form = self._form()
+        for each in (self.form, self.record):
+            each.setEnabled(not context.opened.store.is_read_only)
         self._tasks = QVBoxLayout()
         self._listed: Sequence[Task] | None = None
         self._build()
@@ -164,7 +168,7 @@ class PaymentPanel(SidePanel):
             self._go_on_with(draft)
             return
         self.keep_draft()
-        self._draft = draft
+        self._draft, self._operation = draft, uuid4().hex
         self._touched.clear()
         self.payer.show_payer(draft.party_id, draft.name, draft.number)
         self.amount.set_currency(currency(draft.currency))
@@ -214,7 +218,7 @@ class PaymentPanel(SidePanel):
     def begin_empty(self) -> None:
         """Start with no member chosen; means and day stay."""
         self.keep_draft()
-        self._draft = None
+        self._draft, self._operation = None, uuid4().hex
         self._touched.clear()
         self.payer.set_value(None)
         self.amount.set_value(None)
@@ -255,6 +259,8 @@ class PaymentPanel(SidePanel):
     # What the user does
 
     def submit(self) -> None:
+        if not self.record.isEnabled():
+            return
         command = recorded_command(self.form, self._command, on_refused=self.show_refusal)
         if command is not None:
             self.recorded.emit(command)
@@ -266,6 +272,7 @@ class PaymentPanel(SidePanel):
         is_cheque = values["method"] is PaymentMethod.CHEQUE
         return RecordPayment(
             party_id=values["party_id"],
+            operation=self._operation,
             paid_on=values["paid_on"],
             amount=values["amount"],
             method=values["method"],

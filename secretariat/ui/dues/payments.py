@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
+from functools import partial
 
 from PySide6.QtCore import QPoint, Signal
 from PySide6.QtWidgets import QWidget
@@ -23,6 +24,7 @@ from secretariat.ui.dues.columns import Setting, payment_columns, payment_look, 
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.payment import WIDTH
 from secretariat.ui.dues.side import ListWithSide, cancel_payment_form
+from secretariat.ui.dues.slips import print_slip
 from secretariat.ui.live import Live
 from secretariat.ui.widgets.basics import Pill, button, column, fill, icon_button, label, row
 from secretariat.ui.widgets.panels import EmptyState, Panel, SidePanel
@@ -34,6 +36,7 @@ class PaymentSheet(SidePanel):
 
     cancel_asked = Signal()
     receipt_asked = Signal()
+    slip_asked = Signal()
     member_asked = Signal(int)
     credit_asked = Signal(int)
 
@@ -49,9 +52,10 @@ class PaymentSheet(SidePanel):
         self.cancel = button(_("Cancel the payment…"), "danger", icon="x", on=self.cancel_asked.emit)
         self.receipt = button(_("Write the receipt"), icon="mail", on=self.receipt_asked.emit)
         self.credit = button(_("Use the credit"), icon="check", on=self._use_credit)
+        self.slip = button(_("Print its slip"), icon="printer", on=self.slip_asked.emit)
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
         body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
-        body.add(row(self.receipt, None), row(self.credit, self.cancel, None))
+        body.add(row(self.receipt, None), row(self.slip, None), row(self.credit, self.cancel, None))
         self.add_section(body, rule=False)
         self.body.add(None)
 
@@ -69,6 +73,8 @@ class PaymentSheet(SidePanel):
             said.append(_("Reference: {reference}", reference=payment.reference))
         if payment.kept_until:
             said.append(_("Kept until {day}, not received yet", day=short_date(payment.kept_until)))
+        if payment.slip:
+            said.append(_("Brought to the bank on the slip {number}", number=payment.slip))
         if payment.allocated_to:
             said.append(_("Allocated to {references}", references=payment.allocated_to))
         if payment.credit:
@@ -80,6 +86,7 @@ class PaymentSheet(SidePanel):
                           reason=payment.cancel_reason))
         self.lines.setText("\n".join(said))
         self.name.setEnabled(payment.party_id is not None)
+        self.slip.setVisible(payment.slip_id is not None)
         self.cancel.setVisible(payment.cancelled_on is None)
         self.receipt.setVisible(payment.is_received and payment.party_id is not None)
         self.credit.setVisible(bool(payment.credit) and payment.is_received and payment.party_id is not None)
@@ -127,10 +134,14 @@ class PaymentsView(QWidget):
         self._connect()
 
     def _build(self) -> None:
-        empty = EmptyState("euro", _("No payment yet"), _("Payments are typed beside the dues they settle."))
-        empty.set_actions([button(_("Record a payment"), "primary", icon="plus", on=self.record_asked.emit)])
+        empty = EmptyState("euro", _("No payment yet"), _("Cheques, transfers and cash are typed one after the other."))
+        typing = partial(button, _("Type payments"), "primary", icon="plus", on=self.record_asked.emit)
+        self.type, first = typing(), typing()
+        empty.set_actions([first])
+        for each in (self.type, first, self.sheet.cancel, self.sheet.credit):
+            each.setEnabled(not self._app.store.is_read_only)
         fill(self.list.bar, icon_button("download", _("Export"), on=self.export_asked.emit),
-             icon_button("printer", _("Print the list"), on=self.print_asked.emit))
+             icon_button("printer", _("Print the list"), on=self.print_asked.emit), self.type)
         self._split = ListWithSide(self.list, empty=empty, record=self.sheet)
         self.setLayout(column(self._split, spacing=0))
 
@@ -143,6 +154,7 @@ class PaymentsView(QWidget):
         self.list.shown_changed.connect(self._say_totals)
         self.sheet.cancel_asked.connect(self.cancel_current)
         self.sheet.receipt_asked.connect(self.write_receipts)
+        self.sheet.slip_asked.connect(self._print_slip)
         self.sheet.closed.connect(self._split.hide_panel)
         self.sheet.member_asked.connect(lambda party_id: self._context.go_to(OneMember(party_id)))
         self.sheet.credit_asked.connect(self._use_credit)
@@ -180,10 +192,14 @@ class PaymentsView(QWidget):
         if ids := tuple(row.id for row in rows if row.is_received):
             self._context.go_to(Acknowledging(ids))
 
+    def _print_slip(self) -> None:
+        if (payment := self.list.table.row_in_hand()) is not None and payment.slip_id is not None:
+            print_slip(self._context, self, payment.slip_id, payment.slip)
+
     def cancel_current(self) -> None:
         """Ask for the reason, then cancel the chosen payment."""
         payment = self.list.table.row_in_hand()
-        if payment is None or payment.cancelled_on is not None:
+        if payment is None or payment.cancelled_on is not None or not self.sheet.cancel.isEnabled():
             return
         form = cancel_payment_form(payment, self.setting.currency, self.setting.today, self._context.drafts)
         self._split.open_form(form)

@@ -94,6 +94,7 @@ class Gathering:
 
     def _read_dues(self) -> None:
         self._facts["campaign"] = self._app.dues.campaign_sheet(None, self._today)
+        self._facts["cheques"] = self._app.dues.waiting_cheques()
 
     def _read_events(self) -> None:
         today, events = self._today, self._app.events
@@ -192,6 +193,7 @@ class HomePage(Page):
     def _actions(self) -> tuple[QWidget, ...]:
         go = self.context.go_to
         self.payment_button = button(_("Payment received"), icon="euro", on=lambda: go(NewPayment()))
+        self.payment_button.setEnabled(self.context.app is None or not self.context.app.store.is_read_only)
         self.event_button = button(_("Event"), icon="calendar", on=lambda: go(NewEvent()))
         self.member_button = button(_("New member"), "primary", icon="plus", on=self.new_record)
         return self.payment_button, self.event_button, self.member_button

@@ -1,0 +1,221 @@
+"""Whose cheque it is: a few letters, those who owe first, and Entrée takes the first.
+
+The proposals lie over the screen and never take the keyboard: no key of somebody who types ahead is lost to them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from heapq import nsmallest
+
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QSize, Qt, Signal
+from PySide6.QtGui import QFocusEvent, QFontMetrics, QKeyEvent, QPainter
+from PySide6.QtWidgets import QFrame, QLineEdit, QListWidget, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+
+from secretariat.base.formats import enumeration, money
+from secretariat.base.i18n import _, pgettext
+from secretariat.base.near import near_names
+from secretariat.base.text import bare, search_words, squeeze
+from secretariat.dues.rows import PayerRow
+from secretariat.dues.rows.piles import Owing
+from secretariat.ui import theme
+from secretariat.ui.dues.payer import payer_words
+from secretariat.ui.icons import icon
+from secretariat.ui.widgets.basics import KeyCap, column, label, line, row
+
+_MOST, _WIDE, _HIGH = 5, 440, 44
+_NOTHING = Owing()
+
+
+@dataclass(kw_only=True)
+class Known:
+    """What the screen has read of who may pay; ``owings`` is nothing until it has."""
+
+    payers: Sequence[PayerRow] = ()
+    owings: Mapping[int, Owing] | None = None
+    currency: str = "EUR"
+
+    def of(self, party_id: int | None) -> Owing:
+        """What a member owes; nothing, of a stranger."""
+        return (self.owings or {}).get(party_id or 0, _NOTHING)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Who:
+    """A member, or a name that the file does not know; ``shown`` is what the field says of it."""
+
+    party_id: int | None
+    name: str
+    shown: str
+
+
+class _Lines(QStyledItemDelegate):
+    """A name, why it is proposed, and at the right what it owes."""
+
+    def sizeHint(self, _option: QStyleOptionViewItem, _index: QModelIndex | QPersistentModelIndex) -> QSize:
+        return QSize(1, theme.current().px(_HIGH))
+
+    def paint(
+        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> None:
+        look, view, flag = theme.current(), self.parent(), Qt.AlignmentFlag
+        assert isinstance(view, QListWidget)
+        if index.row() == view.currentRow():
+            painter.fillRect(option.rect, look.color("selected"))
+        box, (title, detail, amount) = option.rect.adjusted(8, 6, -8, -5), str(index.data()).split("\n")
+        room = box.width() - QFontMetrics(look.font("body", 600)).horizontalAdvance(amount) - 8
+        for text, font, colour, place in (
+            (title, look.font("bodym"), "text", flag.AlignTop),
+            (detail, look.font("small"), "text2", flag.AlignBottom),
+            (amount, look.font("body", 600), "text", flag.AlignRight | flag.AlignVCenter),
+        ):  # fmt: skip
+            painter.setFont(font)
+            painter.setPen(look.color(colour))
+            painter.drawText(box, int(place), painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, room))
+
+
+class OwingEdit(QLineEdit):
+    """``taken`` once ``who`` is chosen, ``dropped`` when one types over it. The proposals lie on ``screen``.
+
+    The second name of a payment has its ``payer``: those whom it paid for before come first, and no stranger is taken.
+    """
+
+    taken = Signal()
+    dropped = Signal()
+
+    def __init__(self, known: Known, screen: QWidget, payer: OwingEdit | None = None) -> None:
+        super().__init__()
+        self._known, self._screen, self._payer = known, screen, payer
+        self._found: list[Who] = []
+        self.who: Who | None = None
+        self.setPlaceholderText(_("Name or number"))
+        self._sign = self.addAction(icon("people", "text2"), QLineEdit.ActionPosition.LeadingPosition)
+        self._frame = QFrame(screen)
+        self._frame.setProperty("popup", True)
+        self._frame.hide()
+        self.proposals = QListWidget(self._frame)
+        self.proposals.setAccessibleName(_("Members found"))
+        self.proposals.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self.proposals.setStyleSheet("border: 0; padding: 0; background: transparent")
+        self.proposals.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.proposals.setItemDelegate(_Lines(self.proposals))
+        keys = row(KeyCap("Return"), label(_("takes the chosen one"), "small"), 6, KeyCap("Up+Down"),
+                   label(_("choose"), "small"), None, spacing=6, margins=(8, 2))  # fmt: skip
+        self._frame.setLayout(column((self.proposals, 1), line(), keys, spacing=3, margins=(4,)))
+        self.proposals.clicked.connect(lambda _index: self.take())
+        self.proposals.currentTextChanged.connect(self.setAccessibleDescription)
+        self.textEdited.connect(self._typed)
+        self.destroyed.connect(self._frame.deleteLater)
+        theme.current().changed.connect(self._recolour)
+
+    def _recolour(self) -> None:
+        self._sign.setIcon(icon("people", "text2"))
+
+    @property
+    def party_id(self) -> int | None:
+        """The member who is chosen."""
+        return self.who.party_id if self.who is not None else None
+
+    def show_who(self, who: Who | None, text: str = "") -> None:
+        """Show who was chosen, or the text that chose nobody yet."""
+        self.who = who
+        self._close()
+        self.setText(who.shown if who is not None else text)
+        self.setCursorPosition(0)
+
+    def take(self) -> bool:
+        """Take the proposal that is marked; false when none is."""
+        at = self.proposals.currentRow()
+        if not 0 <= at < len(self._found):
+            return False
+        self.show_who(self._found[at])
+        self.taken.emit()
+        return True
+
+    def look_up(self) -> None:
+        """Propose those whom the words name; a name that is only near is never taken unseen."""
+        known, words, text = self._known, search_words(self.text()), squeeze(self.text())
+        if self.who is not None or not words or known.owings is None or not self.hasFocus():
+            self._close()
+            return
+        others = [each for each in known.payers if each.party_id != self._first.party_id]
+        found = [
+            each for each in others
+            if all(word in each.search_key or word in known.of(each.party_id).search_key for word in words)
+        ]  # fmt: skip
+        sought = "".join(words)
+        payers = nsmallest(_MOST, found, key=lambda each: self._rank(each, sought))
+        if not found:
+            near = near_names(text, (each.name for each in others))
+            payers = [each for each in others if each.name in near][: _MOST - 1]
+        self._found = [Who(party_id=each.party_id, name=each.name, shown=payer_words(each)) for each in payers]
+        lines = [self._line(each, is_near=not found) for each in payers]
+        if not found and self._payer is None:
+            self._found.append(Who(party_id=None, name=text, shown=text))
+            lines.append("\n".join((_("No member: note it all the same"), text, "")))
+        self.proposals.clear()
+        self.proposals.addItems(lines)
+        self.proposals.setCurrentRow(0 if found or not payers else -1)
+        self._place(len(lines))
+
+    @property
+    def _first(self) -> Who:
+        return (self._payer and self._payer.who) or Who(party_id=None, name="", shown="")
+
+    def _rank(self, payer: PayerRow, sought: str) -> tuple[bool, ...]:
+        owing, name = self._known.of(payer.party_id), bare(payer.name)
+        is_named = sought == name or sought.lstrip("0") == bare(payer.number).lstrip("0")
+        is_usual = self._first.name in owing.paid_by
+        return not is_named, not owing.dues, not is_usual, not name.startswith(sought), sought not in name
+
+    def _line(self, payer: PayerRow, *, is_near: bool) -> str:
+        owing, title = self._known.of(payer.party_id), payer_words(payer)
+        years = enumeration(list(dict.fromkeys(owing.labels[due_id] for due_id in owing.expected)))
+        detail = pgettext("column", "Dues {year}", year=years) if owing.dues else nothing_expected(owing)
+        if owing.paid_by and owing.dues:
+            name = self._first.name if self._first.name in owing.paid_by else [*owing.paid_by][-1]
+            detail = _("Paid for by {name} in {year}", name=name, year=str(owing.paid_by[name]))
+        amount = money(owing.amount, self._known.currency) if owing.dues else ""
+        return "\n".join((_("{name} (nearby name)", name=title) if is_near else title, detail, amount))
+
+    def _place(self, count: int) -> None:
+        look, corner = theme.current(), self.mapTo(self._screen, QPoint(0, self.height() + 2))
+        high = min(count * look.px(_HIGH) + look.px(18) + 22, self._screen.height() - corner.y())
+        self._frame.setGeometry(corner.x(), corner.y(), max(self.width(), look.px(_WIDE)), high)
+        self._frame.setVisible(bool(count))
+        self._frame.raise_()
+
+    def _close(self) -> None:
+        self._found = []
+        self._frame.hide()
+
+    def _typed(self) -> None:
+        if self.who is not None:
+            self.who = None
+            self.dropped.emit()
+        self.look_up()
+
+    def focusNextPrevChild(self, is_next: bool) -> bool:
+        """Tab takes what is marked too."""
+        return (is_next and self.take()) or super().focusNextPrevChild(is_next)
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        self._close()
+        super().focusOutEvent(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        step = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}.get(Qt.Key(event.key()))
+        if step and self._found:
+            self.proposals.setCurrentRow(min(max(self.proposals.currentRow() + step, 0), len(self._found) - 1))
+        elif step and self.text():
+            self.look_up()
+        elif event.key() == Qt.Key.Key_Escape and self._found:
+            self._close()
+        else:
+            super().keyPressEvent(event)
+
+
+def nothing_expected(owing: Owing) -> str:
+    """Why a member has no due left to pay."""
+    return _("A cheque is kept for its dues already") if owing.owed else _("Owes nothing")
