@@ -176,6 +176,7 @@ class Accounts:
     lines: tuple[Booked, ...]
     given: Given | None
     locking: Locking | None
+    locked_until: date | None
 
     @property
     def is_over(self) -> bool:

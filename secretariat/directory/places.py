@@ -105,6 +105,24 @@ class Scales(Dues):
     """What each category pays."""
 
 
+@dataclass(frozen=True)
+class YearOfDues(Dues):
+    """The campaign of one year."""
+
+    year: int
+
+
+@dataclass(frozen=True)
+class Payments(Dues):
+    """Every payment; one that is named is to be cancelled from today on."""
+
+    payment_id: int | None = None
+
+
+class Accountant(Dues):
+    """The file for the accountant, and the lock."""
+
+
 class Events(Place):
     """The calendar."""
 

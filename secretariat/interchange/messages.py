@@ -67,7 +67,9 @@ class Mail:
 
 def mail_bytes(mail: Mail) -> bytes:
     """The message as ``.eml`` (RFC 5322). Raises ``WrongAddress``."""
-    typed = [_header("To", mail.name, mail.email), _header("Subject", mail.subject)]
+    typed = [_header("Subject", mail.subject)]
+    if mail.email or mail.name or mail.at is not None:  # a draft may leave its reader to be typed
+        typed.insert(0, _header("To", mail.name, mail.email))
     if mail.sender:
         typed.insert(0, _header("From", mail.sender_name, mail.sender))
     lines = ["MIME-Version: 1.0"]

@@ -78,6 +78,9 @@ class Page(QWidget):
         if shown is not None:
             print_shown(self.context, self, shown)
 
+    def offer_unfinished(self) -> None:
+        """A form over the page was closed: offer what was typed and not recorded."""
+
     def step_back(self) -> None:
         """Échap."""
 

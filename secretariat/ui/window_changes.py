@@ -6,7 +6,10 @@ from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
+from secretariat.books.rules import Locked
+from secretariat.directory.places import Payments
 from secretariat.store.changes import Changes
 from secretariat.ui.act import act
 
@@ -41,7 +44,17 @@ class WindowChanges:
         if entry_id is None and self.overlay.notice.hold_back():
             return
         if app is not None and self._step is None:
-            self._take_step(act(self.context, lambda _progress: app.undo(entry_id), title=_("Undoing")))
+            self._take_step(
+                act(self.context, lambda _progress: app.undo(entry_id), title=_("Undoing"), on_refused=self._say_kept)
+            )
+
+    def _say_kept(self, refusal: Refusal) -> None:
+        """What a lock keeps is corrected today instead."""
+        if isinstance(refusal, Locked) and refusal.payment_id is not None:
+            correct = partial(self.context.go_to, Payments(refusal.payment_id))
+            self.context.notify(str(refusal), kind="warning", action=_("Correct it today"), on_action=correct)
+        else:
+            self.context.notify(str(refusal), kind="refused")
 
     def redo(self) -> None:
         app = self.context.app

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.directory.places import (
+    Accountant,
     Bodies,
     Convening,
     Decisions,
@@ -62,6 +63,7 @@ SCREENS: dict[str, Way] = {
     "debts": lambda window: window.go_to(LateDues()),
     "payments": _payments,
     "pile": lambda window: window.go_to(NewSlip()),
+    "accountant": lambda window: window.go_to(Accountant()),
     "scales": lambda window: window.go_to(Scales()),
     **{step.value: _at(step) for step in (
         MeetingStep.PREPARE, MeetingStep.ROLL, MeetingStep.PROXIES, MeetingStep.REGISTER, MeetingStep.ATTEND,

@@ -26,7 +26,7 @@ from PySide6.QtWidgets import (
 
 from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import Refusal
-from secretariat.directory.places import Dues, DuesCall, MailToRedo, Sitting, WeeklyLetter
+from secretariat.directory.places import Accountant, Dues, DuesCall, MailToRedo, Sitting, WeeklyLetter
 from secretariat.directory.rows import MemberRow
 from secretariat.mailing.rules import MessageState
 from secretariat.meetings.records import Meeting
@@ -125,6 +125,18 @@ def an_invoice(window: MainWindow) -> None:
     assert isinstance(page, DuesPage)
     menu = page.campaign.row_menu((page.campaign.list.table.current_row(),))
     next(each for each in menu.actions() if each.text() == "Émettre la facture…").trigger()
+
+
+def unlocking(window: MainWindow) -> None:
+    books = window.context.opened.books
+    if books.locked_until() != (year := books.accounts().years[1]).last_on:
+        books.lock(year.last_on)
+    window.go_to(Accountant())
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    page.accountant.choose(year)
+    settle(window)
+    page.accountant.menu().actions()[0].trigger()
 
 
 def admission(window: MainWindow) -> None:
@@ -247,6 +259,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     "dues, invoice": [("dues/invoices.py", an_invoice)],
     "dues, call": [("dues/calling.py", lambda window: window.go_to(DuesCall()))],
     "dues, scale": [("dues/scale.py", in_scales)],
+    "dues, unlocking": [("books/forms.py", unlocking)],
     "events": [("events/editor.py", lambda window: window.new_record())],
     "meetings": [
         ("meetings/editors.py", lambda window: window.new_record()),
@@ -277,6 +290,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     ],
 }  # fmt: skip
 ELSEWHERE = {
+    "books/periods.py": "test_accountant.py: chooses what is shown, and records nothing",
     "home/assistant_steps.py": "below: there is no association yet",
     "mailing/account.py": "test_mail_account.py: kept by this computer, in no association",
     "mailing/account_drafts.py": "test_desk_drafts.py: kept by this computer, in no association",

@@ -16,9 +16,9 @@ from secretariat.base.i18n import _
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import PartyKind, Role, State
 from secretariat.members.rules.facts import MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.conflict import ConflictDialog
 from secretariat.ui.members.contact import open_contact
-from secretariat.ui.members.form_dialog import FormDialog
 from secretariat.ui.members.moves import open_headcount, open_readmission, open_state
 from secretariat.ui.members.page import MembersPage
 from tests.helpers.seats import elsewhere

@@ -14,7 +14,7 @@ from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import _
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import PartyKind, State
-from secretariat.ui.members.form_dialog import FormDialog
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.moves import open_state
 from secretariat.ui.members.page import MembersPage
 from tests.ui.hands import Hands

@@ -58,7 +58,7 @@ def tabs(window: MainWindow) -> Iterator[None]:
         yield
     dues = window.page("dues")
     window.go_to(Dues())
-    for part in ("payments", "scale", "campaign"):
+    for part in ("payments", "scale", "accountant", "campaign"):
         dues.tabs.choose(part)  # type: ignore[attr-defined]
         yield
     events = window.page("events")

@@ -124,11 +124,11 @@ class Archive:
             Part(
                 title=_("Dues"), rows=sums,
                 columns=(Column(title=_("Line"), width=4.6), Column(title=_("How many"), width=2.2), amount,
-                         Column(title=_("In the journal"), width=2.4)),
+                         Column(title=_("In the journal"), width=2.4, align=Align.RIGHT)),
             ),
             Part(
                 title=_("What is missing"), rows=[gap_words(gap, code) for gap in accounts.gaps],
-                columns=(Column(title=_("What is missing")), Column(title=_("What becomes of it"))),
+                columns=(Column(title=_("Point to settle")), Column(title=_("What becomes of it"))),
                 texts=() if accounts.gaps else (_("Nothing that the program can see."),),
             ),
             Part(

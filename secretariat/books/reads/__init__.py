@@ -29,7 +29,8 @@ def accounts(session: Session, span: Span | None, today: date) -> Accounts:
     every = journal(stories.dues.values(), list(stories.payments.values()), stories.lines.values())
     this_year = membership_period(association.year_kind, association.year_start_month, today)
     years = years_since(every[0].on if every else today, Span(this_year.starts_on, this_year.ends_on))
-    span = span or year_in_hand(today, years, locks[-1].until if locks else None)
+    until = locks[-1].until if locks else None
+    span = span or year_in_hand(today, years, until)
     year = membership_period(association.year_kind, association.year_start_month, span.first_on)
     entries, numbers = of_period(every, *span), account_numbers(session)
     dues, payments, lines = dues_over(session, span), payments_over(stories, span), lines_over(stories, span)
@@ -40,7 +41,7 @@ def accounts(session: Session, span: Span | None, today: date) -> Accounts:
         members=stories.members, numbers=numbers, figures=figures, payments=payments, dues=dues, lines=lines,
         totals=totals_twice(session, span, entries, dues, payments), gaps=gaps(session, stories, lines, span, today),
         invoices=tuple(row for row in invoice_rows(session) if span.holds(row.issued_on)),
-        cheques=cheques_over(stories, span),
+        cheques=cheques_over(stories, span), locked_until=until,
         given=made_from(Given, made, is_outdated=made.is_withdrawn or made.figures != figures) if made else None,
         locking=next((made_from(Locking, lock) for lock in locks if lock.until >= span.last_on), None),
     )  # fmt: skip

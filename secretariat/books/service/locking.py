@@ -40,7 +40,7 @@ class LockActions(Actions):
             if locks and until <= locks[-1].until:
                 raise CannotLock(N_("The accounts are locked already, until {date}."), date=short_date(locks[-1].until))
             last_line_id = unit.session.scalar(select(func.max(BankLine.id))) or 0
-            unit.add(Lock(until=until, locked_on=today, locked_by=unit.actor, last_line_id=last_line_id))
+            unit.add(Lock(until=until, locked_on=today, locked_by=self._store.person, last_line_id=last_line_id))
             unit.is_undoable = False
 
     def unlock(self, command: Unlock) -> None:

@@ -103,7 +103,7 @@ class CampaignView(QWidget):
         card.next_asked.connect(self.year.call_year)
         card.close_asked.connect(self.year.close_year)
         card.sent_asked.connect(self.year.mark_sent)
-        card.year_chosen.connect(self._show_year)
+        card.year_chosen.connect(self.show_year)
         card.write_asked.connect(self._context.go_to)
         card.invoice_offers = lambda: self._invoice_offers(self.list.model.shown_rows())
 
@@ -176,7 +176,8 @@ class CampaignView(QWidget):
             go = button(_("Call the dues"), "primary", icon="send", on=self.year.call_year)
         self._empty.set_actions([go])
 
-    def _show_year(self, year: int) -> None:
+    def show_year(self, year: int) -> None:
+        """Show the campaign of another year."""
         self._sheet = self.year.sheet = None
         self._ask(year)
 
@@ -188,7 +189,7 @@ class CampaignView(QWidget):
         wanted = year or next((late.year for late in sheet.late), sheet.campaign.year)
         self.list.choose("late")
         if wanted != sheet.campaign.year:
-            self._show_year(wanted)
+            self.show_year(wanted)
 
     # The list and the panel
 

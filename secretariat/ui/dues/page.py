@@ -1,4 +1,4 @@
-"""The Cotisations tab: who owes, the campaign, the payments and the scale."""
+"""The Cotisations tab: who owes, the campaign, the payments, the scale, the file for the accountant."""
 
 from __future__ import annotations
 
@@ -9,8 +9,21 @@ from PySide6.QtCore import QSignalBlocker
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import DuesCall, DuesOf, LateDues, MissingCall, NewPayment, NewSlip, Place, Scales
+from secretariat.directory.places import (
+    Accountant,
+    DuesCall,
+    DuesOf,
+    LateDues,
+    MissingCall,
+    NewPayment,
+    NewSlip,
+    Payments,
+    Place,
+    Scales,
+    YearOfDues,
+)
 from secretariat.dues.rows.debts import DebtsSheet
+from secretariat.ui.books.view import AccountsView
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.campaign import CampaignView
 from secretariat.ui.dues.debts import DebtsView
@@ -23,6 +36,7 @@ from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
+_PARTS: dict[type[Place], str] = {LateDues: "debts", Scales: "scale", Payments: "payments", Accountant: "accountant"}
 
 
 class DuesPage(Page):
@@ -33,7 +47,7 @@ class DuesPage(Page):
         self.context = context
         self.tabs = SubTabs([
             ("debts", pgettext("dues", "To collect")), ("campaign", _("Campaign")), ("payments", _("Payments")),
-            ("scale", _("Scale")),
+            ("scale", _("Scale")), ("accountant", _("Accountant")),
         ])  # fmt: skip
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
@@ -112,6 +126,13 @@ class DuesPage(Page):
         """What each category pays."""
         return self._added("scale", ScaleView(self.context))
 
+    @cached_property
+    def accountant(self) -> AccountsView:
+        """The file of a period, and the lock."""
+        made = AccountsView(self.context)
+        add_page(self._stack, made)
+        return made
+
     def _added(self, key: str, view: V) -> V:
         add_page(self._stack, view)
         settings = self.context.settings
@@ -131,7 +152,7 @@ class DuesPage(Page):
     def search_field(self) -> SearchField | None:
         """The search of the list shown."""
         view = self._current()
-        return None if isinstance(view, (ScaleView, PileView)) else view.list.search
+        return None if isinstance(view, (ScaleView, PileView, AccountsView)) else view.list.search
 
     def new_record(self) -> None:
         """A new scale on the scale's part, elsewhere a payment."""
@@ -146,6 +167,13 @@ class DuesPage(Page):
         if isinstance(view := self._current(), (DebtsView, CampaignView, PileView)):
             view.edit_record()
 
+    def export_rows(self) -> None:
+        """The list shown; on the accountant's part, the file."""
+        if isinstance(view := self._current(), AccountsView):
+            view.export_rows()
+        else:
+            super().export_rows()
+
     def print_rows(self) -> None:
         """Of a pile of cheques, its slip."""
         if self._is_typing and self.pile.is_cheques:
@@ -157,8 +185,14 @@ class DuesPage(Page):
         if place in (NewPayment(), NewSlip()):
             self._type_pile(is_joining=place == NewSlip())
             return
-        self.tabs.choose("debts" if place == LateDues() else "scale" if place == Scales() else "campaign")
+        self.tabs.choose(_PARTS.get(type(place), "campaign"))
         match place:
+            case YearOfDues(year):
+                self.campaign.show_year(year)
+            case Payments(payment_id):
+                self._leave_pile()
+                if payment_id is not None:
+                    self.payments.live.when_shown(lambda: self.payments.correct(payment_id))
             case LateDues():
                 self.debts.list.clear_filters()
                 self.debts.live.when_shown(self.debts.list.table.setFocus)
@@ -187,8 +221,8 @@ class DuesPage(Page):
         """Échap."""
         self._current().step_back()
 
-    def _current(self) -> DebtsView | CampaignView | PaymentsView | ScaleView | PileView:
+    def _current(self) -> DebtsView | CampaignView | PaymentsView | ScaleView | PileView | AccountsView:
         if self._is_typing:
             return self.pile
-        view: DebtsView | CampaignView | PaymentsView | ScaleView = getattr(self, self.tabs.current())
+        view: DebtsView | CampaignView | PaymentsView | ScaleView | AccountsView = getattr(self, self.tabs.current())
         return view

@@ -206,6 +206,11 @@ class PaymentsView(QWidget):
         form.closed.connect(self._split.leave_form)
         form.recorded.connect(self._cancel)
 
+    def correct(self, payment_id: int) -> None:
+        """Go to a payment, and offer to cancel it from today on."""
+        if self.list.table.select_id(payment_id):
+            self.cancel_current()
+
     def _cancel(self, command: CancelPayment) -> None:
         app, form = self._app, self._split.form()
         if form is not None:

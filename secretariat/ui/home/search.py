@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QFrame, QLineEdit, QWidget
 from secretariat.base.i18n import N_, _
 from secretariat.base.text import search_words, text_key
 from secretariat.directory.places import (
+    Accountant,
     AttendanceSheet,
     Bodies,
     Candidates,
@@ -70,6 +71,8 @@ KNOWN = (
     Known(title=N_("Remind those who are late"), words=N_("reminders remind"), icon="mail", place=Reminding()),
     Known(title=N_("Late dues"), words=N_("late unpaid owed debts"), icon="alert", place=LateDues()),
     Known(title=N_("Scale of dues"), words=N_("scales prices amounts brackets rates"), icon="table", place=Scales()),
+    Known(title=N_("File for the accountant"), words=N_("accounts FEC journal entries lock unlock closing"),
+          icon="lock", place=Accountant()),
     Known(title=N_("New event"), words=N_("events breakfast training conference invitations"), icon="calendar",
           place=NewEvent()),
     Known(title=N_("New meeting"), words=N_("meetings assembly general board AGM"), icon="meeting",

@@ -17,9 +17,9 @@ from secretariat.members.commands import AddContact, EditContact, NewContact
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import ROLE_LABELS, Role
 from secretariat.ui.act import act
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.controls import CodeEdit, UsualWordField
 from secretariat.ui.members.editor_form import CIVILITIES
-from secretariat.ui.members.form_dialog import FormDialog
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.form import Form

@@ -14,8 +14,8 @@ from secretariat.base.i18n import _
 from secretariat.directory.rows import MemberRow
 from secretariat.members.commands import ChangeState, Readmit, SetHeadcount
 from secretariat.members.rules import ENDED, STATE_LABELS, next_states
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.controls import headcount_edit
-from secretariat.ui.members.form_dialog import FormDialog
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.form import Form

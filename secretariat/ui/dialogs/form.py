@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from PySide6.QtCore import QSize
 
@@ -11,13 +11,11 @@ from secretariat.base.errors import Refusal, StaleRecord
 from secretariat.base.i18n import _
 from secretariat.ui.act import send
 from secretariat.ui.dialogs.base import SheetDialog
+from secretariat.ui.page import Page
 from secretariat.ui.widgets.editor import Problems, overtaken
 from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
 from secretariat.ui.widgets.recording import point_at, recorded_command
-
-if TYPE_CHECKING:
-    from secretariat.ui.members.page import MembersPage
 
 
 class FormDialog(SheetDialog):
@@ -25,7 +23,7 @@ class FormDialog(SheetDialog):
     GUI thread, ``then`` once it is done. Under a ``draft_name`` what is typed is kept until recorded or forgotten.
     """
 
-    def __init__(self, page: MembersPage, form: Form, *, title: str, subtitle: str = "", verb: str,
+    def __init__(self, page: Page, form: Form, *, title: str, subtitle: str = "", verb: str,
                  make: Callable[[dict[str, Any]], Any], send: Callable[[Any], Any],
                  then: Callable[[], Any] | None = None, size: QSize | None = None, draft_name: str) -> None:
         super().__init__(page, title, subtitle, size=size or QSize(640, 420))

@@ -1,0 +1,1 @@
+"""« Comptable »: the file for the accountant, and the lock."""
