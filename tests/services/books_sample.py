@@ -14,8 +14,9 @@ from python_calamine import CalamineWorkbook
 
 from secretariat.application import Application
 from secretariat.association.records import Association
-from secretariat.bank.records import BankLine, BankMatch
+from secretariat.bank.commands import MatchLine
 from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.proposals import Share
 from secretariat.base.clock import FixedClock
 from secretariat.books.rules.periods import Span
 from secretariat.dues.commands import RecordPayment
@@ -52,9 +53,8 @@ def statement(app: Application, *lines: tuple[date, str, object]) -> int:
 
 
 def explain(app: Application, line_id: int, kind: MatchKind, **more: Any) -> None:
-    with app.store.write("Explained") as unit:
-        amount = unit.get(BankLine, line_id).amount
-        unit.add(BankMatch(line_id=line_id, kind=kind, amount=amount, matched_on=unit.now.date(), **more))
+    amount = next(line.amount for line in app.bank.lines() if line.id == line_id)
+    app.bank.match([MatchLine(line_id=line_id, shares=(Share(kind, amount, **more),))])
 
 
 def files_in(archive: Path) -> dict[str, bytes]:

@@ -23,7 +23,6 @@ from secretariat.books.rules.entries import Cause
 from secretariat.books.rules.periods import Span
 from secretariat.books.service import NothingHappened
 from secretariat.dues.commands import AddLines, CancelDue, CancelPayment, CreditInvoice, IssueInvoices
-from secretariat.dues.records import Payment, Slip
 from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.members.commands import ChangeState
@@ -64,16 +63,6 @@ def cheque(app: Application, party_id: int, amount: int) -> int:
     return pay(app, party_id, amount, method=PaymentMethod.CHEQUE, deposit_from=app.today)
 
 
-def slip(app: Application, *payment_ids: int) -> int:
-    with app.store.write("Slip") as unit:
-        rows = [unit.get(Payment, each) for each in payment_ids]
-        made = unit.add(Slip(number="REM-2027-001", deposited_on=unit.now.date(), cheque_count=len(rows),
-                             total=sum(row.amount for row in rows)))  # fmt: skip
-        for row in rows:
-            row.slip_id = made.id
-        return made.id
-
-
 def test_calls_transfers_cheques_their_slip_and_a_bounce_are_the_usual_entries(
     app: Application, clock: FixedClock
 ) -> None:
@@ -82,7 +71,7 @@ def test_calls_transfers_cheques_their_slip_and_a_bounce_are_the_usual_entries(
     pay(app, members["Nacelle"], 1000)
     first, second = cheque(app, members["Brume"], 600), cheque(app, members["Caillou"], 300)
     go_to(clock, date(2027, 6, 3))
-    slip_id = slip(app, first, second)
+    slip_id = app.dues.make_slip((first, second)).id
     explain(app, statement(app, (date(2027, 6, 3), "REMISE", 900)), MatchKind.SLIP, slip_id=slip_id)
     go_to(clock, JANUARY)
     version = next(row.version for row in app.dues.payments() if row.id == second)
@@ -154,10 +143,34 @@ def test_a_bank_line_is_where_it_was_classed_else_waits_and_is_not_counted_besid
     assert totals(app) == [0, 2100, 300, 0, 1800]
 
 
+@on_a_file
+def test_once_all_lines_are_explained_the_bank_account_moves_as_the_statement_and_nothing_waits(
+    app: Application,
+) -> None:
+    members = called(app)
+    slipped, alone = cheque(app, members["Brume"], 600), cheque(app, members["Caillou"], 300)
+    pay(app, members["Nacelle"], 200, method=PaymentMethod.CARD)
+    said = (
+        ("REMISE", 600, MatchKind.SLIP, {"slip_id": app.dues.make_slip((slipped,)).id}),
+        ("CHEQUE", 300, MatchKind.PAYMENT, {"payment_id": alone}),
+        ("VIR NACELLE", 1100, MatchKind.PAYMENT, {"party_id": members["Nacelle"]}),
+        ("VIR HELLOASSO", 200, MatchKind.CLASSED, {"heading": Heading.TRANSFER}),
+        ("CHEQUE IMPAYE", -600, MatchKind.BOUNCE, {"payment_id": slipped}),
+    )
+    last = statement(app, *((JUNE, text, amount) for text, amount, _kind, _more in said))
+    for line_id, (_text, _amount, kind, more) in enumerate(said, start=last - 4):
+        explain(app, line_id, kind, **more)
+    entries = app.books.accounts(YEAR).entries
+    balances = {account: sum(entry.on_account(account) for entry in entries) for account in Account}
+    assert {account: amount for account, amount in balances.items() if amount} == {
+        Account.BANK: 1600, Account.MEMBERS: 600, Account.ADVANCES: -100, Account.DUES: -2100,
+    }  # fmt: skip
+
+
 def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: FixedClock) -> None:
     members = called(app)
     assert lacking(app) == {}, "without any account, no statement is missing"
-    slip(app, cheque(app, members["Brume"], 600))
+    app.dues.make_slip((cheque(app, members["Brume"], 600),))
     waiting = cheque(app, members["Nacelle"], 1200)
     pay(app, None, 25, payer="SARL Untel")
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=JUNE))

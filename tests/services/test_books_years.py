@@ -44,7 +44,7 @@ class Treasurer:
         names = [name for name in dir(self) if name.startswith("do_")]
         try:
             with suppress(IndexError):  # there is nothing yet to do it to
-                getattr(self, self.chance.choice([*names, "do_pay", "do_pay", "do_pay"]))()
+                getattr(self, self.chance.choice([*names, *["do_pay"] * 6, "do_slip"]))()
         except Refusal as refusal:
             self.locked_out += isinstance(refusal, Locked)
 
@@ -61,6 +61,10 @@ class Treasurer:
     def _payment(self) -> dict[str, Any]:
         row = self.chance.choice([row for row in self.app.dues.payments() if not row.cancelled_on])
         return {"id": row.id, "version": row.version}
+
+    def _cheque(self) -> int:
+        rows = [row for row in self.app.dues.payments() if row.method is PaymentMethod.CHEQUE and not row.cancelled_on]
+        return self.chance.choice(rows[:3]).id
 
     def do_pay(self) -> None:
         method, day = self.chance.choice((*PaymentMethod, PaymentMethod.CHEQUE, PaymentMethod.CHEQUE)), self._day()
@@ -101,6 +105,31 @@ class Treasurer:
     def do_statement(self) -> None:
         line_id = sample.statement(self.app, (self._day(), "VIR", self._amount()), (self._day(), "CB", -self._amount()))
         sample.explain(self.app, line_id, MatchKind.CLASSED, heading=self.chance.choice(list(Heading)))
+
+    def do_accept(self) -> None:
+        row = self.chance.choice([row for row in self.app.dues.payments() if not row.cancelled_on])
+        sign, kind = self.chance.choice(((1, MatchKind.PAYMENT), (1, MatchKind.PAYMENT), (-1, MatchKind.BOUNCE)))
+        line_id = sample.statement(self.app, (self._day(), row.number, sign * row.amount))
+        sample.explain(self.app, line_id, kind, payment_id=row.id)
+
+    def do_find(self) -> None:
+        line_id = self.chance.choice([line.id for line in self.app.bank.lines() if line.amount > 0])
+        sample.explain(self.app, line_id, MatchKind.PAYMENT, party_id=self.chance.choice(self.members))
+
+    def do_unmatch(self) -> None:
+        self.app.bank.unmatch(self.chance.choice(self.app.bank.lines()).id)
+
+    def do_slip(self) -> None:
+        self.app.dues.make_slip([self._cheque()])
+
+    def do_bank(self) -> None:
+        self.app.dues.bank_cheques([self._cheque()])
+
+    def do_withdraw(self) -> None:
+        self.app.dues.withdraw_payment(self._payment()["id"])
+
+    def do_undo_slip(self) -> None:
+        self.app.dues.undo_slip(self.chance.choice(self.app.dues.slips()).id)
 
     def do_undo(self) -> None:
         self.app.undo(self.chance.choice([None, *(row.id for row in self.app.history(limit=12) if row.id > 8)]))

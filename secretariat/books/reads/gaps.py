@@ -9,6 +9,7 @@ from decimal import Decimal
 from sqlalchemy.orm import Session
 
 from secretariat.bank import reads as bank
+from secretariat.bank.rules.texts import BOUNCED
 from secretariat.base.text import fold
 from secretariat.books.reads.stories import Stories
 from secretariat.books.rows import Booked, Gap, Lack
@@ -28,7 +29,7 @@ _AWAITED = timedelta(days=40)
 def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span, today: date) -> tuple[Gap, ...]:
     """The gravest first."""
     waiting = [line for line in lines if line.is_waiting]
-    bounces = [line for line in waiting if line.amount < 0 and "impaye" in fold(line.text)]
+    bounces = [line for line in waiting if line.amount < 0 and BOUNCED.search(fold(line.text))]
     matched = {match.slip_id for matches in stories.matches.values() for match in matches}
     told_until = max((row.booked_on for row in stories.line_rows.values() if not row.is_online), default=date.min)
     slips = [row for id_, row in stories.slip_rows.items() if id_ not in matched and span.holds(row.deposited_on)]

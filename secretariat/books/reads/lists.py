@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.books.reads.stories import Stories
 from secretariat.books.rows import Booked, Called, Deposited, Paid, Total
-from secretariat.books.rules.entries import Entry, account_of
+from secretariat.books.rules.entries import Entry
 from secretariat.books.rules.periods import Span
 from secretariat.books.rules.totals import Term, totals
 from secretariat.dues.reads import debts, dues_where
@@ -99,7 +99,7 @@ def lines_over(stories: Stories, span: Span) -> tuple[Booked, ...]:
                 Booked(
                     on=row.booked_on, account=row.name, file_name=row.file_name, text=story.text, amount=row.amount,
                     pieces=tuple(paper.number for paper in papers if paper), is_waiting=not matches,
-                    accounts=tuple(account_of(*part) for part in story.parts),
+                    accounts=tuple(account for account, _amount in story.parts),
                 )
             )  # fmt: skip
     return tuple(found)

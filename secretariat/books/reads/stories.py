@@ -9,7 +9,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.reads import association_row, standing_locks
 from secretariat.bank.records import BankAccount, BankLine, BankMatch, BankStatement
-from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.rules.texts import PAID_OUT
+from secretariat.base.text import fold
 from secretariat.books.rules.chart import Account
 from secretariat.books.rules.entries import (
     Banking,
@@ -19,6 +21,7 @@ from secretariat.books.rules.entries import (
     LineStory,
     PaymentStory,
     Share,
+    account_of,
     statement_piece,
 )
 from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Invoice, Payment, Slip
@@ -112,8 +115,14 @@ class Stories:
                 payment = self.payments[match.payment_id]
                 if payment.banking is None or row.booked_on < payment.banking.on:
                     payment.banking = Banking(row.booked_on, statement_piece(row.booked_on), account)
-        own = [(each.heading, each.amount) for each in matches if each.kind in (MatchKind.CLASSED, MatchKind.IGNORED)]
+        own = [
+            # HelloAsso tells no line for what it pays out: that leaves the account which its payments came to.
+            (Account.CARDS if each.heading is Heading.TRANSFER and PAID_OUT.search(fold(row.text))
+             else account_of(each.heading, each.amount), each.amount)
+            for each in matches
+            if each.kind in (MatchKind.CLASSED, MatchKind.IGNORED)
+        ]  # fmt: skip
         return LineStory(
             on=row.booked_on, text=row.text or row.payer, account=account,
-            parts=own if matches else [(None, row.amount)],
+            parts=own if matches else [(Account.WAITING, row.amount)],
         )  # fmt: skip

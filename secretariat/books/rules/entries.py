@@ -145,12 +145,12 @@ class PaymentStory:
 
 @dataclass(slots=True, kw_only=True)
 class LineStory:
-    """A line of the bank. Its ``parts`` are those that no payment or slip tells; without a heading they wait."""
+    """A line of the bank. Its ``parts`` are those that no payment or slip tells, each with its account."""
 
     on: date
     text: str
     account: Account
-    parts: list[tuple[Heading | None, Decimal]]
+    parts: list[tuple[Account, Decimal]]
 
 
 def statement_piece(on: date) -> str:
@@ -159,7 +159,7 @@ def statement_piece(on: date) -> str:
 
 
 def account_of(heading: Heading | None, amount: Decimal) -> Account:
-    """Where a part of a bank line goes that is no dues."""
+    """Where a part of a bank line goes that is no dues; without a heading it waits."""
     return _HEADED[heading][amount < 0] if heading else Account.WAITING
 
 
@@ -242,8 +242,8 @@ def _bankings(payments: Iterable[PaymentStory]) -> Iterator[Entry]:
 
 
 def _of_line(line: LineStory) -> Iterator[Entry]:
-    amounts = [(Post(line.account), amount) for _heading, amount in line.parts]
-    amounts += [(Post(account_of(heading, amount)), -amount) for heading, amount in line.parts]
+    amounts = [(Post(line.account), amount) for _account, amount in line.parts]
+    amounts += [(Post(account), -amount) for account, amount in line.parts]
     if moved := _sides(_added(amounts)):
         yield Entry(line.on, Book.BANK, statement_piece(line.on), Cause.LINE, moved, line.text)
 
