@@ -26,6 +26,7 @@ TABLE = {
 
 @pytest.mark.parametrize("month", TABLE)
 def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
+    """TV-COT-02."""
     joined = date(2027, month, 15)
     by_month, small, francs, by_quarter = (Decimal(text) for text in TABLE[month])
     assert prorated(Decimal(480), Prorata.MONTH, joined, START, END, EUR) == by_month
@@ -39,6 +40,7 @@ def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
     [(date(2027, 9, 15), "142.03"), (date(2028, 2, 29), "402.62"), (date(2027, 12, 31), "1.32")],
 )
 def test_days_count_both_ends(joined: date, expected: str) -> None:
+    """TV-COT-02."""
     start, end = date(joined.year, 1, 1), date(joined.year, 12, 31)
     assert prorated(Decimal(480), Prorata.DAY, joined, start, end, EUR) == Decimal(expected)
 
