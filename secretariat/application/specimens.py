@@ -12,7 +12,15 @@ from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import _
 from secretariat.directory.phrases import COPIED, LETTER, NEW_MODEL, OWN
-from secretariat.dues.phrases.wordings import CERTIFICATE, DUES_CALL, DUES_REMINDER, FORMAL_NOTICE, RECEIPT
+from secretariat.dues.phrases.wordings import (
+    CERTIFICATE,
+    DUES_CALL,
+    DUES_CORRECTION,
+    DUES_REMINDER,
+    FORMAL_NOTICE,
+    HEADCOUNT_REQUEST,
+    RECEIPT,
+)
 from secretariat.dues.phrases.wordings import WORDINGS as DUES
 from secretariat.events.phrases import WORDINGS as EVENTS
 from secretariat.mailing.phrases.wordings import WordingKind
@@ -59,6 +67,9 @@ def _texts(app: Application, kind: WordingKind) -> Iterator[Correspondence]:
             yield from map(letters.calls if kind is DUES_CALL else letters.certificates, years)
         elif kind in (DUES_REMINDER, FORMAL_NOTICE):
             yield letters.reminders() if kind is DUES_REMINDER else letters.notices()
+        elif kind in (HEADCOUNT_REQUEST, DUES_CORRECTION):
+            if years:
+                yield letters.corrections() if kind is DUES_CORRECTION else letters.headcount_requests()
         elif kind is RECEIPT:
             yield letters.receipts([row.id for row in app.dues.payments()[:_READERS]])
         else:

@@ -55,6 +55,10 @@ class UnreachableMembers(Members):
     """The members without a usable address."""
 
 
+class UndatedMembers(Members):
+    """The organisations whose founding day is not known."""
+
+
 class CardsToPrint(Members):
     """The cards of the members that are ticked, else of all those of the list."""
 
@@ -103,6 +107,10 @@ class MissingCall(Dues):
 
 class Scales(Dues):
     """What each category pays."""
+
+
+class Headcounts(Dues):
+    """Who gave its headcount for the latest campaign, and the calls to correct."""
 
 
 @dataclass(frozen=True)
@@ -252,6 +260,14 @@ class CallingDues(Writing):
     """The call of a year's dues."""
 
     year: int
+
+
+class AskingHeadcounts(Writing):
+    """The request to those who did not give their headcount."""
+
+
+class TellingCorrections(Writing):
+    """The letter to those whose call another headcount changed."""
 
 
 @dataclass(frozen=True)

@@ -14,6 +14,7 @@ from secretariat.directory.rules import Status
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import Standing, StandingResult
 from secretariat.mailing.rows import MessageRow
+from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import ENDED, Channel, PartyKind, State
 from secretariat.members.rules.facts import PARTY_FACTS, RECORD, telling
@@ -69,6 +70,11 @@ class MemberRow:
     def has_left(self) -> bool:
         """Whether it is a former member, whom lists show on request only."""
         return self.state in ENDED
+
+    @property
+    def is_undated(self) -> bool:
+        """Whether it is an organisation whose founding day is not known."""
+        return self.kind is PartyKind.ORGANISATION and not self.others[OTHER_FACTS.index("founded_on")]
 
     @property
     def is_up_to_date(self) -> bool:
@@ -175,3 +181,22 @@ class SearchRow:
     title: str
     subtitle: str
     is_near: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PutToVote:
+    """A resolution of the general meeting of a day."""
+
+    id: int
+    number: int
+    title: str
+    state: ResolutionState
+    held_on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssemblyVotes:
+    """What a scale may be voted by: resolutions, the latest meeting first; ``next_on`` is the next general meeting."""
+
+    resolutions: tuple[PutToVote, ...] = ()
+    next_on: date | None = None

@@ -3,20 +3,54 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import date
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
 from secretariat.association.reads import time_zone
 from secretariat.base.formats import money
-from secretariat.base.i18n import ngettext
+from secretariat.base.i18n import _, ngettext
 from secretariat.dues.records import Due
 from secretariat.dues.rules import ZERO
-from secretariat.members.records import Party
+from secretariat.members.records import Headcount, Party
 from secretariat.store.units import WriteUnit
 
 
 def dues_entailed(unit: WriteUnit) -> Iterator[str]:
+    """What is to be read after an action, sentence by sentence."""
+    yield from _still_owed(unit)
+    yield from _other_brackets(unit)
+
+
+def _today(unit: WriteUnit) -> date:
+    return unit.now.astimezone(ZoneInfo(time_zone(unit.session))).date()
+
+
+def _other_brackets(unit: WriteUnit) -> Iterator[str]:
+    """Another headcount changes no call by itself."""
+    if not (counted := unit.changed(Headcount, "count")):
+        return
+    from secretariat.dues.phrases import NOTED_MANY, NOTED_ONE
+    from secretariat.dues.reads import campaign_rows
+    from secretariat.dues.reads.headcounts import changed_calls
+
+    if unit.message in (NOTED_ONE, NOTED_MANY) or not (campaigns := campaign_rows(unit.session)):
+        return
+    theirs = select(Headcount.party_id).where(Headcount.id.between(min(counted), max(counted))).correlate(None)
+    sheet = changed_calls(unit.session, campaigns[0], _today(unit), Due.party_id.in_(theirs))
+    rows = [row for row in sheet.rows if row.change] if sheet.is_open else []
+    if len(rows) == 1 and (price := rows[0].price) is not None:
+        yield _(
+            "The bracket changes: {price} instead of {called} for {year}. Correct the call in “Dues”, “Headcounts”.",
+            price=money(price, sheet.currency), called=money(price - rows[0].change, sheet.currency),
+            year=campaigns[0].label,
+        )  # fmt: skip
+    elif rows:
+        yield _("{count} members change bracket: correct their calls in “Dues”, “Headcounts”.", count=len(rows))
+
+
+def _still_owed(unit: WriteUnit) -> Iterator[str]:
     """Putting a member away cancels nothing of what is owed."""
     archived = {id_ for id_, (_before, after) in unit.changed(Party, "is_archived").items() if after["is_archived"]}
     if not archived:
@@ -24,9 +58,8 @@ def dues_entailed(unit: WriteUnit) -> Iterator[str]:
     from secretariat.dues.reads import debts  # every action comes here, and few need it
     from secretariat.dues.reads.scales import currency_of
 
-    today = unit.now.astimezone(ZoneInfo(time_zone(unit.session))).date()
     put_away = Due.party_id.in_(select(Party.id).where(Party.is_archived).correlate(None))
-    if owed := [due for due in debts(unit.session, today, put_away) if due.party_id in archived]:
+    if owed := [due for due in debts(unit.session, _today(unit), put_away) if due.party_id in archived]:
         yield ngettext(
             "{count} due is still owed ({amount}): see “Dues”.",
             "{count} dues are still owed ({amount}): see “Dues”.",

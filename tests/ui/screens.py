@@ -14,6 +14,7 @@ from secretariat.directory.places import (
     Decisions,
     Dues,
     Events,
+    Headcounts,
     Home,
     LateDues,
     Mail,
@@ -64,6 +65,7 @@ SCREENS: dict[str, Way] = {
     "payments": _payments,
     "pile": lambda window: window.go_to(NewSlip()),
     "accountant": lambda window: window.go_to(Accountant()),
+    "headcounts": lambda window: window.go_to(Headcounts()),
     "scales": lambda window: window.go_to(Scales()),
     **{step.value: _at(step) for step in (
         MeetingStep.PREPARE, MeetingStep.ROLL, MeetingStep.PROXIES, MeetingStep.REGISTER, MeetingStep.ATTEND,

@@ -12,7 +12,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
-from secretariat.directory.places import DuesCall, MissingCall, WeeklyLetter
+from secretariat.directory.places import DuesCall, MissingCall, Scales, WeeklyLetter
 from secretariat.meetings.preparing.rows import SecondCall
 from secretariat.members.rules import Channel
 from secretariat.ui.dialogs.bug import BugDialog
@@ -89,6 +89,14 @@ def on_letter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
     return do
 
 
+def who_pays_what(window: MainWindow) -> None:
+    window.go_to(Scales())
+    settle(window)
+    page: Any = window.current_page()
+    page.scale.new_record()
+    page.scale.list_members()
+
+
 def second_call(page: Any, sheet: Any) -> None:
     call = SecondCall(
         earliest_on=sheet.held_on, meeting_id=None, first_on=sheet.held_on, gap_days=15, is_clear=True, article="11"
@@ -125,6 +133,7 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "FormDialog": on_members(lambda acts, _rows: acts.change_state()),
     "ConflictDialog": conflict,
     "CallYearDialog": lambda window: window.go_to(DuesCall()),
+    "ComparedDialog": who_pays_what,
     "CallMissingDialog": lambda window: window.go_to(MissingCall()),
     "ExtractDialog": on_meeting(lambda page, sheet: page.actions_of.papers.ask_extract(sheet)),
     "CandidatesDialog": on_meeting(lambda page, sheet: page.actions_of.edit_election(sheet.agenda[-1])),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import date, time
 from decimal import Decimal
 from pathlib import Path
@@ -26,7 +27,7 @@ from PySide6.QtWidgets import (
 
 from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import Refusal
-from secretariat.directory.places import Accountant, Dues, DuesCall, MailToRedo, Sitting, WeeklyLetter
+from secretariat.directory.places import Accountant, Dues, DuesCall, Headcounts, MailToRedo, Sitting, WeeklyLetter
 from secretariat.directory.rows import MemberRow
 from secretariat.mailing.rules import MessageState
 from secretariat.meetings.records import Meeting
@@ -100,6 +101,16 @@ def in_scales(window: MainWindow) -> None:
     page.tabs.choose("scale")
     settle(window)
     page.scale.new_record()
+
+
+def in_headcounts(window: MainWindow) -> None:
+    window.go_to(Headcounts())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    entry, rows = page.headcounts.entry, page.headcounts.list.model.rows
+    if not entry.member.text():  # one for whom what is typed here is no surprise
+        entry.begin(next(replace(row, declared=None) for row in rows if 12 < row.known < 60))
 
 
 def in_campaign(step: Callable[[Any], object]) -> Way:
@@ -258,6 +269,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     "dues, instalments": [("dues/side.py", instalments)],
     "dues, invoice": [("dues/invoices.py", an_invoice)],
     "dues, call": [("dues/calling.py", lambda window: window.go_to(DuesCall()))],
+    "dues, headcounts": [("dues/headcounts_entry.py", in_headcounts)],
     "dues, scale": [("dues/scale.py", in_scales)],
     "dues, unlocking": [("books/forms.py", unlocking)],
     "events": [("events/editor.py", lambda window: window.new_record())],

@@ -127,7 +127,9 @@ def test_a_new_model_begins_as_a_copy_is_called_by_its_subject_and_can_be_delete
 def test_every_model_that_somebody_could_get_has_a_real_reader(opened: MainWindow) -> None:
     texts = [specimen(an_app(opened), kind.name) for kind in WORDINGS]
     assert [text.kind for text in texts] == [kind.name for kind in WORDINGS]
-    assert {text.kind for text in texts if text.remark} == {"cancellation", "invoice", "credit_note"}
+    assert {text.kind for text in texts if text.remark} == {
+        "cancellation", "invoice", "credit_note", "headcount_request", "dues_correction",
+    }  # fmt: skip
 
 
 def test_a_draft_that_is_taken_up_again_replaces_a_colleagues_text_only_once_she_agreed(

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 
 from secretariat.association.rules import Period
 from secretariat.directory.places import Place
 from secretariat.dues.rows import CampaignSheet
+from secretariat.dues.rows.headcounts import HeadcountTally
 from secretariat.dues.rows.piles import Waiting
 from secretariat.events.rows import EventRow
 from secretariat.events.rules import EventStatus
@@ -125,6 +126,7 @@ class Facts:
     late_decisions: tuple[DecisionRow, ...] = ()
     recipient_counts: dict[int, int]
     campaign: CampaignSheet | None = None
+    headcounts: HeadcountTally = field(default_factory=HeadcountTally)
     cheques: Waiting | None = None
     events: tuple[EventRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()

@@ -12,6 +12,7 @@ from secretariat.base.i18n import _, ngettext
 from secretariat.directory.agenda import GONE, AssemblyFigures, Desk, Facts, TodayLine, TodaySheet, Urgency
 from secretariat.directory.agenda.dates import days_until, event_detail, next_dates, said
 from secretariat.directory.agenda.figures import event_figures
+from secretariat.directory.agenda.headcounts import headcount_lines
 from secretariat.directory.agenda.mailings import mailing_lines
 from secretariat.directory.agenda.preparation import preparation_lines
 from secretariat.directory.places import (
@@ -53,6 +54,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *preparation_lines(facts),
         *_dues_lines(facts),
         *_cheque_lines(facts),
+        *headcount_lines(facts),
         *mailing_lines(facts),
         *_event_lines(facts),
         *_minutes_lines(facts),

@@ -12,7 +12,8 @@ from secretariat.base.progress import Progress
 from secretariat.directory import reads, transfer
 from secretariat.directory.reads import finds, sheets
 from secretariat.directory.reads.history import changes_of
-from secretariat.directory.rows import DirectoryCounts, MemberRow, MemberSheet
+from secretariat.directory.reads.votes import assembly_votes
+from secretariat.directory.rows import AssemblyVotes, DirectoryCounts, MemberRow, MemberSheet
 from secretariat.directory.transfer import ExportColumn
 
 R = TypeVar("R")
@@ -42,6 +43,11 @@ class DirectoryService(Actions):
         """The key figures: members with an active membership, jobs they represent, départements."""
         with self._store.read() as unit:
             return reads.counts(unit.session, on or self._today(unit))
+
+    def assembly_votes(self) -> AssemblyVotes:
+        """What general meetings vote, and when the next one is."""
+        with self._store.read() as unit:
+            return assembly_votes(unit.session, self._today(unit))
 
     def export_members(
         self, target: Path, search: str = "", progress: Progress | None = None, only: Collection[int] | None = None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import date
+from decimal import Decimal
 
 from secretariat.base.formats import date_text, enumeration, money
 from secretariat.base.i18n import N_, _, ngettext
@@ -19,6 +20,9 @@ METHODS = {
     PaymentMethod.CASH: N_("Cash"),
     PaymentMethod.UNKNOWN: N_("Means not known"),
 }
+NOTED_ONE, NOTED_MANY = N_("Headcount of {name} noted: {count}"), N_("{count} headcounts noted")
+"""The actions whose screen says by itself what follows for the calls."""
+
 _BY = {
     PaymentMethod.TRANSFER: N_("by transfer"),
     PaymentMethod.CHEQUE: N_("by cheque"),
@@ -26,6 +30,11 @@ _BY = {
     PaymentMethod.DEBIT: N_("by direct debit"),
     PaymentMethod.CASH: N_("in cash"),
 }
+
+
+def signed_money(amount: Decimal, currency: str) -> str:
+    """« +3 900,00 € », « −300,00 € »: what something changes by."""
+    return f"{'+' if amount > 0 else ''}{money(amount, currency)}"
 
 
 def dues_named(dues: Collection[DueRow], reader: Reader) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from secretariat.base.i18n import N_
+from secretariat.dues.rules.headcounts import CORRECTION, REQUEST
 from secretariat.dues.rules.invoices import CREDIT_NOTE, INVOICE
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER
 from secretariat.mailing.phrases.fields import with_common
@@ -11,6 +12,15 @@ from secretariat.mailing.phrases.wordings import MergeField, Origin, Place, Word
 _YEAR = MergeField(label=N_("Year of the dues"))
 _CALLED = MergeField(label=N_("Amount called"), is_personal=True)
 _PERIOD = MergeField(label=N_("Membership year"), is_personal=True)
+_HEADCOUNT = MergeField(
+    label=N_("Headcount declared"), is_personal=True,
+    if_so=N_("the dues depend on the headcount"), if_not=N_("the dues do not depend on the headcount"),
+)  # fmt: skip
+_COUNTED = {"year": _YEAR, "headcount": _HEADCOUNT}
+_CREDIT = MergeField(
+    label=N_("Amount paid in advance"), is_personal=True,
+    if_so=N_("a part was paid in advance"), if_not=N_("nothing was paid in advance"),
+)  # fmt: skip
 _DUES = {
     "dues": MergeField(
         label=N_("Dues concerned"), is_personal=True,
@@ -50,9 +60,10 @@ DUES_CALL = WordingKind(
         "year": _YEAR,
         "called": _CALLED,
         "period": _PERIOD,
-        "headcount": MergeField(
-            label=N_("Headcount declared"), is_personal=True,
-            if_so=N_("the dues depend on the headcount"), if_not=N_("the dues do not depend on the headcount"),
+        "headcount": _HEADCOUNT,
+        "reduction": MergeField(
+            label=N_("Reduction applied"), is_personal=True,
+            if_so=N_("a reduction applies"), if_not=N_("no reduction applies"),
         ),
         "earlier_dues": MergeField(
             label=N_("Earlier dues still owed"), is_personal=True,
@@ -61,6 +72,26 @@ DUES_CALL = WordingKind(
     }, Origin.DUES),
     places=(TABLE, SETTLING, COUPON),
     must_say=(("due_on",),),
+)  # fmt: skip
+HEADCOUNT_REQUEST = WordingKind(
+    name=REQUEST,
+    label=N_("Request for the headcount"),
+    fields=with_common(_COUNTED | {"counted_on": MergeField(label=N_("Day of the headcount"))}, Origin.DUES),
+    places=(COUPON,),
+)
+DUES_CORRECTION = WordingKind(
+    name=CORRECTION,
+    label=N_("Corrected call"),
+    fields=with_common(_OWED | _COUNTED | {
+        "called": _CALLED,
+        "called_before": MergeField(label=N_("Amount before the correction"), is_personal=True),
+        "credit": _CREDIT,
+        "is_late": MergeField(
+            is_personal=True, if_so=N_("the due date has passed"), if_not=N_("there is time to pay")
+        ),
+    }, Origin.DUES),
+    places=(TABLE, SETTLING),
+    must_say=(("called",),),
 )  # fmt: skip
 DUES_REMINDER = WordingKind(
     name=REMINDER,
@@ -97,10 +128,7 @@ RECEIPT = WordingKind(
     label=N_("Receipt"),
     fields=with_common(_DUES | {
         "payments": MergeField(label=N_("Payments received"), is_personal=True),
-        "credit": MergeField(
-            label=N_("Amount paid in advance"), is_personal=True,
-            if_so=N_("a part was paid in advance"), if_not=N_("nothing was paid in advance"),
-        ),
+        "credit": _CREDIT,
         "owed": _OWED["owed"],
     }, Origin.DUES),
     places=(PAYMENTS,),
@@ -141,4 +169,7 @@ DUES_CREDIT_NOTE = WordingKind(
     places=(PARTIES, INVOICED),
     must_say=(("cancelled_invoice",),),
 )  # fmt: skip
-WORDINGS = (DUES_CALL, DUES_REMINDER, FORMAL_NOTICE, RECEIPT, CERTIFICATE, DUES_INVOICE, DUES_CREDIT_NOTE)
+WORDINGS = (
+    DUES_CALL, HEADCOUNT_REQUEST, DUES_CORRECTION, DUES_REMINDER, FORMAL_NOTICE, RECEIPT, CERTIFICATE, DUES_INVOICE,
+    DUES_CREDIT_NOTE,
+)  # fmt: skip

@@ -14,6 +14,7 @@ from secretariat.documents.letter_parts import Coupon, Settling, Table
 from secretariat.dues.phrases import means_text
 from secretariat.dues.rows import Debtor, DueRow, PaymentRow
 from secretariat.dues.rules import ZERO
+from secretariat.dues.rules.headcounts import counted_from
 
 _LONGEST_REFERENCE = 140
 
@@ -112,17 +113,17 @@ def reference_of(dues: Sequence[DueRow]) -> str:
 
 
 def headcount_coupon(association: AssociationSheet, debtor: Debtor, due: DueRow) -> Coupon:
-    """What a member returns when the headcount that its dues depend on has changed."""
+    """What a member returns to say the headcount that its dues depend on."""
     reader = debtor.reader
     return Coupon(
         title=_("Headcount of {name} (member no. {number})", name=reader.name, number=reader.number),
         labels=(
-            _("Number of employees on {date}", date=date_text(due.called_on)),
+            _("Number of employees on {date}", date=date_text(counted_from(due.starts_on, due.called_on))),
             _("Name, date and signature"),
         ),
         return_text=_(
-            "To be returned if the headcount has changed: {address}. It is used to compute your dues; you may see it "
-            "and have it corrected at any time.",
+            "To be returned, even if the headcount is the same: {address}. It is used to compute your dues; you may "
+            "see it and have it corrected at any time.",
             address=association.email or f"{association.name}, {seat_line(association)}",
         ),
     )

@@ -9,13 +9,14 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.base.formats import date_text, long_date, money
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.documents.letter_parts import Part
 from secretariat.dues.phrases import dues_named, dues_title, earlier_named, period_text, reminders_named
 from secretariat.dues.phrases.wordings import COUPON, SETTLING, TABLE
 from secretariat.dues.printing import dues_table, headcount_coupon, reference_of, settling
 from secretariat.dues.rows import Debtor, DueRow
 from secretariat.dues.rules import ZERO
+from secretariat.dues.rules.headcounts import Outcome, counted_from
 from secretariat.dues.rules.reminders import PATIENCE, Level, next_level, reminders_of
 from secretariat.mailing.phrases.wordings import Place
 from secretariat.mailing.printing import WrittenLetters
@@ -80,11 +81,52 @@ class CallLetters(DebtLetters):
             "called": self._money(due.called),
             "period": period_text(due),
             "headcount": ngettext("{count} employee", "{count} employees", count) if count else "",
+            "reduction": due.reduction,
             "earlier_dues": earlier_named([each for each in debtor.dues if each is not due]),
         }
 
     def _due(self, addressee: Addressee) -> DueRow:
         return next(due for due in self.debtors[addressee.party_id].dues if due.year == self.year)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RequestLetters(CallLetters):
+    """What asks again for the headcount that the dues of a year depend on, and for no money."""
+
+    def standing(self, chosen: Collection[Addressee]) -> tuple[str, str]:
+        return WrittenLetters.standing(self, chosen)
+
+    def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        due = self._due(addressee)
+        return {**super().own_values(addressee), "counted_on": date_text(counted_from(due.starts_on, due.called_on))}
+
+
+@dataclass(frozen=True, kw_only=True)
+class CorrectionLetters(CallLetters):
+    """What says that another headcount changed a call; ``credits`` are what members have paid too much, by party."""
+
+    credits: Mapping[int, Decimal]
+
+    def version(self, addressee: Addressee) -> str:
+        due = self._due(addressee)
+        if due.balance:
+            return pgettext("dues", "Late") if due.overdue else pgettext("dues", "To come")
+        return _(Outcome.CREDIT.label) if addressee.party_id in self.credits else pgettext("dues", "Paid")
+
+    def part_at(self, place: Place, addressee: Addressee) -> Part | None:
+        return None if place == SETTLING and not self._due(addressee).balance else super().part_at(place, addressee)
+
+    def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        due, credit = self._due(addressee), self.credits.get(addressee.party_id)
+        last = due.corrections[-1]
+        change = sum(line.amount for line in due.corrections if line.reason == last.reason)  # with its tax
+        return {
+            **super().own_values(addressee),
+            "called_before": self._money(due.called - change),
+            "owed": self._money(due.balance) if due.balance else "",
+            "credit": self._money(credit) if credit else "",
+            "is_late": bool(due.overdue),
+        }
 
 
 @dataclass(frozen=True, kw_only=True)

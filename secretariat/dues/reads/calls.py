@@ -7,17 +7,19 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import case, select
+from sqlalchemy import ColumnElement, case, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.records import Association
 from secretariat.association.rules import YearKind, membership_period
 from secretariat.base.errors import Refusal
 from secretariat.base.fields import made_from
-from secretariat.dues.reads.scales import currency_of, scale_lines
+from secretariat.dues.reads.reductions import circumstances
+from secretariat.dues.reads.scales import currency_of, scale_lines, scale_reductions
 from secretariat.dues.reads.standings import is_uncalled
 from secretariat.dues.rows import CampaignPreview, Figure, LeftOut
 from secretariat.dues.rules import ZERO, Prorata, prorated
+from secretariat.dues.rules.reductions import less, strongest
 from secretariat.dues.rules.scales import by_category, line_for
 from secretariat.members.records import Category, Headcount, Membership, Party
 from secretariat.members.rules import State
@@ -38,7 +40,7 @@ class Terms:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlannedDue:
-    """One due that a call would raise."""
+    """One due that a call would raise: of its ``amount``, the rule of that name has something ``taken_off``."""
 
     party_id: int
     membership_id: int
@@ -51,6 +53,13 @@ class PlannedDue:
     starts_on: date
     ends_on: date
     due_on: date
+    reduction: str = ""
+    reduction_percent: int | None = None
+    taken_off: Decimal = ZERO
+
+    @property
+    def owed(self) -> Decimal:
+        return self.amount - self.taken_off
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,22 +75,26 @@ class Plan:
         by_name: dict[str, tuple[Decimal, int]] = {}
         for due in self.dues:
             amount, count = by_name.get(due.category, (ZERO, 0))
-            by_name[due.category] = (amount + due.amount, count + 1)
+            by_name[due.category] = (amount + due.owed, count + 1)
+        taken_off = [due.taken_off for due in self.dues if due.taken_off]
         return made_from(
             CampaignPreview,
             self,
             count=len(self.dues),
-            total=sum((due.amount for due in self.dues), ZERO),
+            total=sum((due.owed for due in self.dues), ZERO),
+            reductions=Figure(amount=sum(taken_off, ZERO), count=len(taken_off)),
             reduced_count=sum(due.amount < due.full_amount for due in self.dues),
             by_category={name: Figure(amount=amount, count=count) for name, (amount, count) in by_name.items()},
         )
 
 
 def plan_calls(session: Session, terms: Terms) -> Plan:
-    """Work out a call for the active members; nothing is written. Five statements."""
+    """Work out a call for the active members; nothing is written. Six statements, more with reductions."""
     lines = by_category(scale_lines(session, terms.scale_id).get(terms.scale_id, ()))
     currency = currency_of(session)
     is_rolling = session.scalar(select(Association.year_kind)) is YearKind.ROLLING
+    rules = [rule for rule in scale_reductions(session).get(terms.scale_id, ()) if rule.is_applied]
+    known = circumstances(session) if rules else {}
     dues: list[PlannedDue] = []
     left_out: list[LeftOut] = []
     exempt_count = 0
@@ -100,12 +113,13 @@ def plan_calls(session: Session, terms: Terms) -> Plan:
         if line.amount == 0:
             exempt_count += 1
             continue
-        starts_on, ends_on, amount = terms.starts_on, terms.ends_on, line.amount
+        starts_on, ends_on, prorata = terms.starts_on, terms.ends_on, terms.prorata
         if is_rolling and joined_on is not None:
             period = membership_period(YearKind.ROLLING, 1, terms.ends_on, joined_on)
-            starts_on, ends_on = period.starts_on, period.ends_on
-        else:
-            amount = prorated(line.amount, terms.prorata, joined_on, starts_on, ends_on, currency)
+            starts_on, ends_on, prorata = period.starts_on, period.ends_on, Prorata.NONE
+        amount = owed = prorated(line.amount, prorata, joined_on, starts_on, ends_on, currency)
+        if rule := rules and strongest(rules, known[party_id], starts_on, line.amount):
+            owed = prorated(less(line.amount, rule.percent), prorata, joined_on, starts_on, ends_on, currency)
         dues.append(
             PlannedDue(
                 party_id=party_id,
@@ -119,26 +133,32 @@ def plan_calls(session: Session, terms: Terms) -> Plan:
                 starts_on=starts_on,
                 ends_on=ends_on,
                 due_on=max(terms.due_on, starts_on),
+                reduction=rule.name if rule else "",
+                reduction_percent=rule.percent if rule else None,
+                taken_off=amount - owed,
             )
         )
     return Plan(dues=tuple(dues), left_out=tuple(left_out), exempt_count=exempt_count, currency=currency.code)
 
 
-def _members(session: Session, terms: Terms) -> list[tuple[Any, ...]]:
-    # The headcount of the day of the call counts; one entered since is better than none.
+def headcount_on(day: date) -> ColumnElement[int]:
+    """The headcount of a membership on a day; one entered since is better than none."""
     counted = Headcount.counted_on
-    headcount = (
+    return (
         select(Headcount.count)
         .where(Headcount.party_id == Membership.party_id)
         .order_by(
-            case((counted <= terms.called_on, 0), else_=1),
-            case((counted <= terms.called_on, counted), else_=None).desc(),
+            case((counted <= day, 0), else_=1),
+            case((counted <= day, counted), else_=None).desc(),
             counted,
         )
         .limit(1)
         .correlate(Membership)
         .scalar_subquery()
     )
+
+
+def _members(session: Session, terms: Terms) -> list[tuple[Any, ...]]:
     query = (
         select(
             Membership.id,
@@ -149,7 +169,7 @@ def _members(session: Session, terms: Terms) -> list[tuple[Any, ...]]:
             Party.name,
             Category.name,
             Category.is_honorary,
-            headcount,
+            headcount_on(terms.called_on),
         )
         .join(Party, Party.id == Membership.party_id)
         .join(Category, Category.id == Membership.category_id)

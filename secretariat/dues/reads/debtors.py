@@ -19,6 +19,7 @@ from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import payments_rows
 from secretariat.dues.records import Allocation, Due, Invoice, Payment
 from secretariat.dues.rows import Debtor, DueRow, Payer
+from secretariat.dues.rules.headcounts import CORRECTION
 from secretariat.dues.rules.invoices import INVOICE
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER, Written
 from secretariat.mailing.records import Mailing, Message
@@ -120,7 +121,7 @@ def reminders_stamp(session: Session, but: int = 0) -> str:
 
 def owed_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
     """Whether what a mailing asks of these members has changed since it was written: paid, promised, cancelled…"""
-    if mailing.kind not in (CALL, REMINDER, NOTICE, INVOICE):
+    if mailing.kind not in (CALL, CORRECTION, REMINDER, NOTICE, INVOICE):
         return False
     return any(_changed_since(session, mailing.id, kind, kind.party_id.in_(party_ids)) for kind in (Due, Payment))
 

@@ -74,6 +74,7 @@ def dues_where(
             Due.bracket,
             Due.headcount,
             Due.full_amount,
+            Due.reduction_percent,
             ledger.amount,
             Due.starts_on,
             Due.ends_on,
@@ -107,8 +108,8 @@ def dues_where(
     rows: list[DueRow] = []
     for (
         id_, version, party_id, number, name, sort_key, folded_name, reference, year, label, category, bracket,
-        headcount, full_amount, amount, starts_on, ends_on, called_on, due_on, promised_on, is_disputed, cancelled_on,
-        reason, sent_on, received, last_paid_on, reminded_on, kept_until, is_member, invoice,
+        headcount, full_amount, reduction_percent, amount, starts_on, ends_on, called_on, due_on, promised_on,
+        is_disputed, cancelled_on, reason, sent_on, received, last_paid_on, reminded_on, kept_until, is_member, invoice,
         _is_parted, _is_changed,
     ) in found:  # fmt: skip
         is_cancelled = cancelled_on is not None and cancelled_on <= on
@@ -130,6 +131,7 @@ def dues_where(
                 bracket=bracket,
                 headcount=headcount,
                 full_amount=full_amount,
+                reduction_percent=reduction_percent,
                 called=amount,
                 paid=received,
                 balance=balance,

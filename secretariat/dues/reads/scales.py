@@ -6,10 +6,13 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.records import Association
+from secretariat.association.rules import YearKind
 from secretariat.base.fields import made_from
 from secretariat.base.money import EUR, Currency, currency
-from secretariat.dues.records import Campaign, Due, Payment, Scale, ScaleLine
-from secretariat.dues.rows import CategoryChoice, ScaleRow, ScaleSheet
+from secretariat.dues.records import Campaign, Due, Payment, Scale, ScaleLine, ScaleReduction
+from secretariat.dues.rows import ScaleRow
+from secretariat.dues.rows.scales import CategoryChoice, ScaleSheet
+from secretariat.dues.rules.reductions import Reduction
 from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.records import Category, Membership
 from secretariat.members.rules import State
@@ -42,16 +45,25 @@ def scale_lines(session: Session, scale_id: int | None = None) -> dict[int, tupl
     return {key: tuple(group) for key, group in lines.items()}
 
 
+def scale_reductions(session: Session) -> dict[int, tuple[Reduction, ...]]:
+    """The rules of reduction, by scale id, in the order in which they were typed."""
+    found: dict[int, tuple[Reduction, ...]] = {}
+    for rule in session.scalars(select(ScaleReduction).order_by(ScaleReduction.id)):
+        found[rule.scale_id] = (*found.get(rule.scale_id, ()), made_from(Reduction, rule))
+    return found
+
+
 def scale_rows(session: Session) -> tuple[ScaleRow, ...]:
-    """All scales, the newest first. Three statements."""
-    lines = scale_lines(session)
+    """All scales, the newest first. Four statements."""
+    lines, rules = scale_lines(session), scale_reductions(session)
     years: dict[int, list[int]] = {}
     for scale_id, year in session.execute(select(Campaign.scale_id, Campaign.year).order_by(Campaign.year)):
         years.setdefault(scale_id, []).append(year)
     return tuple(
-        made_from(ScaleRow, scale, lines=lines.get(scale.id, ()), years=tuple(years.get(scale.id, ())))
+        made_from(ScaleRow, scale, lines=lines.get(scale.id, ()), years=tuple(years.get(scale.id, ())),
+                  reductions=rules.get(scale.id, ()))
         for scale in session.scalars(select(Scale).order_by(Scale.effective_on.desc(), Scale.id.desc()))
-    )
+    )  # fmt: skip
 
 
 def scale_sheet(session: Session) -> ScaleSheet:
@@ -64,7 +76,11 @@ def scale_sheet(session: Session) -> ScaleSheet:
     categories = session.execute(
         select(Category.id, Category.name, Category.is_honorary, active).order_by(Category.position, Category.id)
     )
+    year = session.execute(select(Association.year_kind, Association.year_start_month)).first()
+    kind, month = year or (YearKind.CIVIL, 1)
     return ScaleSheet(
+        year_kind=kind,
+        year_start_month=month,
         scales=scale_rows(session),
         categories=tuple(
             CategoryChoice(id=id_, name=name, is_honorary=is_honorary, member_count=count)

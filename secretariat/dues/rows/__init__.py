@@ -12,6 +12,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import pgettext
 from secretariat.dues.rules import ZERO, Charge, LineKind, PaymentMethod, Prorata, Standing
 from secretariat.dues.rules.instalments import Part
+from secretariat.dues.rules.reductions import Reduction
 from secretariat.dues.rules.reminders import Held, Written, left_out
 from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.rows import Reader
@@ -25,6 +26,7 @@ class DueChange:
     amount: Decimal
     reason: str
     noted_on: date
+    former_headcount: int | None = None  # where another one was declared
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,6 +68,17 @@ class DueRow:
     reason: str
     search_key: str
     invoice: str = ""  # the number of the one that stands
+    reduction_percent: int | None = None
+
+    @property
+    def reduction(self) -> str:
+        """The name of the rule that lowered it when it was called, if one did."""
+        return self.lines[0].reason if self.reduction_percent and self.lines else ""
+
+    @property
+    def corrections(self) -> tuple[DueChange, ...]:
+        """What other headcounts changed of it."""
+        return tuple(line for line in self.lines if line.former_headcount is not None)
 
     def is_to_remind(self, on: date) -> bool:
         """Late on a day, by a member who stays: not disputed, nor promised for that day or a later one, nor at hand."""
@@ -300,25 +313,8 @@ class ScaleRow:
     prorata: Prorata
     lines: tuple[ScaleLineRow, ...]
     years: tuple[int, ...]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CategoryChoice:
-    """A category of members, with how many are active in it."""
-
-    id: int
-    name: str
-    is_honorary: bool
-    member_count: int
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ScaleSheet:
-    """Everything the scale's screen shows."""
-
-    scales: tuple[ScaleRow, ...]
-    categories: tuple[CategoryChoice, ...]
-    currency: str
+    reductions: tuple[Reduction, ...] = ()
+    resolution_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -342,6 +338,7 @@ class CampaignPreview:
     reduced_count: int
     left_out: tuple[LeftOut, ...]
     by_category: Mapping[str, Figure] = field(default_factory=dict)
+    reductions: Figure = Figure()  # what rules take off; the other amounts are without it
     currency: str = "EUR"
 
 

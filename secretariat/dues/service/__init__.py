@@ -1,6 +1,7 @@
 """The actions of dues: scales, campaigns, invoices, payments."""
 
 from secretariat.dues.service.campaigns import CampaignActions
+from secretariat.dues.service.headcounts import HeadcountActions
 from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, keep_numbered
 from secretariat.dues.service.scales import ScaleActions
 from secretariat.dues.service.single import DueActions
@@ -8,7 +9,7 @@ from secretariat.dues.service.slips import SlipActions
 from secretariat.store.undo import UndoLog
 
 
-class DuesService(CampaignActions, DueActions, InvoiceActions, ScaleActions, SlipActions):
+class DuesService(CampaignActions, DueActions, HeadcountActions, InvoiceActions, ScaleActions, SlipActions):
     """Calls dues, receives payments and keeps scales; each public method is one action or one read."""
 
     def register_counters(self, log: UndoLog) -> None:

@@ -23,16 +23,17 @@ from secretariat.dues.reads.debtors import reminders_stamp
 from secretariat.dues.reads.ledger import LATEST, Ledger, stands
 from secretariat.dues.reads.payments import credits_of
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Campaign, Due, Scale
+from secretariat.dues.records import Campaign, Due, DueLine, Scale
 from secretariat.dues.rows import CampaignDraft, CampaignPreview, CampaignSheet
-from secretariat.dues.rules import Prorata
+from secretariat.dues.rules import LineKind, Prorata
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER
 from secretariat.dues.service.payments import move
 from secretariat.mailing.records import Mailing, Message
 from secretariat.store.units import WriteUnit
 
 _BLOCK = 5_000
-_TERM = timedelta(days=30)
+TERM = timedelta(days=30)
+"""The least time that is left to pay what is asked."""
 
 
 class YearCalled(Refusal):
@@ -89,7 +90,7 @@ class CampaignActions(Actions):
                 CampaignDraft,
                 period,
                 called_on=now,
-                due_on=max(due_on, now + _TERM),
+                due_on=max(due_on, now + TERM),
                 scale_id=scale.id if scale else None,
                 prorata=scale.prorata if scale else Prorata.NONE,
                 scales=scales,
@@ -169,7 +170,12 @@ def raise_dues(
         ids += unit.insert_rows(
             Due, [Due.told_by(due) | shared | {"reference": f"{series}-{number:04d}"} for number, due in block]
         )
-    _spend_credit(unit, dict(zip((due.party_id for due in plan.dues), ids, strict=True)), plan, called_on)
+    on = min(called_on, unit.now.astimezone(ZoneInfo(time_zone(unit.session))).date())  # a call may be dated ahead
+    unit.insert_rows(DueLine, [
+        {"due_id": id_, "kind": LineKind.REDUCTION, "amount": -due.taken_off, "reason": due.reduction, "noted_on": on}
+        for due, id_ in zip(plan.dues, ids, strict=True) if due.reduction
+    ])  # fmt: skip
+    _spend_credit(unit, dict(zip((due.party_id for due in plan.dues), ids, strict=True)), plan, on)
     if progress is not None:
         progress.update(len(ids), len(ids))
     return ids
@@ -207,10 +213,9 @@ def _called_already(year: str) -> YearCalled:
     return YearCalled(said, year=year)
 
 
-def _spend_credit(unit: WriteUnit, due_ids: dict[int, int], plan: Plan, called_on: date) -> None:
-    """Let what was paid in advance go to the dues that are called; a call dated ahead has it at once."""
-    on = min(called_on, unit.now.astimezone(ZoneInfo(time_zone(unit.session))).date())
-    owed = {due.party_id: due.amount for due in plan.dues}
+def _spend_credit(unit: WriteUnit, due_ids: dict[int, int], plan: Plan, on: date) -> None:
+    """Let what was paid in advance go to the dues that are called."""
+    owed = {due.party_id: due.owed for due in plan.dues}
     for party_id, credits in credits_of(unit.session).items():
         for credit in credits if party_id in owed else ():
             part = min(credit.amount, owed[party_id])

@@ -19,21 +19,33 @@ from secretariat.dues import reads
 from secretariat.dues.phrases.wordings import (
     CERTIFICATE,
     DUES_CALL,
+    DUES_CORRECTION,
     DUES_CREDIT_NOTE,
     DUES_INVOICE,
     DUES_REMINDER,
     FORMAL_NOTICE,
+    HEADCOUNT_REQUEST,
     RECEIPT,
 )
 from secretariat.dues.printing.invoices import InvoiceLetters
-from secretariat.dues.printing.letters import CallLetters, NoticeLetters, ReminderLetters
+from secretariat.dues.printing.letters import (
+    CallLetters,
+    CorrectionLetters,
+    NoticeLetters,
+    ReminderLetters,
+    RequestLetters,
+)
 from secretariat.dues.printing.receipts import CertificateLetters, ReceiptLetters
 from secretariat.dues.reads.debtors import AtBank, acknowledged, asked_by, debtors, payers, reminders_stamp
+from secretariat.dues.reads.headcounts import headcount_sheet
 from secretariat.dues.reads.ledger import counts
+from secretariat.dues.reads.payments import credits_of
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Allocation, Campaign, Due, Payment
-from secretariat.dues.rows import Debtor, DueRow, Payer
-from secretariat.dues.rules import Standing
+from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Payment
+from secretariat.dues.rows import CampaignRow, Debtor, DueRow, Payer
+from secretariat.dues.rules import ZERO, Standing
+from secretariat.dues.rules.headcounts import Outcome
+from secretariat.dues.rules.reminders import STEP
 from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.mailing.reads import already, bearing
 from secretariat.mailing.rows import Addressee, MessageRow, addressee, had_already
@@ -88,6 +100,51 @@ class DuesLettersService(WritingActions):
                 debtors={each.reader.party_id: each for each in found},
                 addressees=_asked(session, found, aside),
                 year=year,
+            )
+
+    def headcount_requests(self) -> RequestLetters:
+        """To those who did not give their headcount for the latest campaign; who was asked lately is set aside.
+
+        Raises ``NotFound`` before the first campaign.
+        """
+        with self._store.read() as unit:
+            session, on, campaign = unit.session, self._today(unit), _latest(unit.session)
+            rows, dues = headcount_sheet(session, campaign, on).rows, reads.dues_rows(session, campaign.year, on)
+            silent = {row.due_id for row in rows if row.outcome is Outcome.SILENT}
+            found = debtors(session, on, (due for due in dues if due.id in silent))
+            asked = already(session, HEADCOUNT_REQUEST.name, Campaign.__tablename__, campaign.id, on)
+            had = {key: row for key, row in asked.items() if (row.sent_on or on) + STEP > on}
+            return RequestLetters(
+                **self._frame(unit, HEADCOUNT_REQUEST, [each.reader for each in found], is_paper=False),
+                **_about(campaign, found),
+                title=_("Ask for the headcounts of {year}", year=campaign.label),
+                addressees=tuple(addressee(each.reader, aside=had_already(had, each.reader)) for each in found),
+            )
+
+    def corrections(self) -> CorrectionLetters:
+        """To those whose call of the latest campaign another headcount changed; who was told since is set aside.
+
+        Raises ``NotFound`` before the first campaign.
+        """
+        with self._store.read() as unit:
+            session, on, campaign = unit.session, self._today(unit), _latest(unit.session)
+            corrected = Due.id.in_(select(DueLine.due_id).where(DueLine.former_headcount.is_not(None)))
+            dues = reads.dues_where(session, on, Due.campaign_id == campaign.id, corrected)
+            found = debtors(session, on, (due for due in dues if due.corrections and not due.is_cancelled))
+            told = already(session, DUES_CORRECTION.name, Campaign.__tablename__, campaign.id, on)
+
+            def aside(debtor: Debtor) -> Reason | None:
+                message = told.get(debtor.reader.party_id)
+                is_told = message is not None and (message.sent_on or on) >= debtor.dues[0].corrections[-1].noted_on
+                return had_already(told, debtor.reader) if is_told else None
+
+            return CorrectionLetters(
+                **self._frame(unit, DUES_CORRECTION, [each.reader for each in found], with_bank=True),
+                **_about(campaign, found),
+                title=_("Corrected calls of {year}", year=campaign.label),
+                detail_title=_("Owes"),
+                addressees=_asked(session, found, aside),
+                credits={id_: sum((each.amount for each in held), ZERO) for id_, held in credits_of(session).items()},
             )
 
     def reminders(self, party_ids: Collection[int] = ()) -> ReminderLetters:
@@ -205,6 +262,20 @@ class DuesLettersService(WritingActions):
             "debtors": {each.reader.party_id: each for each in found},
             "addressees": _asked(session, found, aside, is_registered=is_notice),
         }
+
+
+def _latest(session: Session) -> CampaignRow:
+    if not (campaigns := reads.campaign_rows(session)):
+        raise NotFound(N_("No dues called yet"))
+    return campaigns[0]
+
+
+def _about(campaign: CampaignRow, people: Iterable[Debtor]) -> dict[str, Any]:
+    """What letters about the dues of one campaign have in common."""
+    return {
+        "about_table": Campaign.__tablename__, "about_id": campaign.id, "year": campaign.year,
+        "debtors": {each.reader.party_id: each for each in people},
+    }  # fmt: skip
 
 
 def _asked(

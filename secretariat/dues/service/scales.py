@@ -9,9 +9,11 @@ from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, check_amount
 from secretariat.dues import reads
-from secretariat.dues.commands import DeleteScale, SaveScale
+from secretariat.dues.commands import DeleteScale, SaveScale, TieScale, TryScale
+from secretariat.dues.reads.forecast import forecast_sheet
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Campaign, Scale, ScaleLine
+from secretariat.dues.records import Campaign, Scale, ScaleLine, ScaleReduction
+from secretariat.dues.rows.scales import ForecastSheet
 from secretariat.store.units import WriteUnit
 
 
@@ -23,6 +25,11 @@ class ScaleActions(Actions):
     """The scales: amounts by category and headcount, voted for the years from a day on."""
 
     scale_sheet = reading(reads.scale_sheet)
+
+    def try_scale(self, command: TryScale) -> ForecastSheet:
+        """What a scale would bring and who would pay more, with the members of today; nothing is written."""
+        with self._store.read() as unit:
+            return forecast_sheet(unit.session, command, self._today(unit))
 
     def save_scale(self, command: SaveScale) -> int:
         """Add or change a scale; its id. Raises ``ScaleInUse`` and ``Invalid`` (fractions of a franc)."""
@@ -37,7 +44,14 @@ class ScaleActions(Actions):
                 unit.touch(scale)
             for line in command.lines:
                 unit.add(ScaleLine(scale_id=scale.id, **ScaleLine.told_by(line)))
+            for rule in command.reductions:
+                unit.add(ScaleReduction(scale_id=scale.id, **ScaleReduction.told_by(rule)))
             return scale.id
+
+    def tie_scale(self, command: TieScale) -> None:
+        """Say by which resolution a scale is voted, also one that has served. Raises ``NotFound``."""
+        with self._store.write(N_("Vote of the scale noted")) as unit:
+            unit.load(Scale, command.id).resolution_id = command.resolution_id
 
     def delete_scale(self, command: DeleteScale) -> None:
         """Remove a scale. Raises ``ScaleInUse``."""
@@ -50,8 +64,9 @@ class ScaleActions(Actions):
 
 
 def _remove_lines(unit: WriteUnit, scale_id: int) -> None:
-    for line in unit.session.scalars(select(ScaleLine).where(ScaleLine.scale_id == scale_id)).all():
-        unit.delete(line)
+    for kind in (ScaleLine, ScaleReduction):
+        for line in unit.session.scalars(select(kind).where(kind.scale_id == scale_id)).all():
+            unit.delete(line)
 
 
 def _refuse_if_used(unit: WriteUnit, scale: Scale) -> None:

@@ -51,6 +51,7 @@ STILL_HERE = BY_ITSELF | BY_A_PERSON
 
 ABOUT_MONEY = frozenset({
     "dues_call", "reminder", "formal_notice", "receipt", "payment_certificate", "invoice", "credit_note",
+    "headcount_request", "dues_correction",
 })  # fmt: skip
 """The kinds of mailing that go to whoever settles the invoices."""
 

@@ -2,23 +2,44 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from decimal import Decimal
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QIntValidator
 from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.base.money import Currency
-from secretariat.dues.rows import CategoryChoice
+from secretariat.dues.phrases.scales import change_text, members_text
+from secretariat.dues.rows.scales import CategoryChoice
+from secretariat.dues.rules.forecast import Effect
 from secretariat.dues.rules.scales import BadBracket, BadStart, ScaleLineRow
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import boxed, button, column, icon_button, label, named, row
+from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.values import MoneyEdit, TypedOver
 
+LEAD_WIDTH, AMOUNT_WIDTH = 256, 112
 _MOST = 9_999_999
+
+
+class Consequence(QWidget):
+    """At the right of an amount: how many members it is for, and what it changes. It keeps its room while empty."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.count, self.change = label("", "small"), label("", "strong")
+        self.change.setMinimumWidth(96)
+        self.change.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.setLayout(row(self.count, self.change))
+
+    def say(self, count: str, change: str, *, is_nil: bool = False) -> None:
+        self.count.setText(count)
+        self.change.setText(change)
+        set_prop(self.change, role="small" if is_nil else "strong")
 
 
 class BracketRow(QWidget):
@@ -33,16 +54,22 @@ class BracketRow(QWidget):
         self.to_edit = _number(_("To how many employees"), line.to_headcount if line else None)
         self.to_edit.setPlaceholderText(_("and more"))
         self.amount = named(MoneyEdit(line.amount if line else None, currency=currency), _("Amount of the dues"),
-                            width=128)
+                            width=AMOUNT_WIDTH)
         self.wrong: TypedOver = self.amount
         self.remove = icon_button("x", _("Remove this bracket"), on=self.remove_asked.emit)
         self.message: QLabel = label("", "small", tone="bad", wrap=True)
         self.message.hide()
         self._bounds = boxed(row(label(pgettext("bracket", "from"), "small"), self.from_edit,
                                  label(pgettext("bracket", "to"), "small"), self.to_edit,
-                                 label(_("employees:"), "small")))
-        self._all = label(_("the same for all:"), "small")
-        self.setLayout(column(row(self._all, self._bounds, self.amount, self.remove, None), self.message, spacing=2))
+                                 label(_("employees:"), "small"), None))
+        self._all = ElidedLabel(_("the same for all:"), "small")
+        for each in (self._all, self._bounds):
+            each.setFixedWidth(LEAD_WIDTH)
+        self.split = icon_button("plus", _("Add a bracket"))
+        self.consequence = Consequence()
+        buttons = row(self.remove, self.split, spacing=0)
+        cells = row(self._all, self._bounds, self.amount, buttons, None, self.consequence)
+        self.setLayout(column(cells, self.message, spacing=2))
         for edit in (self.from_edit, self.to_edit, self.amount):
             edit.textEdited.connect(lambda _text: self.edited.emit())
 
@@ -73,8 +100,11 @@ class BracketRow(QWidget):
         for edit in (self.from_edit, self.to_edit, self.amount):
             set_prop(edit, state="error" if fault is not None and edit is self.wrong else "")
 
-    def set_flat(self, is_flat: bool) -> None:
-        """The only bracket of a category from 0 on is one amount for all."""
+    def set_flat(self, is_flat: bool, title: str = "") -> None:
+        """The only bracket of a category from 0 on is one amount for all; with its ``title``, it is the whole card."""
+        self._all.setText(title or _("the same for all:"))
+        set_prop(self._all, role="strong" if title else "small")
+        self.split.setVisible(bool(title) and not self.amount.isReadOnly())
         self._all.setVisible(is_flat)
         self._bounds.setVisible(not is_flat)
 
@@ -86,22 +116,25 @@ class BracketRow(QWidget):
 
 
 class CategoryCard(Card):
-    """The amounts of one category. ``changed`` at each change by the user."""
+    """The amounts of one category. ``changed`` at each change by the user.
+
+    One amount for all takes one line where the card ``is_brief``.
+    """
 
     changed = Signal()
 
     def __init__(
         self, category: CategoryChoice, lines: tuple[ScaleLineRow, ...], currency: Currency, *, is_read_only: bool,
-        parent: QWidget | None = None,
+        is_brief: bool = False, parent: QWidget | None = None,
     ) -> None:
-        super().__init__(margins=(16, 12, 16, 12), spacing=8, parent=parent)
-        self.category, self._currency = category, currency
+        super().__init__(margins=(16, 9, 16, 9), spacing=6, parent=parent)
+        self.category, self._currency, self._is_brief = category, currency, is_brief
         self.rows: list[BracketRow] = []
         members = ngettext("{count} active member", "{count} active members", category.member_count)
         self.add_bracket = button(_("Add a bracket"), "link", icon="plus", on=self.add_row, compact=True)
-        self.add(row(label(category.name, "strong"), label(members, "small"), None, self.add_bracket))
-        self._box = column()
-        self.add(self._box)
+        self._head = boxed(row(label(category.name, "strong"), label(members, "small"), None, self.add_bracket))
+        self._box = column(spacing=4)
+        self.add(self._head, self._box)
         self._hint = label("", "small", wrap=True)
         self.add(self._hint)
         self._is_read_only = is_read_only
@@ -128,7 +161,20 @@ class CategoryCard(Card):
     def lines(self) -> tuple[ScaleLineRow, ...]:
         return tuple(each.line(self.category) for each in self.rows)
 
+    def show_effects(self, effects: Sequence[Effect] | None, *, is_compared: bool) -> None:
+        """Say beside each amount whom it is for, and what it changes where there is a scale before; or nothing."""
+        for at, each in enumerate(self.rows):
+            if self.category.is_honorary:
+                each.consequence.say(members_text(self.category.member_count), _("exempt"), is_nil=True)
+            elif effects is None:
+                each.consequence.say("", "")
+            else:
+                effect, is_told = effects[at], is_compared and each.line(self.category).amount >= 0
+                change = change_text(effect.change, self._currency.code) if is_told and effect.count else ""
+                each.consequence.say(members_text(effect.count), change, is_nil=not effect.change)
+
     def _insert(self, made: BracketRow) -> None:
+        made.split.clicked.connect(self.add_row)
         made.set_read_only(self._is_read_only)
         made.edited.connect(self.changed)
         made.remove_asked.connect(lambda: self._remove(made))
@@ -152,8 +198,10 @@ class CategoryCard(Card):
 
     def _say_hint(self) -> None:
         said = ""
+        is_flat = len(self.rows) == 1 and self.lines()[0].is_flat
         for each in self.rows:
-            each.set_flat(len(self.rows) == 1 and each.from_edit.text() == "0" and not each.to_edit.text())
+            each.set_flat(is_flat, self.category.name if is_flat and self._is_brief else "")
+        self._head.setVisible(not (is_flat and self._is_brief))
         if not self.rows:
             said = (
                 _("Exempt: its members are not called and are never late.")
@@ -167,6 +215,6 @@ class CategoryCard(Card):
 def _number(name: str, value: int | None) -> TypedOver:
     made = TypedOver("" if value is None else str(value))
     made.setValidator(QIntValidator(0, _MOST, made))
-    made.setFixedWidth(84)
+    made.setFixedWidth(70)
     made.setAccessibleName(name)
     return made

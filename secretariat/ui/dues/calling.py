@@ -16,11 +16,11 @@ from secretariat.base.formats import date_text, money
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.progress import Progress
 from secretariat.dues.commands import CallDues, CallMissing
+from secretariat.dues.phrases.scales import PRORATAS
 from secretariat.dues.rows import CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
-from secretariat.ui.dues.columns import PRORATAS
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import boxed, button, clear, column, fill, label, line, row
 from secretariat.ui.widgets.dates import DateEdit
@@ -120,6 +120,9 @@ class CallDialog(SheetDialog):
         if preview.reduced_count:
             said.append(ngettext("{count} of them with a reduced amount", "{count} of them with a reduced amount",
                                  preview.reduced_count))
+        if preview.reductions.count:
+            said.append(ngettext("{count} reduction by rule ({amount})", "{count} reductions by rule ({amount})",
+                                 preview.reductions.count, amount=money(-preview.reductions.amount, preview.currency)))
         if preview.exempt_count:
             said.append(ngettext("{count} exempt member is not called", "{count} exempt members are not called",
                                  preview.exempt_count))

@@ -77,6 +77,8 @@ class CampaignView(QWidget):
         self.live.shorter = self._after_payment
         self._invoices: InvoiceBook | None = None
         self._book = Live(self, context, lambda app: app.dues.invoices(), partial(setattr, self, "_invoices"))
+        self._tally = Live(self, context, lambda app: app.dues.headcount_tally(), self.card.show_headcounts)
+        self._tally.is_known = lambda changes: "payment" in changes.tables and changes.tables.keys() <= PAID
         self._build()
         self._connect()
         self._ask(None)

@@ -9,8 +9,9 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.base.formats import date_text, money, percent
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.directory.places import CallingDues, Certifying, GivingNotice, Place, Reminding
+from secretariat.directory.places import CallingDues, Certifying, GivingNotice, Headcounts, Place, Reminding
 from secretariat.dues.rows import CampaignRow, CampaignSheet
+from secretariat.dues.rows.headcounts import HeadcountTally
 from secretariat.ui.draw import BarPart
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import Pill, button, column, icon_button, label, row
@@ -58,6 +59,7 @@ class CampaignCard(Card):
         super().__init__(margins=(16, 12, 16, 13), spacing=8, parent=parent)
         self._sheet: CampaignSheet | None = None
         self._letters: Place | None = None
+        self._tally = HeadcountTally()
         self.invoice_offers: Callable[[], Sequence[tuple[str, Callable[[], object]]]] = tuple
         """What may be done about the invoices of the dues that are listed."""
         self.title = label("", "title")
@@ -65,10 +67,11 @@ class CampaignCard(Card):
         self.years = icon_button("down", _("Another year"), on=self._show_years, compact=True)
         self.detail = label("", "small")
         self.missing = button("", icon="people", on=self.call_missing_asked.emit)
+        self.headcounts = button("", "link", on=lambda: self.write_asked.emit(Headcounts()), compact=True)
         self.write = button(pgettext("dues", "Remind"), icon="mail", on=lambda: self.write_asked.emit(self._letters))
         self.export = button(_("Export"), icon="download", on=self.export_asked.emit)
         self.more = icon_button("more", _("Other actions"), on=self._show_more, kind="secondary")
-        head = row(self.title, 4, self.pill, self.years, None, spacing=6)
+        head = row(self.title, 4, self.pill, self.years, self.headcounts, None, spacing=6)
         said = column(head, self.detail, spacing=2)
         self.add(row(said, None, self.missing, self.write, self.export, self.more, spacing=8))
         self.bar = StackBar(thickness=12)
@@ -94,11 +97,19 @@ class CampaignCard(Card):
         count = sheet.uncalled_count
         self.missing.setVisible(bool(count))
         self.missing.setText(ngettext("Call {count} more member", "Call {count} more members", count))
+        self.show_headcounts(self._tally)
         self._letters = _next_letters(sheet)
         self.write.setVisible(self._letters is not None)
         is_call = isinstance(self._letters, CallingDues)
         self.write.setText(_("Write the calls") if is_call else pgettext("dues", "Remind"))
         self._show_figures(sheet)
+
+    def show_headcounts(self, tally: HeadcountTally) -> None:
+        """Those of the latest campaign, which alone leads to them."""
+        self._tally, sheet = tally, self._sheet
+        is_latest = sheet is not None and sheet.campaign in sheet.campaigns[:1]
+        self.headcounts.setText(_headcounts(tally))
+        self.headcounts.setVisible(is_latest and bool(tally.asked_count))
 
     def _show_figures(self, sheet: CampaignSheet) -> None:
         figures = sheet.figures
@@ -147,9 +158,11 @@ class CampaignCard(Card):
     def more_menu(self) -> QMenu:
         """The second-rank actions that make sense for the campaign as it stands."""
         menu = PlainMenu(self)
-        menu.addAction(_("Call the next year"), self.next_asked.emit)
+        sheet = self._sheet
+        campaign = sheet.campaign if sheet is not None else None
+        if sheet is not None and campaign in sheet.campaigns[:1] and sheet.campaigns[0].starts_on <= sheet.on:
+            menu.addAction(_("Call the next year"), self.next_asked.emit)  # else it is called, or far away
         menu.addAction(_("Print the list"), self.print_asked.emit)
-        campaign = self._sheet.campaign if self._sheet is not None else None
         if campaign is not None:
             menu.addSeparator()
             for text, place in (
@@ -183,6 +196,15 @@ def _detail(campaign: CampaignRow, count: int) -> str:
     if campaign.closed_on is not None:
         said.append(_("closed on {day}", day=date_text(campaign.closed_on)))
     return " · ".join(said)
+
+
+def _headcounts(tally: HeadcountTally) -> str:
+    """« Effectifs · 12 à corriger », « Effectifs · 43 sans réponse »."""
+    if tally.to_correct.count:
+        return _("Headcounts · {count} to correct", count=tally.to_correct.count)
+    if tally.silent_count:
+        return _("Headcounts · {count} without an answer", count=tally.silent_count)
+    return _("Headcounts")
 
 
 def _next_letters(sheet: CampaignSheet) -> Place | None:

@@ -7,19 +7,13 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.base.formats import day_month, money, short_date, short_money
-from secretariat.base.i18n import N_, _, pgettext
+from secretariat.base.i18n import _, pgettext
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import DueRow, PaymentRow, state_word
-from secretariat.dues.rules import ZERO, Prorata, Standing
+from secretariat.dues.rules import ZERO, Standing
 from secretariat.dues.rules.scales import bracket_text
 from secretariat.ui.widgets.columns import Column
 
-PRORATAS: Mapping[Prorata, str] = {
-    Prorata.NONE: N_("The whole year, whatever the day of joining"),
-    Prorata.MONTH: N_("By month, the month of joining included"),
-    Prorata.QUARTER: N_("By quarter, the quarter of joining included"),
-    Prorata.DAY: N_("By day, the day of joining included"),
-}
 _TONES: Mapping[Standing, tuple[str, str]] = {
     Standing.UP_TO_DATE: ("ok", "done"),
     Standing.PARTLY: ("warn", "part"),

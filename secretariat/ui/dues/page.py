@@ -13,6 +13,7 @@ from secretariat.directory.places import (
     Accountant,
     DuesCall,
     DuesOf,
+    Headcounts,
     LateDues,
     MissingCall,
     NewPayment,
@@ -27,6 +28,7 @@ from secretariat.ui.books.view import AccountsView
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.campaign import CampaignView
 from secretariat.ui.dues.debts import DebtsView
+from secretariat.ui.dues.headcounts import HeadcountsView
 from secretariat.ui.dues.payments import PaymentsView
 from secretariat.ui.dues.pile import PileView
 from secretariat.ui.dues.scale import ScaleView
@@ -52,7 +54,7 @@ class DuesPage(Page):
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
         self._owing = 0
-        self._is_typing = False  # the pile stands in the place of the list of payments
+        self._within = ""  # what stands in the place of the chosen part: the pile, the headcounts
         self.tabs.chosen.connect(lambda _key: self._show_part())
         self._stack.setCurrentWidget(self._current())
 
@@ -63,8 +65,8 @@ class DuesPage(Page):
         made.shown.connect(self._name_parts)
         return self._added("debts", made)
 
-    def _show_part(self, *, is_typing: bool = False) -> None:
-        self._is_typing = is_typing
+    def _show_part(self, within: str = "") -> None:
+        self._within = within
         self._stack.setCurrentWidget(self._current())
         self._count_debts()
 
@@ -90,6 +92,13 @@ class DuesPage(Page):
         return self._added("campaign", made)
 
     @cached_property
+    def headcounts(self) -> HeadcountsView:
+        """The answers to the latest campaign."""
+        made = HeadcountsView(self.context)
+        add_page(self._stack, made)
+        return made
+
+    @cached_property
     def payments(self) -> PaymentsView:
         """Every payment."""
         made = PaymentsView(self.context)
@@ -110,7 +119,7 @@ class DuesPage(Page):
     def _type_pile(self, *, is_joining: bool) -> None:
         with QSignalBlocker(self.tabs):  # the list of all payments is not read on the way
             self.tabs.choose("payments")
-        self._show_part(is_typing=True)
+        self._show_part("pile")
         self.pile.new_record()
         if is_joining:
             self.pile.live.when_shown(self.pile.join)
@@ -146,8 +155,8 @@ class DuesPage(Page):
     def activate(self) -> None:
         if self.tabs.current() == "debts":
             self.debts.list.table.setFocus()
-        elif self._is_typing:
-            self.pile.new_record()
+        elif self._within:
+            self.new_record()
 
     def search_field(self) -> SearchField | None:
         """The search of the list shown."""
@@ -176,7 +185,7 @@ class DuesPage(Page):
 
     def print_rows(self) -> None:
         """Of a pile of cheques, its slip."""
-        if self._is_typing and self.pile.is_cheques:
+        if self._within == "pile" and self.pile.is_cheques:
             self.pile.print_slip()
         else:
             super().print_rows()
@@ -186,7 +195,10 @@ class DuesPage(Page):
             self._type_pile(is_joining=place == NewSlip())
             return
         self.tabs.choose(_PARTS.get(type(place), "campaign"))
+        self._show_part("headcounts" if place == Headcounts() else "")
         match place:
+            case Headcounts():
+                self.headcounts.live.when_shown(self.headcounts.new_record)
             case YearOfDues(year):
                 self.campaign.show_year(year)
             case Payments(payment_id):
@@ -221,8 +233,8 @@ class DuesPage(Page):
         """Échap."""
         self._current().step_back()
 
-    def _current(self) -> DebtsView | CampaignView | PaymentsView | ScaleView | PileView | AccountsView:
-        if self._is_typing:
-            return self.pile
+    def _current(self) -> DebtsView | CampaignView | PaymentsView | ScaleView | PileView | AccountsView | HeadcountsView:
+        if self._within:
+            return self.pile if self._within == "pile" else self.headcounts
         view: DebtsView | CampaignView | PaymentsView | ScaleView | AccountsView = getattr(self, self.tabs.current())
         return view

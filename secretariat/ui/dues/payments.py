@@ -16,7 +16,8 @@ from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import Acknowledging, OneMember
 from secretariat.dues.commands import CancelPayment
 from secretariat.dues.phrases import METHODS
-from secretariat.dues.rows import PaymentRow, ScaleSheet
+from secretariat.dues.rows import PaymentRow
+from secretariat.dues.rows.scales import ScaleSheet
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext

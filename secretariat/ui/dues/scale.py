@@ -1,37 +1,47 @@
-"""The scale's part of the tab: the scales voted so far, and the amounts of one of them by category."""
+"""The scale's part of the tab: the scales voted so far, the amounts of one of them, and what they bring."""
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
+from pathlib import Path
 
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QButtonGroup, QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
+from secretariat.association.printing import letterhead
 from secretariat.base.dates import Tense
 from secretariat.base.errors import Invalid, Refusal, StaleRecord
-from secretariat.base.formats import short_date
+from secretariat.base.fields import made_from
 from secretariat.base.i18n import _
 from secretariat.base.money import currency
-from secretariat.dues.commands import DeleteScale, SaveScale
-from secretariat.dues.rows import ScaleRow, ScaleSheet
+from secretariat.base.progress import Progress
+from secretariat.directory.places import Headcounts, UndatedMembers
+from secretariat.dues.commands import DeleteScale, SaveScale, TryScale
+from secretariat.dues.phrases.scales import PRORATAS
+from secretariat.dues.rows import ScaleRow
+from secretariat.dues.rows.scales import ForecastSheet, ScaleSheet
 from secretariat.dues.rules import Prorata
 from secretariat.dues.rules.scales import ScaleLineRow, bracket_faults
 from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.brackets import BracketRow, CategoryCard
-from secretariat.ui.dues.columns import PRORATAS
+from secretariat.ui.dues.brackets import CategoryCard
+from secretariat.ui.dues.scale_amounts import Amounts, ScaleAmounts
+from secretariat.ui.dues.scale_forecast import ComparedDialog
+from secretariat.ui.dues.scale_frame import ScaleFrame
+from secretariat.ui.dues.scale_vote import ScaleVote
 from secretariat.ui.live import Live
+from secretariat.ui.pause import pause
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basics import KeyCap, boxed, button, clear, column, line, row
+from secretariat.ui.widgets.basics import column
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.fields import ComboField
-from secretariat.ui.widgets.form import Form
+from secretariat.ui.widgets.form import BEFORE, Form
 from secretariat.ui.widgets.notices import ResultStrip
-from secretariat.ui.widgets.panels import Card, Panel, ScrollColumn
+from secretariat.ui.widgets.panels import Card, Panel
 from secretariat.ui.widgets.recording import records
 
-_LIST_WIDTH = 260
+_FOLLOW_MS, _SLOW_MS = 200, 600
 
 
 class ScaleView(QWidget):
@@ -46,43 +56,56 @@ class ScaleView(QWidget):
         self._is_touched = False
         self._judged = False
         self._wanted: int | None = None
-        self.cards: list[CategoryCard] = []
-        self._lines_shown: tuple[ScaleLineRow, ...] = ()
+        self._amounts_shown: Amounts = ((), ())
+        self._forecast: ForecastSheet | None = None
         self.form = Form()
         self.name = QLineEdit()
         self.effective_on = DateEdit(Tense.ENTRY, today=context.today)
         self.prorata = ComboField()
         self.strip = ResultStrip("info")
-        self._group = QButtonGroup(self)
+        self.amounts, self.vote = ScaleAmounts(self.prorata), ScaleVote(context)
         # What is being typed stays when the scales are read again.
         self.live = Live(self, context, lambda app: app.dues.scale_sheet(), self._show)
+        self._trial = Live(self, context)
+        self._follow = pause(self, _FOLLOW_MS, self._try)
         self._build()
-        self.form.changed.connect(lambda _key: self._touch())
-        self.form.submitted.connect(self.save)
+        self._slow = pause(self, _SLOW_MS, self.frame.set_waiting)
+        self._connect()
 
     def _build(self) -> None:
-        side = Panel("surface", margins=(12, 14, 12, 12), spacing=8)
-        side.setFixedWidth(_LIST_WIDTH)
-        self._list = column(spacing=2)
-        self.new = button(_("New scale"), icon="plus", on=self.new_record)
-        side.add(self._list, self.new, None)
-        self.form.add("name", _("Name of the scale"), self.name, 7, required=True)
-        self.form.add("effective_on", _("In force from"), self.effective_on, 5, required=True)
-        self.form.add("prorata", _("Who joins during the year pays"), self.prorata, 7)
+        self.form.add("name", _("Name of the scale"), self.name, 3, missing=_("Give the scale a name."))
+        self.form.add("effective_on", _("In force from"), self.effective_on, 3, missing=_("Type its first day."))
+        self.form.add("prorata", _("Who joins during the year pays"), self.prorata, 6)
         self.prorata.set_options([(method, _(text)) for method, text in PRORATAS.items()])
-        head = Card(margins=(16, 14, 16, 14))
+        head = Card(margins=(16, 10, 16, 12))
         head.add(self.form)
-        body = Panel("window", margins=(16, 12, 16, 16), spacing=12)
-        self._cards = column(spacing=12)
-        body.add(self.strip, head, self._cards, None)
-        self.delete = button(_("Delete the scale"), "danger", icon="trash", on=self.remove)
-        self.copy = button(_("Duplicate"), icon="file", on=self.duplicate)
-        self.record = button(_("Save the scale"), "primary", icon="check", on=self.save)
-        self._cap = KeyCap("Ctrl+Return")
-        foot = Panel("surface", margins=(16, 10, 16, 10))
-        foot.add(row(self.delete, None, self.copy, self.record, self._cap))
-        middle = boxed(column((ScrollColumn(body), 1), line(), foot, spacing=0))
-        self.setLayout(row(side, line(vertical=True), (middle, 1), spacing=0))
+        body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
+        body.add(self.strip, head, self.amounts, None)
+        self.frame = ScaleFrame(body, self.vote)
+        self.setLayout(column(self.frame, spacing=0))
+
+    def _connect(self) -> None:
+        frame, go = self.frame, self._context.go_to
+        self.form.changed.connect(lambda _key: self._touch())
+        self.form.submitted.connect(self.save)
+        self.amounts.changed.connect(self._touch)
+        self.amounts.complete_asked.connect(lambda: go(UndatedMembers()))
+        frame.chosen.connect(self._choose)
+        frame.new_asked.connect(self.new_record)
+        frame.save_asked.connect(self.save)
+        frame.delete_asked.connect(self.remove)
+        frame.copy_asked.connect(self.duplicate)
+        frame.print_asked.connect(self.print_page)
+        frame.panel.list_asked.connect(self.list_members)
+        frame.panel.headcounts_asked.connect(lambda: go(Headcounts()))
+
+    @property
+    def cards(self) -> list[CategoryCard]:
+        return self.amounts.cards
+
+    @property
+    def record(self) -> QPushButton:
+        return self.frame.record
 
     # Reading
 
@@ -102,16 +125,8 @@ class ScaleView(QWidget):
             self._open(found)
 
     def _show_list(self) -> None:
-        clear(self._list)
         assert self._sheet is not None
-        for scale in self._sheet.scales:
-            choice = button(scale.name, "nav")
-            choice.setCheckable(True)
-            choice.setToolTip(_("In force from {day}", day=short_date(scale.effective_on)))
-            choice.clicked.connect(lambda _checked=False, scale=scale: self._choose(scale))
-            choice.setChecked(self._shown is not None and scale.id == self._shown.id)
-            self._group.addButton(choice)
-            self._list.addWidget(choice)
+        self.frame.show_scales(self._sheet.scales, self._shown)
 
     def _choose(self, scale: ScaleRow) -> None:
         if self._may_leave():
@@ -121,7 +136,7 @@ class ScaleView(QWidget):
 
     def _may_leave(self) -> bool:
         """Whether nothing was typed, or it may be forgotten."""
-        if not self._is_touched or not (self.form.edited() or self._lines() != self._lines_shown):
+        if not self._is_touched or not (self.form.edited() or self.amounts.value() != self._amounts_shown):
             return True
         return self._context.ask(
             self, _("Forget what was typed in “{name}”?", name=self.name.text()), _("It is not recorded yet."),
@@ -138,13 +153,12 @@ class ScaleView(QWidget):
         if latest is not None:
             self._copy(latest)
             return
-        today = self._context.today()
         lines = tuple(
             ScaleLineRow(category_id=category.id, category=category.name, amount=Decimal(-1))
             for category in self._sheet.categories
             if not category.is_honorary
         )
-        self._begin(_("Scale {year}", year=str(today.year)), today.replace(month=1, day=1), Prorata.NONE, lines)
+        self._begin(self._context.today(), Prorata.NONE, (lines, ()))
 
     def duplicate(self) -> None:
         """Start a new scale from the one shown."""
@@ -152,25 +166,27 @@ class ScaleView(QWidget):
             self._copy(self._shown)
 
     def _copy(self, scale: ScaleRow) -> None:
-        year = max((scale.effective_on.year, *scale.years)) + 1
-        effective_on = date(year, scale.effective_on.month, min(scale.effective_on.day, 28))
-        name = _("Scale {year}", year=str(year))
-        self._begin(name, effective_on, scale.prorata, scale.lines)
+        """For the first year that has neither a scale of its own nor its call."""
+        sheet = self._sheet
+        assert sheet is not None
+        called = (date(year, 12, 31) for each in sheet.scales for year in each.years)
+        last = sheet.period(max((sheet.scales[0].effective_on, *called)))
+        self._begin(last.ends_on + timedelta(days=1), scale.prorata, (scale.lines, scale.reductions))
 
-    def _begin(self, name: str, effective_on: date, prorata: Prorata, lines: tuple[ScaleLineRow, ...]) -> None:
-        self._shown = None
-        for choice in self._group.buttons():
-            self._group.setExclusive(False)
-            choice.setChecked(False)
-            self._group.setExclusive(True)
-        self._fill(name, effective_on, prorata, lines, is_used=False)
+    def _begin(self, day: date, prorata: Prorata, amounts: Amounts) -> None:
+        """A new scale, from the beginning of the membership year that holds a day."""
+        assert self._sheet is not None
+        self._shown, year = None, self._sheet.period(day)
+        self._show_list()
+        self._fill(_("Scale {year}", year=year.label), year.starts_on, prorata, amounts, is_used=False)
         self._is_touched = True
-        self.form.focus("name")
+        next((each.amount for each in self.amounts.rows()), self.name).setFocus()
 
     def _open(self, scale: ScaleRow) -> None:
         self._shown = scale
         self._is_touched = False
-        self._fill(scale.name, scale.effective_on, scale.prorata, scale.lines, is_used=bool(scale.years))
+        amounts = (scale.lines, scale.reductions)
+        self._fill(scale.name, scale.effective_on, scale.prorata, amounts, is_used=bool(scale.years))
         self._show_list()
         if scale.years:
             years = ", ".join(str(year) for year in scale.years)
@@ -180,9 +196,7 @@ class ScaleView(QWidget):
                 _("Duplicate it to prepare the amounts of another year."),
             )
 
-    def _fill(
-        self, name: str, effective_on: date, prorata: Prorata, lines: tuple[ScaleLineRow, ...], *, is_used: bool
-    ) -> None:
+    def _fill(self, name: str, effective_on: date, prorata: Prorata, amounts: Amounts, *, is_used: bool) -> None:
         assert self._sheet is not None
         self._judged = False
         self.strip.set_result("info", "")
@@ -191,82 +205,106 @@ class ScaleView(QWidget):
             set_prop(edit, readOnly=is_used)  # before setReadOnly, after which nothing is left to restyle
             edit.setReadOnly(is_used)
         self.prorata.setEnabled(not is_used)
-        clear(self._cards)
-        unit = currency(self._sheet.currency)
-        self.cards = []
-        for category in self._sheet.categories:
-            own = tuple(line for line in lines if line.category_id == category.id)
-            card = CategoryCard(category, own, unit, is_read_only=is_used)
-            for each in card.rows:
-                if each.amount.value() is not None and each.amount.value() == -1:
-                    each.amount.set_value(None)
-            card.changed.connect(self._touch)
-            self.cards.append(card)
-            self._cards.addWidget(card)
-        self._lines_shown = self._lines()
-        self.record.setVisible(not is_used)
-        self._cap.setVisible(not is_used)
-        self.copy.setVisible(self._shown is not None)
-        self.delete.setVisible(self._shown is not None and not is_used)
+        self.amounts.fill(self._sheet, amounts, is_used=is_used)
+        self._amounts_shown = self.amounts.value()
+        self.frame.set_standing(is_saved=self._shown is not None, is_used=is_used,
+                                is_read_only=self._app.store.is_read_only)  # fmt: skip
+        self._say_vote()
+        self._try()
 
     def _touch(self) -> None:
         self._is_touched = True
-        if self._judged:
-            self._judge()
-        else:
-            self._judge_brackets()
+        self.amounts.judge(with_amounts=self._judged)
+        self._say_vote()
+        self._trial.forget()  # its answer would be that of other amounts
+        self._follow.start()
 
-    def _lines(self) -> tuple[ScaleLineRow, ...]:
-        return tuple(line for card in self.cards for line in card.lines())
+    def _say_vote(self) -> None:
+        shown = self._shown
+        is_changed = shown is not None and (
+            self.amounts.value() != self._amounts_shown or bool(self.form.edited().keys() - {"name", BEFORE})
+        )
+        self.vote.show_scale(shown, self.effective_on.value(), is_changed=is_changed)
 
-    def _rows(self) -> list[BracketRow]:
-        return [each for card in self.cards for each in card.rows]
+    # What it would bring
 
-    def _judge(self) -> bool:
-        """Say what is wrong beside each bracket; true when nothing is."""
-        faults = self._judge_brackets()
-        rows = self._rows()
-        for index, each in enumerate(rows):
-            fault = each.amount_fault()
-            if fault is not None and index not in faults:
-                faults[index] = fault
-                each.say(fault)
-        return not faults
+    def _try(self) -> None:
+        self._follow.stop()
+        lines, rules = self.amounts.value()
+        if bracket_faults(lines):
+            self._show_forecast(None)
+            return
+        tried = TryScale(id=self._shown.id if self._shown is not None else None, lines=lines, reductions=rules,
+                         effective_on=self.effective_on.value() or self._context.today())  # fmt: skip
+        self._slow.start()
+        self._trial.ask(lambda app: app.dues.try_scale(tried), self._show_forecast)
 
-    def _judge_brackets(self) -> dict[int, Refusal]:
-        faults = bracket_faults(self._lines())
-        for index, each in enumerate(self._rows()):
-            each.say(faults.get(index))
-        return faults
+    def _show_forecast(self, sheet: ForecastSheet | None) -> None:
+        self._slow.stop()
+        self._forecast = sheet
+        self.amounts.show_forecast(sheet)
+        self.frame.show_forecast(sheet)
+
+    def list_members(self) -> None:
+        """Show what each member would pay, with the amounts as they stand."""
+
+        def show() -> None:
+            if self._forecast is not None:
+                ComparedDialog(self, self._context, self._forecast).open()
+
+        if self._follow.isActive():
+            self._try()
+        self._trial.when_shown(show)
+
+    def print_page(self) -> None:
+        """The page for the general meeting, of the scale as it stands, saved or not."""
+        from secretariat.documents.tabled import write_tabled
+        from secretariat.dues.printing.scales import scale_paper
+        from secretariat.ui.printing import preview_print
+
+        if (command := self._command()) is None:
+            return
+        app, vote, today = self._app, self.vote.pill.text, self._context.today()
+
+        def write(target: Path, progress: Progress) -> int:
+            sheet = app.dues.try_scale(made_from(TryScale, command))
+            head = letterhead(app.association.sheet(), app.association.logo())
+            paper = scale_paper(head, command, sheet.forecast, currency(sheet.currency), today, vote)
+            return write_tabled(target, paper, progress=progress)
+
+        preview_print(self._context, self, write, title=command.name, file_name=f"{command.name}.pdf")
 
     # Recording
 
-    def save(self) -> None:
-        """Save the scale, or go to the first bracket to correct."""
+    def _command(self) -> SaveScale | None:
+        """The scale as it stands; nothing, and the keyboard in the first box to correct, while it has a fault."""
         self._judged = True
-        is_whole = self._judge()
+        wrong = self.amounts.judge(with_amounts=True)
         if not self.form.validate_all():
             self.form.focus(self.form.wrong_keys()[0])
-            return
-        if not is_whole:
-            next(each for each in self._rows() if each.message.text()).wrong.setFocus()
-            return
-        values = self.form.values()
+            return None
+        if wrong is not None:
+            wrong.setFocus()
+            return None
+        (lines, rules), shown = self.amounts.value(), self._shown
         try:
-            command = SaveScale(
-                id=self._shown.id if self._shown is not None else None,
-                version=self._shown.version if self._shown is not None else None,
-                name=values["name"],
-                effective_on=values["effective_on"],
-                prorata=values["prorata"],
-                lines=self._lines(),
+            return SaveScale(
+                id=shown.id if shown is not None else None,
+                version=shown.version if shown is not None else None,
+                lines=lines,
+                reductions=rules,
+                resolution_id=self.vote.resolution.id if self.vote.resolution is not None else None,
+                **self.form.values(),
             )
         except Refusal as refusal:
             self._refused(refusal)
-            return
-        app = self._app
-        send(self._context, self.form, command, app.dues.save_scale, on_done=self._saved,
-            on_refused=self._refused, owner=self)
+            return None
+
+    def save(self) -> None:
+        """Save the scale, or go to the first bracket to correct."""
+        if self.frame.may_record and (command := self._command()) is not None:
+            send(self._context, self.form, command, self._app.dues.save_scale, on_done=self._saved,
+                 on_refused=self._refused, owner=self)  # fmt: skip
 
     def _saved(self, scale_id: int) -> None:
         self._is_touched = False
@@ -286,23 +324,14 @@ class ScaleView(QWidget):
             act(self._context, lambda _progress: self._app.dues.scale_sheet(), on_done=self._begin_again, owner=self)
             return
         named = refusal.errors if isinstance(refusal, Invalid) else {}
-        rows = self._rows()
-        is_shown = False
-        for key, error in named.items():
-            head, _dot, index = key.partition(".")
-            if head == "lines" and index and int(index) < len(rows):
-                rows[int(index)].say(error)
-                rows[int(index)].wrong.setFocus()
-                is_shown = True
-            else:
-                is_shown = self.form.set_error(key, str(error)) or is_shown
-        if not is_shown:
+        said = [self.amounts.say(key, error) or self.form.set_error(key, str(error)) for key, error in named.items()]
+        if not any(said):
             self.strip.set_result("bad", str(refusal))
 
     def _begin_again(self, sheet: ScaleSheet) -> None:
         """Somebody else changed the scale: put what was typed here over what is recorded now."""
-        shown, lines, typed = self._shown, self._lines(), self.form.edited()
-        is_retyped = lines != self._lines_shown
+        shown, amounts, typed = self._shown, self.amounts.value(), self.form.edited()
+        is_retyped = amounts != self._amounts_shown
         self._sheet = sheet
         found = next((scale for scale in sheet.scales if shown is not None and scale.id == shown.id), None)
         if found is None or found.years:
@@ -310,9 +339,10 @@ class ScaleView(QWidget):
             return
         self._open(found)
         if is_retyped:
-            self._fill(found.name, found.effective_on, found.prorata, lines, is_used=False)
+            self._fill(found.name, found.effective_on, found.prorata, amounts, is_used=False)
+            self._amounts_shown = (found.lines, found.reductions)
         self.form.set_typed(typed)
-        self._is_touched = True
+        self._touch()
         self.strip.set_result(
             "warn", _("Somebody else changed this scale meanwhile: read it again, then save it."),
             _("What you typed stands over what is recorded now."),
@@ -320,10 +350,12 @@ class ScaleView(QWidget):
 
     def areas(self) -> list[QWidget]:
         """Where F6 goes."""
-        return [self]
+        return [self, self.frame.panel]
 
     def step_back(self) -> bool:
         """Échap: give back the scale as it is stored."""
+        if self.frame.close_detail():
+            return True
         if not self._is_touched or self._shown is None:
             return False
         if self._may_leave():
@@ -331,7 +363,7 @@ class ScaleView(QWidget):
         return True
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        if records(event) and self.record.isVisible():
+        if records(event):
             self.save()
             return
         super().keyPressEvent(event)

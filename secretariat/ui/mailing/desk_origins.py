@@ -11,6 +11,7 @@ from secretariat.application.specimens import specimen
 from secretariat.association.rows import AssociationSheet
 from secretariat.directory.places import (
     Acknowledging,
+    AskingHeadcounts,
     CallingDues,
     Certifying,
     Convening,
@@ -24,6 +25,7 @@ from secretariat.directory.places import (
     Place,
     Reminding,
     Rewording,
+    TellingCorrections,
     Writing,
     WritingToGuests,
     WritingToMembers,
@@ -47,6 +49,10 @@ def reading(place: Writing) -> Read:
             return lambda app, _added: app.meetings.convocation_letters(meeting_id, is_erratum=is_erratum)
         case CallingDues(year):
             return lambda app, _added: app.dues_letters.calls(year)
+        case AskingHeadcounts():
+            return lambda app, _added: app.dues_letters.headcount_requests()
+        case TellingCorrections():
+            return lambda app, _added: app.dues_letters.corrections()
         case GivingNotice(party_ids):
             return lambda app, _added: app.dues_letters.notices(party_ids)
         case Reminding(party_ids):

@@ -133,6 +133,7 @@ def field_filters(rows: Iterable[MemberRow], setting: Setting) -> dict[str, Fiel
             Choice(value="address", text=_("Without address"), keeps=lambda row: not (row.postcode and row.city)),
             Choice(value="phone", text=_("Without phone"), keeps=lambda row: not row.phone),
             Choice(value="representative", text=_("Without representative"), keeps=lambda row: not row.representative),
+            Choice(value="founded_on", text=_("Without founding day"), keeps=lambda row: row.is_undated),
         )),
         *(_of_values(each, known) for each in other_columns(setting.extra_fields)),
     )

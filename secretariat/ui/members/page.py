@@ -23,6 +23,7 @@ from secretariat.directory.places import (
     OneMeeting,
     OneMember,
     Place,
+    UndatedMembers,
     UnreachableMembers,
 )
 from secretariat.directory.rows import AttendedRow, MemberRow, MemberSheet, Occasion
@@ -187,6 +188,8 @@ class MembersPage(Page):
                 self.live.when_shown(lambda: self.toolbar.chips.choose(CANDIDATES))
             case UnreachableMembers():
                 self.live.when_shown(lambda: self.filtering.set_field("missing", "address"))
+            case UndatedMembers():
+                self.live.when_shown(lambda: self.filtering.set_field("missing", "founded_on"))
             case CardsToPrint():
                 self.live.when_shown(lambda: self.actions_.make_cards(self._in_hand()))
             case LabelsToPrint():

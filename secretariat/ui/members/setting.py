@@ -76,7 +76,8 @@ def read_setting(app: Application, sheet: AssociationSheet) -> Setting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EditorData:
-    """``detail`` is nothing for a new member, who would get ``next_number``; ``scale`` is the one in force."""
+    """``detail`` is nothing for a new member, who would get ``next_number``; ``scale`` is the one in force, or a
+    later one that was called already."""
 
     setting: Setting
     kind: PartyKind = PartyKind.ORGANISATION
@@ -99,7 +100,7 @@ def read_editor(app: Application, party_id: int | None, kind: PartyKind = PartyK
     setting = read_setting(app, app.association.sheet())
     detail = None if party_id is None else app.members.member(party_id)
     scales = sorted(app.dues.scale_sheet().scales, key=lambda scale: scale.effective_on)
-    in_force = [scale for scale in scales if scale.effective_on <= setting.today]
+    in_force = [scale for scale in scales if scale.effective_on <= setting.today or scale.years]
     return EditorData(
         setting=setting,
         kind=kind if detail is None else detail.kind,

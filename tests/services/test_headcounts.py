@@ -1,0 +1,245 @@
+"""Headcounts that are declared after the call: noted, imported, asked for again, and the calls corrected for them."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.base.errors import Invalid, Refusal
+from secretariat.dues.commands import (
+    AddLines,
+    AdjustDue,
+    CloseCampaign,
+    CorrectCalls,
+    IssueInvoices,
+    NoteHeadcounts,
+    RecordPayment,
+)
+from secretariat.dues.rows.headcounts import HeadcountRow
+from secretariat.dues.rules import Standing
+from secretariat.dues.rules.headcounts import CORRECTION, REQUEST, Outcome
+from secretariat.dues.rules.invoices import Taxation
+from secretariat.dues.service.campaigns import YearClosed
+from secretariat.dues.service.headcounts import CallsChanged
+from secretariat.dues.transfer.answers import NoAnswers
+from secretariat.members.commands import SetHeadcount
+from secretariat.members.records import Headcount
+from secretariat.store.changes import Changes
+from tests.documents.papers import flat
+from tests.helpers.tables import assert_undoable
+from tests.services.dues_letters_sample import addressee, owing, read, written
+from tests.services.dues_sample import add_member, called, terms
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    """Brume has 12 employees (600 €), Caillou 9 (300 €), Nacelle 51 (1 200 €)."""
+    return called(app)
+
+
+def note(app: Application, party_id: int, count: int) -> HeadcountRow:
+    app.dues.note_headcounts(NoteHeadcounts(counts={party_id: count}))
+    return row_of(app, party_id)
+
+
+def row_of(app: Application, party_id: int) -> HeadcountRow:
+    return next(row for row in app.dues.headcount_sheet().rows if row.id == party_id)
+
+
+def correction(app: Application, *rows: HeadcountRow) -> CorrectCalls:
+    return CorrectCalls(changes={row.due_id: row.change for row in rows or app.dues.headcount_sheet().to_correct})
+
+
+def pay(app: Application, party_id: int, amount: int) -> None:
+    app.dues.record_payment(RecordPayment(party_id=party_id, paid_on=date(2027, 2, 1), amount=Decimal(amount)))
+
+
+def test_no_answer_is_not_the_same_headcount(app: Application, members: dict[str, int]) -> None:
+    assert_undoable(app, lambda: note(app, members["Brume"], 12))
+    assert [row.outcome for row in app.dues.headcount_sheet().rows] == [Outcome.SAME, Outcome.SILENT, Outcome.SILENT]
+    assert app.members.member(members["Brume"]).headcounts[0].counted_on == date(2027, 1, 1)
+    tally = app.dues.headcount_tally()
+    assert (tally.asked_count, tally.silent_count, tally.to_correct.count) == (3, 2, 0)
+
+
+def test_an_answer_counts_also_where_a_later_headcount_was_known(app: Application, members: dict[str, int]) -> None:
+    app.members.set_headcount(SetHeadcount(party_id=members["Brume"], count=13, counted_on=date(2027, 4, 1)))
+    assert note(app, members["Brume"], 30).declared == 30
+
+
+def test_a_headcount_below_nothing_is_refused() -> None:
+    with pytest.raises(Invalid):
+        NoteHeadcounts(counts={1: -1})
+
+
+def test_a_headcount_typed_on_the_record_says_that_the_bracket_changes(
+    app: Application, members: dict[str, int]
+) -> None:
+    """DUES-06: the due stayed as it was, and nothing said so."""
+    heard: list[Changes] = []
+    app.changes.subscribe(heard.append)
+    app.members.set_headcount(SetHeadcount(party_id=members["Brume"], count=60, counted_on=app.today))
+    assert "La tranche change : 1 200,00 € au lieu de 600,00 € pour 2027." in flat(" ".join(heard[-1].entailed))
+    assert app.dues.headcount_tally().to_correct.amount == 600
+    note(app, members["Caillou"], 30)
+    assert not heard[-1].entailed
+
+
+def test_all_calls_are_corrected_in_one_step_and_the_past_stays(app: Application, members: dict[str, int]) -> None:
+    """DUES-06."""
+    pay(app, members["Caillou"], 300)
+    pay(app, members["Nacelle"], 1200)
+    counts = {members["Brume"]: 60, members["Caillou"]: 10, members["Nacelle"]: 50}
+    app.dues.note_headcounts(NoteHeadcounts(counts=counts))
+    sheet, eve = app.dues.headcount_sheet(), app.today - timedelta(days=1)
+    assert [(row.outcome, row.change) for row in sheet.rows] == [
+        (Outcome.AMEND, 600), (Outcome.COMPLEMENT, 300), (Outcome.CREDIT, -300),
+    ]  # fmt: skip
+    before = app.dues.campaign_sheet(on=eve).figures
+    assert_undoable(app, lambda: app.dues.correct_calls(correction(app)))
+    after = app.dues.campaign_sheet()
+    assert [(row.reference[-1], row.bracket, row.headcount, row.called, row.balance) for row in after.rows] == [
+        ("1", "51+", 60, 1200, 1200), ("2", "10-25", 10, 600, 300), ("3", "26-50", 50, 900, 0),
+    ]  # fmt: skip
+    assert after.figures.called.amount == sheet.called + 600
+    assert app.dues.payment_draft(members["Nacelle"]).credit == 300
+    assert app.dues.campaign_sheet(on=eve).figures == before
+    assert [(row.outcome, row.known) for row in app.dues.headcount_sheet().rows] == [
+        (Outcome.CORRECTED, 12), (Outcome.CORRECTED, 9), (Outcome.CORRECTED, 51),
+    ]  # fmt: skip
+
+
+def test_who_had_paid_is_not_late_for_a_complement_before_thirty_days(
+    app: Application, members: dict[str, int]
+) -> None:
+    pay(app, members["Caillou"], 300)
+    pay(app, members["Brume"], 100)
+    app.dues.correct_calls(correction(app, note(app, members["Caillou"], 10), note(app, members["Brume"], 30)))
+    term = app.today + timedelta(days=30)
+    assert app.dues.standing(members["Caillou"], term).is_up_to_date
+    assert app.dues.standing(members["Caillou"], term + timedelta(days=1)).standing is Standing.LATE
+    assert app.dues.dues_of(members["Brume"])[0].overdue == 500
+
+
+def test_a_call_is_corrected_by_what_was_shown_or_not_at_all(app: Application, members: dict[str, int]) -> None:
+    shown = correction(app, note(app, members["Brume"], 30), note(app, members["Caillou"], 10))
+    note(app, members["Brume"], 60)
+    with pytest.raises(CallsChanged):
+        app.dues.correct_calls(shown)
+    assert app.dues.campaign_sheet().figures.called.amount == 2100
+    app.dues.correct_calls(shown := correction(app))
+    with pytest.raises(CallsChanged):
+        app.dues.correct_calls(shown)
+
+
+def test_a_correction_is_undone_until_one_of_its_calls_is_paid(app: Application, members: dict[str, int]) -> None:
+    app.dues.correct_calls(correction(app, note(app, members["Brume"], 30)))
+    entry = app.history(limit=1)[0]
+    assert flat(entry.label) == "Appel d’Atelier Brume corrigé, +300,00 €"
+    pay(app, members["Brume"], 900)
+    with pytest.raises(Refusal):
+        app.undo(entry.id)
+
+
+def test_a_wrong_answer_is_corrected_back_with_its_tax(app: Application, members: dict[str, int]) -> None:
+    (due,) = app.dues.dues_of(members["Brume"])
+    app.dues.add_lines(AddLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
+    for count, amount in ((60, 1440), (12, 720)):
+        app.dues.correct_calls(correction(app, note(app, members["Brume"], count)))
+        assert app.dues.dues_of(members["Brume"])[0].called == amount
+
+
+def test_a_due_that_was_changed_by_hand_is_corrected_only_by_itself(app: Application, members: dict[str, int]) -> None:
+    (due,) = app.dues.dues_of(members["Brume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="Geste"))
+    row = note(app, members["Brume"], 30)
+    assert (row.outcome, app.dues.headcount_sheet().to_correct) == (Outcome.BY_HAND, ())
+    app.dues.correct_calls(correction(app, row))
+    assert app.dues.dues_of(members["Brume"])[0].called == 800
+
+
+def test_an_invoiced_due_is_shown_and_not_corrected(app: Application) -> None:
+    party_id = owing(app)["Écume"]
+    app.dues.issue_invoices(IssueInvoices(due_ids=(app.dues.dues_of(party_id)[0].id,), taxation=Taxation.OUTSIDE))
+    row = note(app, party_id, 30)
+    assert row.outcome is Outcome.INVOICED
+    with pytest.raises(CallsChanged):
+        app.dues.correct_calls(correction(app, row))
+
+
+def test_in_a_closed_year_a_headcount_serves_for_the_next_call(app: Application, members: dict[str, int]) -> None:
+    campaign = app.dues.campaign_sheet().campaigns[0]
+    app.dues.close_campaign(CloseCampaign(id=campaign.id, version=campaign.version))
+    row = note(app, members["Brume"], 30)
+    assert row.outcome is Outcome.NEXT_CALL
+    with pytest.raises(YearClosed):
+        app.dues.correct_calls(correction(app, row))
+    app.dues.call_dues(terms(campaign.scale_id, year=2028, called_on=app.today))
+    assert app.dues.dues_of(members["Brume"])[0].called == 900
+
+
+def test_a_sheet_gives_who_is_certain_and_lists_the_others(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    for _twice in range(2):
+        add_member(app, "Jumelle")
+    (file := tmp_path / "a.csv").write_text(
+        "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Jumelle;4\n;Inconnue;5\n0001;Nacelle;6\n"
+        ";Nacelle;beaucoup\n;Doyenne;1\n;Doyenne;2\n;Nacelle;\n", encoding="utf-8",
+    )  # fmt: skip
+    answers = app.dues.read_answers(file)
+    assert answers.counts == {members["Brume"]: 30, members["Caillou"]: 10}
+    assert [(row.name, row.declared) for row in answers.unknown] == [
+        ("Jumelle", 4), ("Inconnue", 5), ("Nacelle", 6), ("Nacelle · beaucoup", None), ("Doyenne", 1), ("Doyenne", 2),
+    ]  # fmt: skip
+    file.write_text("Nacelle;40\n0001;14\n", encoding="utf-8")
+    assert app.dues.read_answers(file).counts == {members["Nacelle"]: 40, members["Brume"]: 14}
+    file.write_text("Horodateur;Votre entreprise;Combien de salariés ?\n01/02/2027;Nacelle;41\n", encoding="utf-8")
+    assert app.dues.read_answers(file).counts == {members["Nacelle"]: 41}
+
+
+@pytest.mark.parametrize("content", ["Nom;Ville\nNacelle;Niort\n", "Ville;Code postal;Effectif\nNiort;79000;3\n",
+                                     "Nom;Effectif\nNacelle;\n"])  # fmt: skip
+def test_a_sheet_that_gives_no_answer_says_what_it_lacks(app: Application, tmp_path: Path, content: str) -> None:
+    (file := tmp_path / "a.csv").write_text(content, encoding="utf-8")
+    with pytest.raises(NoAnswers):
+        app.dues.read_answers(file)
+
+
+def test_who_did_not_answer_is_asked_again_unless_he_just_was(app: Application) -> None:
+    members = owing(app)
+    with app.store.write("Sample") as unit:
+        for each in unit.session.query(Headcount).all():
+            each.counted_on = date(2026, 1, 1)
+    campaign_id = app.dues.campaign_sheet().campaigns[0].id
+    written(app, members["Nuage"], date(2027, 5, 30), kind=REQUEST, about_table="campaign",
+            about_id=campaign_id)  # fmt: skip
+    letters = app.dues_letters.headcount_requests()
+    assert members["Awa"] not in {each.party_id for each in letters.addressees}
+    assert addressee(letters, members["Nuage"]).aside is not None
+    for text in read(letters, members["Horizon"]):
+        assert "votre effectif au 1er janvier 2027, même s’il n’a pas changé" in text
+        assert "salariés au 1er janvier 2027" in text
+    note(app, members["Horizon"], 12)
+    assert members["Horizon"] not in {each.party_id for each in app.dues_letters.headcount_requests().addressees}
+
+
+def test_the_letter_says_both_amounts_and_where_the_difference_goes(app: Application) -> None:
+    members = owing(app)
+    more, fewer = members["Horizon"], members["Écume"]
+    pay(app, more, 1200)
+    pay(app, fewer, 600)
+    app.dues.correct_calls(correction(app, note(app, more, 30), note(app, fewer, 3)))
+    letters = app.dues_letters.corrections()
+    for text in read(letters, more):
+        assert "est donc de 900,00 €, au lieu de 600,00 €" in text
+        assert "Il reste 300,00 € à régler, au plus tard le 1er juillet 2027." in text
+    for text in read(letters, fewer):
+        assert "Il ne reste rien à régler. Vous avez versé 300,00 € de plus que ce qui est dû" in text
+        assert "IBAN" not in text
+    written(app, more, date(2027, 6, 2), kind=CORRECTION, about_table="campaign", about_id=letters.about_id)
+    assert [each.party_id for each in app.dues_letters.corrections().addressees if each.aside is None] == [fewer]

@@ -1,0 +1,203 @@
+"""« Barème » on a real file: the consequence of each amount, the reductions, who pays more, the page, the vote."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from secretariat.association.records import Association
+from secretariat.association.rules import YearKind
+from secretariat.directory.places import Dues, Scales
+from secretariat.dues.commands import SaveScale
+from secretariat.dues.records import Campaign
+from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.dues.scale import ScaleView
+from secretariat.ui.dues.scale_forecast import ComparedDialog
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.members.page import MembersPage
+from tests.documents.papers import flat
+from tests.services.dues_sample import prepare
+from tests.ui.hands import Hands
+from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.ui.screens import an_app
+from tests.ui.test_dues_page import Screen, app, members, screen  # noqa: F401
+from tests.ui.windows import preview_shown
+
+pytestmark = pytest.mark.leaves_home
+
+
+def scales(window: MainWindow, hands: Hands) -> ScaleView:
+    window.go_to(Scales())
+    hands.wait()
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    return page.scale
+
+
+@pytest.fixture
+def view(screen: Screen, hands: Hands) -> ScaleView:  # noqa: F811
+    """A new scale after 300, 600, 900 and 1 200 €, with one member in each bracket but the third."""
+    screen.page.go_to(Scales())
+    screen.page.activateWindow()
+    hands.wait()
+    screen.page.scale.new_record()
+    hands.wait()
+    return screen.page.scale
+
+
+def beside(view: ScaleView) -> list[str]:
+    return [flat(f"{each.consequence.count.text()} {each.consequence.change.text()}") for each in view.cards[0].rows]
+
+
+def total(view: ScaleView) -> str:
+    said = view.frame.panel.total
+    return flat(f"{said.figure.text()} {said.change.text()} {said.against.whole_text()}")
+
+
+def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleView, hands: Hands) -> None:
+    for amount in ("300", "620", "940"):
+        hands.type(amount)
+        hands.press("Tab")
+    hands.type("1150")
+    hands.wait(300)
+    assert beside(view) == ["1 adhérent inchangé", "1 adhérent +20,00 €", "0 adhérent", "1 adhérent −50,00 €"]
+    assert total(view) == "2 070,00 € −30,00 € par rapport à 2027, soit −1,4 %"
+    assert view.frame.panel.legend.accessibleName() == "1 paie plus, 1 pareil, 1 moins"
+    assert len(view._app.dues.scale_sheet().scales) == 1, "nothing is saved while typing"
+    assert_accessible(view)
+    assert_no_cut_text(view)
+
+
+def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView, hands: Hands) -> None:
+    hands.press("Del")
+    hands.wait(300)
+    assert total(view).startswith("1 800,00 € inchangé")
+    assert flat(view.frame.panel.left_out.text()) == "Sans l’adhérent de « Entreprises 0–9 » : son montant manque."
+    hands.click(view.cards[0].rows[1].from_edit)
+    hands.type("5")
+    hands.wait(300)
+    assert (total(view), set(beside(view))) == ("— Corrigez d’abord les tranches.", {""})
+
+
+def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: Hands) -> None:
+    card = view.amounts.reductions
+    assert card is not None
+    hands.click(card.add_rule)
+    hands.wait(300)
+    (rule,) = card.rows
+    assert not rule.consequence.count.text()
+    assert flat(rule.complete.text()) == "3 dates de création manquent : compléter"
+    hands.press("Tab")
+    hands.type("150")
+    hands.press("Ctrl+Return")
+    assert (rule.percent.hasFocus(), "de 1 à 100" in rule.message.text()) == (True, True)
+    rule.percent.selectAll()
+    hands.type("-25 %")
+    hands.press("Ctrl+Return")
+    assert [each.percent for each in view._app.dues.scale_sheet().scales[0].reductions] == [25]
+
+
+def test_who_pays_more_is_listed_with_what_was_just_typed(view: ScaleView, hands: Hands) -> None:
+    hands.type("350")
+    view.list_members()
+    hands.wait()
+    (dialog,) = [each for each in QApplication.topLevelWidgets() if isinstance(each, ComparedDialog)]
+    dialog.list.choose("more")
+    assert [(each.name, each.before, each.change) for each in dialog.list.model.shown_rows()] == [
+        ("Caillou & Fils", 300, 50)
+    ]
+    dialog.reject()
+
+
+def test_the_page_is_printed_only_of_a_scale_without_fault(view: ScaleView, hands: Hands) -> None:
+    hands.press("Del")
+    hands.click(view.frame.print)
+    assert view.cards[0].rows[0].amount.hasFocus()
+    hands.type("310")
+    hands.click(view.frame.print)
+    assert preview_shown().windowTitle() == "Barème 2028"
+    preview_shown().reject()
+
+
+def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, look, app) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
+    """DUES-19: it proposed 1 January where the year begins in September."""
+    prepare(app)
+    with app.store.write("Sample") as unit:
+        association = unit.get(Association, 1)
+        association.year_kind, association.year_start_month = YearKind.FIXED, 9
+    shown = Screen(qtbot, look, app)
+    shown.page.go_to(Scales())
+    shown.settle()
+    view = shown.page.scale
+    assert (view.name.text(), view.effective_on.value()) == ("Barème 2026-2027", date(2026, 9, 1))
+    for each in view.amounts.rows():
+        each.amount.set_value(Decimal(10))
+    view.save()
+    shown.settle()
+    shown.settle()
+    view.new_record()
+    assert (view.name.text(), view.effective_on.value()) == ("Barème 2027-2028", date(2027, 9, 1))
+    shown.close()
+
+
+def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(opened: MainWindow, hands: Hands) -> None:
+    """DUES-16: from the campaign before, it was one click to the year after the next."""
+    opened.go_to(Dues())
+    hands.wait(200)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+
+    def is_offered() -> bool:
+        hands.wait(200)
+        return "Appeler l’année suivante" in [each.text() for each in page.campaign.card.more_menu().actions()]
+
+    latest, before, *_others = an_app(opened).dues.campaign_sheet().campaigns
+    assert is_offered()
+    page.campaign.card.year_chosen.emit(before.year)
+    assert not is_offered()
+    with an_app(opened).store.write("Sample") as unit:
+        unit.get(Campaign, latest.id).starts_on = date(latest.year + 1, 1, 1)
+    page.campaign.card.year_chosen.emit(latest.year)
+    assert not is_offered()
+
+
+def test_a_scale_is_voted_as_its_resolution_says_and_no_longer_once_it_is_changed(
+    opened: MainWindow, hands: Hands
+) -> None:
+    dues, votes = an_app(opened).dues, an_app(opened).directory.assembly_votes()
+    first = date(an_app(opened).today.year + 2, 1, 1)
+    dues.save_scale(SaveScale(name="Après", effective_on=first, lines=dues.scale_sheet().scales[0].lines))
+    view = scales(opened, hands)
+    assert view.vote.pill.text.startswith("À voter le")
+    adopted = next(at for at, each in enumerate(votes.resolutions) if each.state is ResolutionState.ADOPTED)
+    view.vote.menu().actions()[adopted].trigger()
+    hands.wait()
+    assert view.vote.pill.text.startswith("Voté le")
+    hands.click(view.cards[0].rows[0].amount)
+    view.cards[0].rows[0].amount.selectAll()
+    hands.type("5")
+    hands.press("Ctrl+Return")
+    assert (view.vote.pill.text[:10], dues.scale_sheet().scales[0].resolution_id) == ("À voter le", None)
+
+
+def test_on_a_narrow_window_the_figures_are_one_line_and_missing_days_are_one_click_away(
+    opened: MainWindow, hands: Hands
+) -> None:
+    opened.resize(911, 500)
+    view = scales(opened, hands)
+    hands.press("Ctrl+N")
+    assert (view.frame.total.isVisible(), view.frame.panel.isVisible(), view.record.isVisible()) == (True, False, True)
+    assert_within_reach(opened)
+    hands.click(view.frame.detail)
+    assert view.frame.panel.isVisible()
+    hands.press("Esc")
+    assert not view.frame.panel.isVisible()
+    view.amounts.complete_asked.emit()
+    hands.wait()
+    page = opened.current_page()
+    assert isinstance(page, MembersPage)
+    assert {each.is_undated for each in page.view.shown_rows()} == {True}
