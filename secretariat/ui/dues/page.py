@@ -37,6 +37,7 @@ from secretariat.ui.widgets.basics import add_page, column
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
+_Part = DebtsView | CampaignView | PaymentsView | ScaleView | PileView | AccountsView | HeadcountsView
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
 _PARTS: dict[type[Place], str] = {LateDues: "debts", Scales: "scale", Payments: "payments", Accountant: "accountant"}
 
@@ -233,8 +234,8 @@ class DuesPage(Page):
         """Échap."""
         self._current().step_back()
 
-    def _current(self) -> DebtsView | CampaignView | PaymentsView | ScaleView | PileView | AccountsView | HeadcountsView:
+    def _current(self) -> _Part:
         if self._within:
             return self.pile if self._within == "pile" else self.headcounts
-        view: DebtsView | CampaignView | PaymentsView | ScaleView | AccountsView = getattr(self, self.tabs.current())
+        view: _Part = getattr(self, self.tabs.current())
         return view
