@@ -142,6 +142,15 @@ def test_the_cheque_that_another_seat_has_just_typed_comes_back_refused(
     assert (pile.row.number.text(), pile.row.bank.text(), pile.row.amount.value()) == ("", "", 300)
 
 
+def test_the_beginning_of_a_bank_that_was_met_is_enough(pile: PileView, hands: Hands) -> None:
+    for name, number, bank in (("nac", "11", "Banque du Val"), ("cai", "12", "Ban")):
+        enter(hands, name)
+        hands.type(number)
+        hands.press("Tab")
+        enter(hands, bank)
+    assert [line.bank for line in pile.lines()] == ["Banque du Val"] * 2
+
+
 def test_the_same_amount_again_is_recorded_by_one_more_key_but_not_by_a_doubled_one(
     window: MainWindow, pile: PileView, hands: Hands
 ) -> None:

@@ -22,6 +22,7 @@ from secretariat.ui.dues.pile_payer import Known, OwingEdit
 from secretariat.ui.dues.pile_typed import Typed, of_member
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, line, named, row, set_shown
+from secretariat.ui.widgets.completion import completion
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.fields import FieldRow
 from secretariat.ui.widgets.notices import ResultStrip
@@ -57,9 +58,9 @@ class PileRow(Card):
             )
         }  # fmt: skip
         self.banks = QStringListModel(self)
-        completer = QCompleter(self.banks, self)
+        completer = completion(self.banks, self, _("Banks met before"))
         completer.setCompletionMode(QCompleter.CompletionMode.InlineCompletion)
-        completer.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)
+        completer.setFilterMode(Qt.MatchFlag.MatchStartsWith)
         self.bank.setCompleter(completer)
         self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
         self.others: list[OtherLine] = []
