@@ -14,7 +14,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import EnvironmentFault
-from secretariat.directory.places import Dues, Home, LateDues, NewPayment
+from secretariat.directory.places import Dues, Home, LateDues, NewPayment, OneMember
 from secretariat.dues.rules import PaymentMethod
 from secretariat.store.store import Store
 from secretariat.ui.dues.page import DuesPage
@@ -24,7 +24,7 @@ from secretariat.ui.main_window import MainWindow
 from tests.helpers.seats import elsewhere
 from tests.services.dues_sample import add_member, prepare, save_scale, terms
 from tests.services.test_slips import cheque
-from tests.ui.forms import close_dialogs
+from tests.ui.forms import close_dialogs, members
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.screens import an_app
@@ -293,9 +293,9 @@ def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWin
     pile = opened_on(window, home, read_only=True)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    for place in (LateDues(), Dues()):
+    for place in (LateDues(), Dues(), OneMember(NACELLE)):
         window.go_to(place)
         settle(window)
     buttons = (pile.row.record, *pile.total.prints, page.debts.card.pay, page.debts.sheet.pay, page.payments.type,
-               page.campaign.payment.record, page.payments.sheet.cancel)  # fmt: skip
+               page.campaign.payment.record, page.payments.sheet.cancel, members(window).inspector.payment)  # fmt: skip
     assert not [each.text() for each in buttons if each.isEnabled()]

@@ -243,7 +243,7 @@ class PaymentsView(QWidget):
         menu, party_id = PlainMenu(self), payment.party_id
         if payment.is_received:
             menu.addAction(_("Write the receipt"), self.write_receipts)
-        if payment.cancelled_on is None:
+        if payment.cancelled_on is None and self.sheet.cancel.isEnabled():
             menu.addAction(_("Cancel the payment…"), self.cancel_current)
         if party_id is not None:
             menu.addAction(_("Open the member"), lambda: self._context.go_to(OneMember(party_id)))

@@ -85,7 +85,8 @@ class MemberActions(QObject):
     def _offer_one(self, offer: Callable[[str, str, Call], None], menu: QMenu, row: MemberRow) -> None:
         offer(_("Edit"), "edit", self.page.edit_record)
         offer(pgettext("mail", "Write"), "mail", lambda: self.write_to((row,)))
-        offer(_("Record a payment"), "euro", self.record_payment)
+        if not self.page.context.opened.store.is_read_only:
+            offer(_("Record a payment"), "euro", self.record_payment)
         menu.addSeparator()
         if row.kind is PartyKind.ORGANISATION:
             offer(_("Add a contact…"), "user", self.add_contact)

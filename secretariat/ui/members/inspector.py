@@ -94,8 +94,9 @@ class MemberInspector(Inspector):
     written_asked = Signal()
     copied = Signal(str)
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    def __init__(self, parent: QWidget | None = None, *, can_pay: bool = True) -> None:
         super().__init__(WIDTH, parent=parent)
+        self._can_pay = can_pay
         self.panel.head.setContentsMargins(12, 2, 12, 2)
         self.sheet: MemberSheet | None = None
         self.setting: Setting = first_setting()
@@ -118,6 +119,7 @@ class MemberInspector(Inspector):
         self.edit = button(_("Edit"), icon="edit", on=self.edit_asked.emit, compact=True, tip="F2")
         self.email = button(pgettext("mail", "Write"), icon="mail", on=self.email_asked.emit, compact=True)
         self.payment = button(_("Payment"), icon="euro", on=self.payment_asked.emit, compact=True)
+        self.payment.setEnabled(self._can_pay)
         self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)
         self.unfinished = Unfinished()
         self.notes = label("", wrap=True, name="notes")
@@ -157,7 +159,7 @@ class MemberInspector(Inspector):
     def _build_past(self) -> None:
         self._dues = EntryList(4)
         self._no_due = label(_("No dues called yet."), "small")
-        dues = Section(_("Dues"), link=_("Payment"), on_link=self.payment_asked.emit)
+        dues = Section(_("Dues"), link=_("Payment") if self._can_pay else "", on_link=self.payment_asked.emit)
         dues.add(self._dues, self._no_due)
         self.panel.add_section(dues)
         self._occasions = EntryList()

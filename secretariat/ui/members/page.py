@@ -102,7 +102,7 @@ class MembersPage(Page):
     def _build_panel(self) -> None:
         from secretariat.ui.members.editing import Editing
 
-        self.inspector = MemberInspector()
+        self.inspector = MemberInspector(can_pay=not self.context.opened.store.is_read_only)
         self.right = QWidget()
         self.split = PanelSplit(self.left, self.right)
         self.arrangement = Arrangement(self)
