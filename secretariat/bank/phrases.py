@@ -13,6 +13,7 @@ from secretariat.bank.rules.known import Movement
 from secretariat.bank.rules.proposals import Clue, Proof, Proposal, Share
 from secretariat.base.formats import date_text, enumeration, money, month_year, short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.base.money import EUR, XPF, Currency
 
 QUESTIONS = {
     "column": N_("Which column holds the amounts?"),
@@ -22,11 +23,22 @@ QUESTIONS = {
 """By what a question is about."""
 
 
+def amount_text(amount: Decimal, code: str) -> str:
+    """An amount of an account, which may be kept in any currency."""
+    known = typed_in(code)
+    return money(amount, known if code in ("", known.code) else Currency(code=code, decimals=2, symbol=code))
+
+
+def typed_in(code: str) -> Currency:
+    """How the amounts of an account are typed: in francs, or with cents."""
+    return XPF if code == XPF.code else EUR
+
+
 def finding_text(found: AccountFinding) -> str:
     """« Il manque 3 jours : du 27/04/2027 au 30/04/2027 »."""
     finding = found.finding
     first, last = short_date(finding.first_on), short_date(finding.last_on)
-    shown = money(finding.amount, found.account.currency or "EUR") if finding.amount is not None else ""
+    shown = amount_text(finding.amount, found.account.currency) if finding.amount is not None else ""
     if finding.kind is FindingKind.SUM:
         return _("The file from {first} to {last} is off by {amount}: lines are missing.", first=first, last=last,
                  amount=shown)  # fmt: skip
@@ -60,10 +72,10 @@ def clue_text(clue: Clue, currency: str) -> str:
 
     def shown(value: object) -> object:
         if isinstance(value, tuple):
-            return " + ".join(money(each, currency) for each in value)
+            return " + ".join(amount_text(each, currency) for each in value)
         if isinstance(value, date):
             return date_text(value)
-        return money(value, currency) if isinstance(value, Decimal) else value
+        return amount_text(value, currency) if isinstance(value, Decimal) else value
 
     return _(clue.message, **{name: shown(value) for name, value in clue.values.items()})
 
@@ -100,7 +112,7 @@ def shares_text(shares: Sequence[Share]) -> str:
 
 def done_text(line: Movement, shares: Sequence[Share], currency: str) -> str:
     """What became of one line."""
-    first, shown = shares[0], money(abs(line.amount), currency)
+    first, shown = shares[0], amount_text(abs(line.amount), currency)
     if first.kind is MatchKind.BOUNCE:
         return _("The payment of {name} came back: {amount} are owed again.", name=first.name, amount=shown)
     if first.kind is MatchKind.IGNORED:
@@ -111,5 +123,5 @@ def done_text(line: Movement, shares: Sequence[Share], currency: str) -> str:
 
 def accepted_text(count: int, total: Decimal, currency: str) -> str:
     """« 41 lignes acceptées, 13 914,22 € »."""
-    shown = money(total, currency)
+    shown = amount_text(total, currency)
     return ngettext("{count} line accepted, {amount}", "{count} lines accepted, {amount}", count, amount=shown)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.bank.phrases import finding_text, taken_text
+from secretariat.bank.phrases import amount_text, finding_text, taken_text
 from secretariat.base.errors import NotFound, SecretariatError
-from secretariat.base.formats import money, short_date
+from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.base.text import fold
 from secretariat.cli.bank_matches import add_matching
@@ -85,7 +85,7 @@ def _say_taken(taken: TakenFile) -> None:
 
 
 def _say_statement(taken: TakenStatement) -> None:
-    shown = money(taken.total, taken.currency or "EUR")
+    shown = amount_text(taken.total, taken.currency)
     if taken.first_on and taken.last_on:
         first, last = short_date(taken.first_on), short_date(taken.last_on)
         say(f"  {taken.account}, {first} – {last} : {shown}")
@@ -108,7 +108,7 @@ def list_lines(context: CommandContext, arguments: Any) -> None:
         return
     say_table(
         (_("Date"), _("Account"), _("Text"), _("Payer"), _("Amount")),
-        [(short_date(row.booked_on), row.account, row.text, row.payer, money(row.amount, row.currency or "EUR"))
+        [(short_date(row.booked_on), row.account, row.text, row.payer, amount_text(row.amount, row.currency))
          for row in rows],
     )  # fmt: skip
 
@@ -125,7 +125,7 @@ def check(context: CommandContext, arguments: Any) -> None:
         say_table(
             (_("Account"), _("Lines"), _("Until"), pgettext("account", "Balance")),
             [(row.name, row.line_count, short_date(row.last_on) if row.last_on else "",
-              money(row.balance, row.currency or "EUR") if row.balance is not None else "") for row in accounts],
+              amount_text(row.balance, row.currency) if row.balance is not None else "") for row in accounts],
         )  # fmt: skip
         for each in missing:
             complain(f"{each.account.name} : {finding_text(each)}")

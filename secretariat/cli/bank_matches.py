@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.phrases import accepted_text, clue_text, done_text, proof_text, shares_text
+from secretariat.bank.phrases import accepted_text, amount_text, clue_text, done_text, proof_text, shares_text
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.proposals import Proposal, Share, classed
 from secretariat.base.errors import NotFound
-from secretariat.base.formats import money, short_date
+from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.cli.console import say, say_json, say_table
 from secretariat.cli.context import CommandContext, calendar_year, command, whole_number
@@ -48,7 +48,9 @@ def waiting(context: CommandContext, arguments: Any) -> None:
         say_json([_plain(row) | {"proposals": [_proposed(each, row) for each in row.proposals]} for row in rows])
         return
     for row in rows:
-        say(f"{row.id}  {short_date(row.line.booked_on)}  {money(row.line.amount, row.currency)}  {row.line.text}")
+        say(
+            f"{row.id}  {short_date(row.line.booked_on)}  {amount_text(row.line.amount, row.currency)}  {row.line.text}"
+        )
         for rank, each in enumerate(row.proposals, 1):
             why = proof_text(each) if each.is_certain else " ; ".join(_clues(each, row))
             say(f"    {rank}. [{each.score}] {shares_text(each.shares)} — {why}")
@@ -115,7 +117,7 @@ def explained(context: CommandContext, arguments: Any) -> None:
         return
     say_table(
         (_("No."), _("Date"), _("Text"), _("Amount"), _("Noted as")),
-        [(row.id, short_date(row.line.booked_on), row.line.text, money(row.line.amount, row.currency),
+        [(row.id, short_date(row.line.booked_on), row.line.text, amount_text(row.line.amount, row.currency),
           shares_text(row.shares)) for row in rows],
     )  # fmt: skip
 

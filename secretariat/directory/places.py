@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import enum
 from dataclasses import dataclass
+from pathlib import Path
 
 
 class MeetingStep(enum.StrEnum):
@@ -103,6 +104,13 @@ class DuesCall(Dues):
 
 class MissingCall(Dues):
     """The call of the members whom the campaign left out."""
+
+
+@dataclass(frozen=True)
+class BankLines(Dues):
+    """The lines of the bank; a ``file`` is imported first."""
+
+    file: Path | None = None
 
 
 class Scales(Dues):

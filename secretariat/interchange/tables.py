@@ -27,7 +27,7 @@ __all__ = ["FILE_LIMIT", "Row", "Table", "UnreadableFile", "read_table", "signat
 FILE_LIMIT = 300_000_000
 """Bytes: a list of a million members stays under it."""
 
-IS_STATEMENT = N_("“{file}” is a bank statement, not a list: its place is “secretariat bank import”.")
+IS_STATEMENT = N_("“{file}” is a bank statement, not a list: its place is Dues ▸ Bank, or “secretariat bank import”.")
 """Said wherever a list is expected."""
 
 _BLOCK = 2_000

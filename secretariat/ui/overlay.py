@@ -146,7 +146,7 @@ class Overlay(QObject):
             each = below.pop()
             if not isinstance(each, QWidget) or each.isHidden() or each in self._stands:
                 continue
-            if not isinstance(each, _NEEDED):
+            if not isinstance(each, _NEEDED) and not each.property("is_needed"):
                 below += each.children()
             elif not (seen := each.visibleRegion().boundingRect()).isEmpty():
                 found.append(seen.translated(each.mapTo(host, QPoint())))

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application import Application
 from secretariat.directory.places import (
     Accountant,
+    BankLines,
     Bodies,
     Convening,
     Decisions,
@@ -66,6 +67,7 @@ SCREENS: dict[str, Way] = {
     "pile": lambda window: window.go_to(NewSlip()),
     "accountant": lambda window: window.go_to(Accountant()),
     "headcounts": lambda window: window.go_to(Headcounts()),
+    "bank": lambda window: window.go_to(BankLines()),
     "scales": lambda window: window.go_to(Scales()),
     **{step.value: _at(step) for step in (
         MeetingStep.PREPARE, MeetingStep.ROLL, MeetingStep.PROXIES, MeetingStep.REGISTER, MeetingStep.ATTEND,

@@ -8,9 +8,11 @@ from typing import TypeVar
 from PySide6.QtCore import QSignalBlocker
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
+from secretariat.bank.rows import BankSheet
 from secretariat.base.i18n import _, pgettext
 from secretariat.directory.places import (
     Accountant,
+    BankLines,
     DuesCall,
     DuesOf,
     Headcounts,
@@ -24,6 +26,7 @@ from secretariat.directory.places import (
     YearOfDues,
 )
 from secretariat.dues.rows.debts import DebtsSheet
+from secretariat.ui.bank.view import BankView
 from secretariat.ui.books.view import AccountsView
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.campaign import CampaignView
@@ -37,9 +40,11 @@ from secretariat.ui.widgets.basics import add_page, column
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
-_Part = DebtsView | CampaignView | PaymentsView | ScaleView | PileView | AccountsView | HeadcountsView
+_Part = DebtsView | CampaignView | PaymentsView | BankView | ScaleView | PileView | AccountsView | HeadcountsView
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
-_PARTS: dict[type[Place], str] = {LateDues: "debts", Scales: "scale", Payments: "payments", Accountant: "accountant"}
+_PARTS: dict[type[Place], str] = {
+    LateDues: "debts", Scales: "scale", BankLines: "bank", Payments: "payments", Accountant: "accountant",
+}  # fmt: skip
 
 
 class DuesPage(Page):
@@ -50,7 +55,7 @@ class DuesPage(Page):
         self.context = context
         self.tabs = SubTabs([
             ("debts", pgettext("dues", "To collect")), ("campaign", _("Campaign")), ("payments", _("Payments")),
-            ("scale", _("Scale")), ("accountant", _("Accountant")),
+            ("bank", _("Bank")), ("scale", _("Scale")), ("accountant", _("Accountant")),
         ])  # fmt: skip
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
@@ -70,6 +75,7 @@ class DuesPage(Page):
         self._within = within
         self._stack.setCurrentWidget(self._current())
         self._count_debts()
+        self._count_lines(self.bank.sheet if self.tabs.current() == "bank" else None)
 
     def _count_debts(self) -> None:
         """Only while they are shown: hidden, they are not read again."""
@@ -132,6 +138,19 @@ class DuesPage(Page):
         self.payments.list.table.setFocus()
 
     @cached_property
+    def bank(self) -> BankView:
+        """The statements, and what their lines are."""
+        made = BankView(self.context)
+        made.shown.connect(self._count_lines)
+        add_page(self._stack, made)
+        return made
+
+    def _count_lines(self, sheet: BankSheet | None = None) -> None:
+        """Those that wait, as long as they are shown."""
+        count = sheet.waiting_count if sheet is not None else 0
+        self.tabs.set_text("bank", f"{_('Bank')} · {count}" if count else _("Bank"))
+
+    @cached_property
     def scale(self) -> ScaleView:
         """What each category pays."""
         return self._added("scale", ScaleView(self.context))
@@ -156,13 +175,15 @@ class DuesPage(Page):
     def activate(self) -> None:
         if self.tabs.current() == "debts":
             self.debts.list.table.setFocus()
+        elif self.tabs.current() == "bank":
+            self.bank.take_focus()
         elif self._within:
             self.new_record()
 
     def search_field(self) -> SearchField | None:
         """The search of the list shown."""
         view = self._current()
-        return None if isinstance(view, (ScaleView, PileView, AccountsView)) else view.list.search
+        return None if isinstance(view, (ScaleView, PileView, AccountsView, BankView)) else view.list.search
 
     def new_record(self) -> None:
         """A new scale on the scale's part, elsewhere a payment."""
@@ -209,6 +230,8 @@ class DuesPage(Page):
             case LateDues():
                 self.debts.list.clear_filters()
                 self.debts.live.when_shown(self.debts.list.table.setFocus)
+            case BankLines(file) if file is not None:
+                self.bank.bringing.take(file)
             case DuesOf(party_id):
                 self.campaign.live.when_shown(lambda: self.campaign.show_record(party_id))
             case NewPayment(int(payer_id)):

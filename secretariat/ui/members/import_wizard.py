@@ -14,8 +14,9 @@ from PySide6.QtWidgets import QPushButton, QStackedWidget, QWidget
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.progress import Progress
-from secretariat.directory.places import Members
+from secretariat.directory.places import BankLines, Members
 from secretariat.interchange.pasted import as_cells
+from secretariat.interchange.tables import IS_STATEMENT
 from secretariat.members.transfer.rows import Choice, ImportLine, ImportMembers, ImportReport, Source
 from secretariat.ui import theme
 from secretariat.ui.act import act
@@ -286,7 +287,12 @@ class ImportWizard(SheetDialog):
         self._refresh()
 
     def _refused(self, refusal: Refusal) -> None:
-        self.problem.set_result("bad", str(refusal))
+        if refusal.message == IS_STATEMENT and isinstance(self._path, Path):
+            self.job = None
+            self.reject()
+            self.context.go_to(BankLines(self._path))
+        else:
+            self.problem.set_result("bad", str(refusal))
 
     def _ended(self, job: Job) -> None:
         if self.job is job:

@@ -1,0 +1,1 @@
+"""« Banque »: statements come in, and each of their lines is explained."""

@@ -1,0 +1,103 @@
+"""A file on its way in: read, asked about where it must be, and told."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QPushButton, QWidget
+
+from secretariat.bank.phrases import taken_text
+from secretariat.bank.rows import AccountRow, TakenFile
+from secretariat.bank.service import Unanswered
+from secretariat.bank.transfer import WhichAccount
+from secretariat.base.errors import Refusal
+from secretariat.base.i18n import _, ngettext
+from secretariat.ui.act import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basics import boxed, button, clear, column, label, row, show_added
+from secretariat.ui.widgets.panels import Card, Panel, ScrollColumn
+
+_KINDS = "*.csv *.txt *.ofx *.qfx *.qif *.xml *.cfonb *.dat *.xlsx *.xls *.ods"
+_WIDTH = 640
+
+
+class Bringing(Panel):
+    """It is shown between ``asked`` and ``ended``; ``taken`` gives what a file brought."""
+
+    asked = Signal()
+    ended = Signal()
+    taken = Signal(object)
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__("window", margins=(0,))
+        self._context = context
+        self.accounts: Sequence[AccountRow] = ()
+        self._file, self.question, self._choices = label("", "small", wrap=True), label("", "sub", wrap=True), column()
+        self.choices: list[QPushButton] = []
+        card = Card(margins=(24, 20))
+        card.setMaximumWidth(_WIDTH)
+        card.add(
+            self._file, self.question, self._choices, row(None, button(_("Do not import"), "quiet", on=self.ended.emit))
+        )
+        self.add(ScrollColumn(boxed(column(row(None, (card, 100), None), (QWidget(), 100), margins=(24,)))))
+
+    def choose(self) -> None:
+        """Ask which file."""
+        kinds = ((_("Statements"), _KINDS), (_("All files"), "*"))
+        if (file := self._context.ask_open(self, _("Import a statement"), kinds)) is not None:
+            self.take(file)
+
+    def take(self, file: Path, **how: Any) -> None:
+        """Import a file, with what was answered so far."""
+        bank = self._context.opened.bank
+        self.ended.emit()
+        act(
+            self._context, lambda progress: bank.import_file(file, progress=progress, **how), on_done=self._tell,
+            on_refused=partial(self._refused, file, how), title=_("Reading “{file}”", file=file.name),
+        )  # fmt: skip
+
+    def _tell(self, taken: TakenFile) -> None:
+        said, count = taken_text(taken), sum(each.unread_count for each in taken.statements)
+        if count:
+            at, cell = next(first for each in taken.statements for first in each.unread)
+            said += " " + ngettext(
+                "{count} line could not be read: line {line}, “{cell}”.",
+                "{count} lines could not be read; the first is line {line}, “{cell}”.", count, line=at, cell=cell,
+            )  # fmt: skip
+        self._context.notify(said, undo=bool(taken.added_count), kind="warning" if count else "done")
+        self.taken.emit(taken)
+
+    def _refused(self, file: Path, how: dict[str, Any], refusal: Refusal) -> None:
+        def again(**more: Any) -> Callable[[], None]:
+            return partial(self.take, file, **(how | more))
+
+        if isinstance(refusal, Unanswered):
+            about, answers = refusal.question.about, how.get("answers", {})
+            choices = [(meaning, again(answers=answers | {about: each})) for each, meaning in refusal.question.choices]
+        elif isinstance(refusal, WhichAccount):
+            choices = [(_("Add this account"), again(adds_account=True))]
+            choices += ((_("It is {name}", name=each.name), again(account_id=each.id)) for each in self.accounts)
+        else:
+            self._context.notify(str(refusal), kind="warning")
+            return
+        self._file.setText(_("“{file}”: the answer is kept for the next files of this bank.", file=file.name))
+        self.question.setText(str(refusal))
+        clear(self._choices)
+        self.choices = [button(text, on=call) for text, call in choices]
+        for each in self.choices:
+            self._choices.addWidget(each)
+        show_added(self._choices)
+        self.asked.emit()
+        self.choices[0].setFocus()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        focus = self.focusWidget()
+        if isinstance(focus, QPushButton) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            focus.click()
+        else:
+            super().keyPressEvent(event)
