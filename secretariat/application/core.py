@@ -100,6 +100,7 @@ class Application:
     )
     bank: BankService = _service(
         "bank.service:BankService",
+        call="dues.service.campaigns:raise_dues",
         record="dues.service.payments:insert_payments",
         end="dues.service.payments:end_payment",
         tickets="application.matches:tickets",

@@ -102,6 +102,8 @@ def share_texts(share: Share) -> tuple[str, str]:
         return share.name, said.format(number=share.number)
     if share.payment_id is not None:
         return share.name, _("Payment {number}", number=share.number)
+    if share.is_called:
+        return share.name, _("First dues, called now")
     return share.name, _("Dues {number}", number=share.number) if share.due_id else _("Kept as credit")
 
 

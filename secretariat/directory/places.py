@@ -332,8 +332,11 @@ class SameFile(Program):
     """The file that is open, opened again."""
 
 
+@dataclass(frozen=True)
 class MembersImport(Program):
-    """A list of members to take over."""
+    """A list of members to take over, which may be known already."""
+
+    file: Path | None = None
 
 
 class Identity(Program):

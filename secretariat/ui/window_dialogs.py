@@ -39,8 +39,8 @@ class WindowDialogs:
         )
 
         match place:
-            case MembersImport():
-                self.import_members()
+            case MembersImport(file):
+                self.import_members(file)
             case Identity():
                 self.show_association()
             case SendingAccount():

@@ -5,11 +5,13 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from decimal import Decimal
+from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.bank.commands import MatchLine
+from secretariat.bank.phrases import amount_text
 from secretariat.bank.rows import MatchRow
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.proposals import Share, classed
@@ -21,11 +23,12 @@ from secretariat.dues.commands import CancelPayment, RecordPayment
 from secretariat.dues.records import Slip
 from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.rules.reminders import Held, Hold
+from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.records import Party
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.bank_sample import BRUME, CAILLOU, arrive, take
-from tests.services.dues_sample import called
+from tests.services.dues_sample import COMPANIES, called, prepare, save_scale, terms
 
 MAY = date(2027, 5, 3)
 
@@ -221,3 +224,39 @@ def test_a_slip_is_one_line_of_the_bank_and_only_one(app: Application, members: 
     assert_undoable(app, lambda: take(app, first))
     with pytest.raises(MatchedMeanwhile):
         say(app, second, *first.proposals[0].shares)
+
+
+def test_an_order_of_helloasso_becomes_member_due_and_payment_and_its_transfer_explains_itself(
+    app: Application, tmp_path: Path
+) -> None:
+    prepare(app)
+    flat = ScaleLineRow(category_id=COMPANIES, amount=Decimal(60))
+    app.dues.call_dues(terms(save_scale(app, (flat,))))
+    orders = tmp_path / "commandes.csv"
+    orders.write_text(
+        "Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;Email payeur;Tarif;"
+        "Montant tarif\n1;14/05/2027 14:25;Validé;Aubert;Léo;claire@abeille.example;Cotisation;60,00\n",
+        encoding="utf-8",
+    )  # fmt: skip
+    app.bank.import_file(orders)
+    assert (app.bank.waiting()[0].proposals, app.bank.sheet().accounts[0].paid_out_on) == ((), None)
+    app.imports.import_file(orders)
+    rows = arrive(app, "25/05/2027;VIR SEPA RECU HELLOASSO;;60,00")
+    assert [row.is_certain for row in rows] == [True, True]
+    take(app, *rows)
+    (payment,) = app.dues.payments()
+    assert (payment.name, payment.allocated_to, payment.credit) == ("Léo Aubert", "COT-2027-0004", 0)
+    assert app.bank.sheet().accounts[0].paid_out_on == date(2027, 5, 25)
+    app.undo()
+    assert (owed(app)["Léo Aubert"], [row.is_certain for row in app.bank.waiting()]) == (60, [True, True])
+
+
+def test_an_account_in_another_currency_is_shown_in_it_and_pays_no_dues(
+    app: Application, members: dict[str, int]
+) -> None:
+    text = "Date;Libellé;Montant;Devise\n23/05/2027;VIR ATELIER BRUME;600,00;CHF\n24/05/2027;X;-1,00;CHF\n"
+    app.bank.import_file(text.encode())
+    row = app.bank.waiting()[0]
+    assert (row.proposals, amount_text(row.line.amount, row.currency)) == ((), "600,00\u00a0CHF")
+    with pytest.raises(Invalid, match="autre monnaie"):
+        say(app, row, pays(members["Brume"], 600))

@@ -13,8 +13,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid, Ticket
+from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid, Ticket, Uncalled
 from secretariat.bank.rules.owing import FAR
+from secretariat.base.fields import made_from
+from secretariat.dues.reads.calls import Plan, Terms, plan_calls
 from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import LATEST, Ledger, plans, stands
 from secretariat.dues.records import Allocation, Campaign, Due, Invoice, Payment, Slip
@@ -34,17 +36,30 @@ def movements(*others: Any) -> Select[Any]:
     return joined.join(BankAccount, BankAccount.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
 
 
-def known(session: Session, since: date, tickets: Tickets | None = None) -> Known:
-    """What may explain the lines from a day on."""
+def known(session: Session, since: date, today: date | None = None, tickets: Tickets | None = None) -> Known:
+    """What may explain the lines from a day on; with ``today``, also the dues that could be called then."""
     early = since - timedelta(days=FAR)
     slips = select(*(getattr(Slip, name) for name in Deposit._fields)).where(
         Slip.cancelled_on.is_(None), ~exists().where(BankMatch.slip_id == Slip.id)
     )
+    newcomers = [
+        Uncalled(due.party_id, campaign.year, due.amount)
+        for campaign, plan in (uncalled(session, today) if today else ())
+        for due in plan.dues
+    ]
     return Known(
         members=list(_members(session)), dues=list(_dues(session)), payments=list(_payments(session, early)),
         slips=[Deposit(*row) for row in session.execute(slips)], tickets=tickets(session, early) if tickets else (),
-        lessons=list(_lessons(session, since - _REMEMBERED)), online=online_days(session),
+        lessons=list(_lessons(session, since - _REMEMBERED)), online=online_days(session), uncalled=newcomers,
     )  # fmt: skip
+
+
+def uncalled(session: Session, today: date) -> Iterator[tuple[Campaign, Plan]]:
+    """The campaign that runs, if one does, with the dues of those whom it has not called."""
+    runs = (Campaign.closed_on.is_(None), Campaign.starts_on <= today, Campaign.ends_on >= today)
+    for campaign in session.scalars(select(Campaign).where(*runs).order_by(Campaign.year.desc()).limit(1)).all():
+        terms = made_from(Terms, campaign, called_on=today, due_on=max(today, campaign.due_on), campaign_id=campaign.id)
+        yield campaign, plan_calls(session, terms)
 
 
 def online_days(session: Session) -> list[tuple[date, Decimal]]:

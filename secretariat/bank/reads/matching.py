@@ -32,21 +32,21 @@ def waits() -> ColumnElement[bool]:
     return ~exists().where(BankMatch.line_id == BankLine.id)
 
 
-def waiting(session: Session, tickets: Tickets | None = None) -> tuple[MatchRow, ...]:
+def waiting(session: Session, today: date | None = None, tickets: Tickets | None = None) -> tuple[MatchRow, ...]:
     """The lines to decide, the oldest first. Those of another currency than the dues get no proposal."""
     rows = _rows(session, waits(), _is_open(session))
     if not rows:
         return ()
     own = currency_of(session).code
     lines = (row.line for row in rows if row.currency == own)
-    found = propose(lines, known(session, rows[0].line.booked_on, tickets))
+    found = propose(lines, known(session, rows[0].line.booked_on, today, tickets))
     return tuple(replace(row, proposals=found.get(row.id, ())) for row in rows)
 
 
-def proposals_for(session: Session, line_id: int, party_id: int) -> tuple[Proposal, ...]:
+def proposals_for(session: Session, today: date, line_id: int, party_id: int) -> tuple[Proposal, ...]:
     """What a line may be once the user has said whose it is."""
     rows = _rows(session, BankLine.id == line_id)
-    return propose_for(rows[0].line, party_id, known(session, rows[0].line.booked_on)) if rows else ()
+    return propose_for(rows[0].line, party_id, known(session, rows[0].line.booked_on, today)) if rows else ()
 
 
 def _is_open(session: Session) -> ColumnElement[bool]:
@@ -89,9 +89,9 @@ def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, 
     )  # fmt: skip
 
 
-def bank_sheet(session: Session, tickets: Tickets) -> BankSheet:
+def bank_sheet(session: Session, today: date, tickets: Tickets) -> BankSheet:
     """All that the page shows."""
-    rows, findings, own = waiting(session, tickets), tuple(missing(session)), currency_of(session).code
+    rows, findings, own = waiting(session, today, tickets), tuple(missing(session)), currency_of(session).code
     is_open = _is_open(session)
     counted = select(BankLine.account_id, func.count()).where(waits(), is_open).group_by(BankLine.account_id)
     counts, sheets = dict(session.execute(counted).all()), []

@@ -49,6 +49,14 @@ class Owed(NamedTuple):
     parts: tuple[Decimal, ...] = ()
 
 
+class Uncalled(NamedTuple):
+    """What the running ``year`` would ask of a member who joined since it was called."""
+
+    party_id: int
+    year: int
+    amount: Decimal
+
+
 class Paid(NamedTuple):
     """A payment for some members and dues.
 
@@ -101,6 +109,7 @@ class Known:
 
     members: Sequence[Member] = ()
     dues: Sequence[Owed] = ()
+    uncalled: Sequence[Uncalled] = ()
     payments: Sequence[Paid] = ()
     slips: Sequence[Deposit] = ()
     tickets: Sequence[Ticket] = ()

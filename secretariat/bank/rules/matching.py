@@ -169,7 +169,7 @@ class _Matcher:
             share = Share(MatchKind.SLIP, line.amount, slip_id=slip.id, number=slip.number)
             score = CERTAIN if is_named else (_GOOD if is_cheques else _WEAK) - rank
             yield Proposal((share,), score, clues, Proof.NUMBER if is_named else None)
-        if not said.hint and not any(lead.is_payer for lead in leads):
+        if not (said.hint or line.is_online or any(lead.is_payer for lead in leads)):
             near = _between(self._awaited.get(line.amount, []), line.booked_on, NEAR, NEAR)
             for paid in near:
                 score = (PROBABLE if len(near) == 1 else _HINTED) if is_cheques and paid.is_cheque else _WEAK
@@ -230,9 +230,9 @@ def _claims(line: Movement, proposal: Proposal) -> list[object]:
     if proposal.proof is Proof.TICKET:
         return [(mark(line.email), proposal.shares[0].label)]
     return [
-        (each.kind, each.due_id, each.payment_id, each.slip_id)
+        (each.kind, each.party_id, each.due_id, each.payment_id, each.slip_id)
         for each in proposal.shares
-        if (each.due_id and not each.left) or each.payment_id or each.slip_id
+        if each.left == 0 or each.payment_id or each.slip_id
     ]
 
 

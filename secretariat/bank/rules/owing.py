@@ -13,6 +13,7 @@ from secretariat.bank.rules.payers import Lead, Payers
 from secretariat.bank.rules.proposals import PROBABLE, About, Clue, Proof, Proposal, Share, classed
 from secretariat.bank.rules.texts import BILLED, Said
 from secretariat.base.i18n import N_
+from secretariat.dues.rules import ZERO
 
 NEAR, FAR = 15, 180
 """Days between a payment that was typed and its line: as a rule, and at most."""
@@ -30,6 +31,7 @@ class Owing:
         self._open: defaultdict[int, dict[int, Owed]] = defaultdict(dict)
         self._by_amount: defaultdict[Decimal, list[Owed]] = defaultdict(list)
         self._typed: defaultdict[tuple[int, Decimal], list[Paid]] = defaultdict(list)
+        self._uncalled = {each.party_id: each for each in known.uncalled}
         for due in known.dues:
             if due.left > 0 and due.party_id in self._members:
                 self._open[due.party_id][due.id] = due
@@ -41,15 +43,20 @@ class Owing:
     def settle(self, share: Share) -> None:
         """A line is certain to pay all of a due."""
         self._open[share.party_id or 0].pop(share.due_id or 0, None)
+        if share.is_called:
+            del self._uncalled[share.party_id or 0]
 
     def proposals(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
         """All that money which came in may be for members."""
         for lead in leads:
             yield from self._typed_before(said, lead)
-            yield from self._of_one(said, lead)
+            if lead.party_id in self._uncalled and not self._open[lead.party_id]:
+                yield self._of_newcomer(said, lead)
+            else:
+                yield from self._of_one(said, lead)
         yield from self._of_several(said, leads)
         same = self._by_amount.get(said.line.amount, ())
-        if len(same) <= _FEW and not said.hint and not any(lead.is_payer for lead in leads):
+        if len(same) <= _FEW and not (said.hint or said.line.is_online or any(lead.is_payer for lead in leads)):
             for due in same:
                 if due.id in self._open[due.party_id]:
                     clues = (_exact(due), *Lead(due.party_id).clues)
@@ -65,6 +72,16 @@ class Owing:
                 score = lead.score + 1 if is_near else lead.score - (1 if quoted else _MORE)
                 yield Proposal((typed_share(paid),), score, clues, _proof(said, lead, quoted) if is_near else None)
 
+    def _of_newcomer(self, said: Said, lead: Lead) -> Proposal:
+        amount, (party_id, year, asked) = said.line.amount, self._uncalled[lead.party_id]
+        name, is_exact = self._members[party_id].name, amount == asked
+        share = Share(MatchKind.PAYMENT, amount, party_id, name=name, left=max(asked - amount, ZERO), is_called=True)
+        message, values = N_("the scale asks {owed} for {year}"), {"owed": asked, "year": str(year)}
+        clues = (*lead.clues, Clue(About.AMOUNT, "for" if is_exact else "open", message, values))
+        if is_exact:
+            return Proposal((share,), lead.score, clues, _proof(said, lead, None) if _fits(said, year) else None)
+        return Proposal((share,), lead.score - _MORE, clues)
+
     def _of_one(self, said: Said, lead: Lead) -> Iterator[Proposal]:
         amount, quoted = said.line.amount, {due.id for due in lead.quoted}
         dues = sorted(
@@ -74,7 +91,7 @@ class Owing:
         for rank, due in enumerate(exact):
             named = due if due.id in quoted else None
             clues = (*lead.clues, _exact(due), _reference(said, lead, named))
-            proof = _proof(said, lead, named) if named or _fits(said, due) else None
+            proof = _proof(said, lead, named) if named or _fits(said, due.year) else None
             score = lead.score - (_PART if rank and exact[0].id in quoted else rank)
             yield Proposal(
                 (self._share(due, amount),), score, clues, proof if due.called_on <= said.line.booked_on else None
@@ -86,7 +103,7 @@ class Owing:
             if rest > 0 and (due is dues[0] or not said.hint or due.left <= rest):
                 shares.append(self._share(due, min(rest, due.left)))
                 rest -= shares[-1].amount
-        owed = sum((due.left for due in dues), Decimal(0))
+        owed = sum((due.left for due in dues), ZERO)
         if rest:
             spare = Share(MatchKind.PAYMENT, rest, lead.party_id, name=self._members[lead.party_id].name)
             shares.append(classed(rest, said.hint[0]) if said.hint and dues else spare)
@@ -150,10 +167,10 @@ def _are_several(leads: Sequence[Lead]) -> bool:
     return len({lead.naming.places if lead.naming and not lead.paid_on else lead.party_id for lead in leads}) > 1
 
 
-def _fits(said: Said, due: Owed) -> bool:
+def _fits(said: Said, year: int) -> bool:
     """Whether the text names no other year than that of a due."""
     years = {word for word in said.words if len(word) == 4 and word.startswith("20")}
-    return not years or str(due.year) in years
+    return not years or str(year) in years
 
 
 def _exact(due: Owed) -> Clue:

@@ -49,8 +49,8 @@ class Share(NamedTuple):
     """A part of a line, with its sign, and what it is.
 
     A payment names the one that was typed before, or else the member and perhaps the due that a new one goes to:
-    without a due, the member's oldest first, and the rest as credit. ``name``, ``number`` and what is ``left`` of the
-    due afterwards are for people to read.
+    without a due, the member's oldest first, and the rest as credit; a newcomer ``is_called`` before. ``name``,
+    ``number`` and what is ``left`` of the due afterwards are for people to read.
     """
 
     kind: MatchKind
@@ -64,6 +64,7 @@ class Share(NamedTuple):
     name: str = ""
     number: str = ""
     left: Decimal | None = None
+    is_called: bool = False
 
 
 class Proposal(NamedTuple):

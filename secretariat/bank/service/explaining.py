@@ -13,7 +13,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import InstrumentedAttribute
 
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.reads.known import movements
+from secretariat.bank.reads.known import movements, uncalled
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.known import Movement
@@ -25,12 +25,14 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.text import fold, squeeze
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.reads import open_charges
+from secretariat.dues.reads.calls import Plan
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Due, Payment, Slip
+from secretariat.dues.records import Campaign, Due, Payment, Slip
 from secretariat.dues.rules import PaymentMethod, TooMuch, allocate
 from secretariat.members.records import Party
 from secretariat.store.units import WriteUnit
 
+RaiseDues = Callable[[WriteUnit, Campaign, Plan, date], list[int]]
 RecordPayments = Callable[[WriteUnit, Sequence[RecordPayment], date], list[int]]
 EndPayment = Callable[[WriteUnit, Payment, str, date, date | None], None]
 
@@ -46,7 +48,9 @@ class Explaining:
 
     ENDING = (MatchKind.BOUNCE, MatchKind.REFUND)
 
-    def __init__(self, unit: WriteUnit, commands: Sequence[MatchLine], today: date, end: EndPayment) -> None:
+    def __init__(
+        self, unit: WriteUnit, commands: Sequence[MatchLine], today: date, call: RaiseDues, end: EndPayment
+    ) -> None:
         self._unit, self._commands, self._today, self._end = unit, commands, today, end
         self._currency = currency_of(unit.session)
         self.lines: dict[int, Movement] = {}
@@ -62,6 +66,10 @@ class Explaining:
                 self._foreign.update(() if currency in ("", self._currency.code) else line[:1])
         if len(self.lines) != len(commands):
             raise NotFound(N_("This line is no longer there, or was named twice: look at the list again."))
+        newcomers = {share.party_id for each in commands for share in each.shares if share.is_called}
+        for campaign, plan in uncalled(unit.session, today) if newcomers else ():
+            if theirs := tuple(due for due in plan.dues if due.party_id in newcomers):
+                call(unit, campaign, replace(plan, dues=theirs), today)
         parties = {share.party_id for each in commands for share in each.shares if share.party_id}
         for among in _blocks(Due.party_id, parties):  # another seat may be paying them: wait, then see what is left
             unit.session.execute(select(Due.id).where(among).order_by(Due.id).with_for_update())

@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.association.actions import Actions, reading
+from secretariat.association.actions import Actions
 from secretariat.association.records import Association
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.reads import matching
@@ -17,7 +17,8 @@ from secretariat.bank.reads.known import Tickets
 from secretariat.bank.records import BankLine, BankMatch
 from secretariat.bank.rows import BankSheet, MatchRow
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.service.explaining import EndPayment, Explaining, RecordPayments
+from secretariat.bank.rules.proposals import Proposal
+from secretariat.bank.service.explaining import EndPayment, Explaining, RaiseDues, RecordPayments
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _
@@ -39,13 +40,13 @@ class CameBack(Refusal):
 
 
 class MatchActions(Actions):
-    """What the lines of the bank are. ``record`` and ``end`` are how dues record payments, and end one."""
+    """What the lines of the bank are. ``call``, ``record`` and ``end`` are how dues do so for dues and payments."""
 
-    proposals_for = reading(matching.proposals_for)
-
-    def __init__(self, store: Store, *, record: RecordPayments, end: EndPayment, tickets: Tickets) -> None:
+    def __init__(
+        self, store: Store, *, call: RaiseDues, record: RecordPayments, end: EndPayment, tickets: Tickets
+    ) -> None:
         super().__init__(store)
-        self._record, self._end, self._tickets = record, end, tickets
+        self._call, self._record, self._end, self._tickets = call, record, end, tickets
 
     def register_counters(self, log: UndoLog) -> None:
         """Undoing lets lines wait again; the payments that they recorded have numbers, and are cancelled."""
@@ -54,12 +55,17 @@ class MatchActions(Actions):
     def sheet(self) -> BankSheet:
         """All that the page shows."""
         with self._store.read() as unit:
-            return matching.bank_sheet(unit.session, self._tickets)
+            return matching.bank_sheet(unit.session, self._today(unit), self._tickets)
 
     def waiting(self) -> tuple[MatchRow, ...]:
         """The lines to decide, the oldest first, each with what it may be."""
         with self._store.read() as unit:
-            return matching.waiting(unit.session, self._tickets)
+            return matching.waiting(unit.session, self._today(unit), self._tickets)
+
+    def proposals_for(self, line_id: int, party_id: int) -> tuple[Proposal, ...]:
+        """What a line may be once the user has said whose it is."""
+        with self._store.read() as unit:
+            return matching.proposals_for(unit.session, self._today(unit), line_id, party_id)
 
     def explained(self, year: int | None = None) -> tuple[MatchRow, ...]:
         """The lines that were matched, classed or ignored, of a year if it is given."""
@@ -74,7 +80,7 @@ class MatchActions(Actions):
         """
         with self._store.write(N_("{count} lines of the bank accepted"), count=len(commands)) as unit:
             _wait_for_others(unit)
-            work = Explaining(unit, commands, self._today(unit), self._end)
+            work = Explaining(unit, commands, self._today(unit), self._call, self._end)
             if len(commands) == 1:
                 line = work.lines[commands[0].line_id]
                 shown = money(line.amount, currency_of(unit.session))

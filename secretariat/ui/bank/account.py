@@ -62,6 +62,7 @@ class AccountPane(Panel):
     """``chosen`` gives the id of another account, ``balance_typed`` the id of a statement and its last balance."""
 
     import_asked = Signal()
+    members_asked = Signal()
     chosen = Signal(int)
     balance_typed = Signal(int, object)
 
@@ -74,6 +75,7 @@ class AccountPane(Panel):
             pgettext("verb", "Import"), icon="upload", on=self.import_asked.emit, tip=_("or drop a file on the window")
         )
         self.bring.setEnabled(not is_read_only)
+        self.newcomers = button(_("Add the members who ordered"), "link", icon="plus", on=self.members_asked.emit)
         self._accounts, self._figures = column(), row(spacing=16)
         self.model = RowsModel(entry_columns(), group=lambda each: each.group, parent=self)
         self.table = _List(self.model, row_height=44, name=_("Lines of the bank"))
@@ -88,7 +90,8 @@ class AccountPane(Panel):
         foot = row((self._sign, Qt.AlignmentFlag.AlignVCenter), (self.verdict, 1), self.balance, spacing=6)
         below = boxed(column(self._figures, foot, spacing=6, margins=(16, 10)))
         below.setProperty("is_needed", True)  # no notice covers the balance
-        self.add(column(head, self._accounts, margins=(16, 12)), line(), (self.table, 1), line(), below)
+        above = column(head, self._accounts, row(self.newcomers, None), margins=(16, 12))
+        self.add(above, line(), (self.table, 1), line(), below)
 
     def show_sheet(self, sheet: AccountSheet, others: Sequence[AccountSheet]) -> None:
         """One account among all; its list is filled by the view."""
@@ -99,6 +102,8 @@ class AccountPane(Panel):
             first=short_date(last.first_on), last=short_date(last.last_on),
         ))  # fmt: skip
         self._show_accounts(sheet, others)
+        has_strangers = sheet.account.is_online and any(not each.proposals for each in sheet.waiting)
+        self.newcomers.setVisible(has_strangers and not self._is_read_only)
         clear(self._figures)
         for title, figure in _figures(sheet, last) if last else ():
             self._figures.addWidget(boxed(column(label(title, "small"), label(figure, "strong"), spacing=0)), 1)

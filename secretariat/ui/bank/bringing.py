@@ -36,6 +36,7 @@ class Bringing(Panel):
     def __init__(self, context: UiContext) -> None:
         super().__init__("window", margins=(0,))
         self._context = context
+        self.files: dict[str, Path] = {}  # the last one of each account, by its name
         self.accounts: Sequence[AccountRow] = ()
         self._file, self.question, self._choices = label("", "small", wrap=True), label("", "sub", wrap=True), column()
         self.choices: list[QPushButton] = []
@@ -57,11 +58,12 @@ class Bringing(Panel):
         bank = self._context.opened.bank
         self.ended.emit()
         act(
-            self._context, lambda progress: bank.import_file(file, progress=progress, **how), on_done=self._tell,
-            on_refused=partial(self._refused, file, how), title=_("Reading “{file}”", file=file.name),
+            self._context, lambda progress: bank.import_file(file, progress=progress, **how),
+            on_done=partial(self._tell, file), owner=self, on_refused=partial(self._refused, file, how),
+            title=_("Reading “{file}”", file=file.name),
         )  # fmt: skip
 
-    def _tell(self, taken: TakenFile) -> None:
+    def _tell(self, file: Path, taken: TakenFile) -> None:
         said, count = taken_text(taken), sum(each.unread_count for each in taken.statements)
         if count:
             at, cell = next(first for each in taken.statements for first in each.unread)
@@ -70,6 +72,7 @@ class Bringing(Panel):
                 "{count} lines could not be read; the first is line {line}, “{cell}”.", count, line=at, cell=cell,
             )  # fmt: skip
         self._context.notify(said, undo=bool(taken.added_count), kind="warning" if count else "done")
+        self.files |= {each.account: file for each in taken.statements}
         self.taken.emit(taken)
 
     def _refused(self, file: Path, how: dict[str, Any], refusal: Refusal) -> None:

@@ -147,7 +147,7 @@ class SharingCard(Card):
         elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) or event.isAutoRepeat():
             return
         elif focus in (self.more, self.save, self._leave):
-            focus.click()  # type: ignore[attr-defined]
+            focus.click()
         elif self.parts and focus is self.parts[-1].amount:
             (self.more if self._left() > 0 else self.save).click()
         elif later := [after for part, after in zip(self.parts, self.parts[1:], strict=False) if focus is part.amount]:

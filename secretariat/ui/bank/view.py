@@ -16,6 +16,7 @@ from secretariat.bank.rows import AccountSheet, BankSheet, MatchRow, TakenFile
 from secretariat.bank.rules.proposals import Share
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import _, pgettext
+from secretariat.directory.places import MembersImport
 from secretariat.ui.act import act
 from secretariat.ui.bank.account import AccountPane, statement_title, verdict
 from secretariat.ui.bank.bringing import Bringing
@@ -80,6 +81,7 @@ class BankView(QWidget):
         left.table.current_changed.connect(lambda _entry: self._follow())
         left.table.clicked.connect(lambda _index: self._leave_list())
         left.import_asked.connect(self.bringing.choose)
+        left.members_asked.connect(self._add_members)
         left.chosen.connect(self._choose_account)
         left.balance_typed.connect(
             lambda id_, amount: self._do(lambda: bank.set_balance(id_, amount), _("Balance of the statement typed"))
@@ -220,6 +222,11 @@ class BankView(QWidget):
         self.live.again()
 
     # What is asked
+
+    def _add_members(self) -> None:
+        """The orders of HelloAsso are a list of members too; once they are in, their lines are proposed as dues."""
+        assert self._account is not None
+        self._context.go_to(MembersImport(self.bringing.files.get(self._account.account.name)))
 
     def _take_key(self, event: QKeyEvent) -> bool:
         is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
