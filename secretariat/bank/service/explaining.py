@@ -69,7 +69,8 @@ class Explaining:
         newcomers = {share.party_id for each in commands for share in each.shares if share.is_called}
         for campaign, plan in uncalled(unit.session, today) if newcomers else ():
             if theirs := tuple(due for due in plan.dues if due.party_id in newcomers):
-                call(unit, campaign, replace(plan, dues=theirs), today)
+                first = min(line.booked_on for line in self.lines.values())  # nothing of theirs is paid in advance
+                call(unit, campaign, replace(plan, dues=theirs), min(max(first, campaign.called_on), today))
         parties = {share.party_id for each in commands for share in each.shares if share.party_id}
         for among in _blocks(Due.party_id, parties):  # another seat may be paying them: wait, then see what is left
             unit.session.execute(select(Due.id).where(among).order_by(Due.id).with_for_update())

@@ -16,7 +16,7 @@ from secretariat.bank.rows import AccountSheet, BankSheet, MatchRow, TakenFile
 from secretariat.bank.rules.proposals import Share
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import MembersImport
+from secretariat.directory.places import Accountant, MembersImport
 from secretariat.ui.act import act
 from secretariat.ui.bank.account import AccountPane, statement_title, verdict
 from secretariat.ui.bank.bringing import Bringing
@@ -51,7 +51,8 @@ class BankView(QWidget):
         self.left = AccountPane(self._take_key, is_read_only=is_read_only)
         self.certain = CertainPane(is_read_only=is_read_only)
         self.line, self.bringing = LinePane(context), Bringing(context)
-        self.done = EmptyState("checkcircle", "", tone="ok")
+        further = button(_("File for the accountant"), on=lambda: context.go_to(Accountant()))
+        self.done = EmptyState("checkcircle", "", "", [further], tone="ok")
         self._right = stacked(centred(self.done, "window"), self.certain, self.line)
         bring = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.bringing.choose)
         bring.setEnabled(not is_read_only)
