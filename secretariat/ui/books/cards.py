@@ -16,7 +16,7 @@ from secretariat.books.printing.tables import Table
 from secretariat.books.rows import Accounts, Gap, Lack, Piece
 from secretariat.books.rules.periods import DAY
 from secretariat.books.rules.totals import Term
-from secretariat.directory.places import LateDues, NewSlip, Payments, Place
+from secretariat.directory.places import BankLines, LateDues, NewSlip, Payments, Place
 from secretariat.ui.widgets.basics import (
     Picture,
     Pill,
@@ -44,12 +44,12 @@ _RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
     """The pictogram of what is missing, the verb that sees to it, and where; nowhere for unlocking."""
     return {
-        Lack.STATEMENT: ("bank", pgettext("books", "Import"), Payments()),
+        Lack.STATEMENT: ("bank", pgettext("books", "Import"), BankLines()),
         Lack.LATE_LINES: ("lock", _("Unlock…"), None),
         Lack.CHEQUES: ("cheque", _("Bring to the bank"), NewSlip()),
-        Lack.BOUNCES: ("alert", _("See to it"), Payments()),
-        Lack.LINES: ("link", _("Explain"), Payments()),
-        Lack.SLIPS: ("cheque", pgettext("books", "Match"), Payments()),
+        Lack.BOUNCES: ("alert", _("See to it"), BankLines()),
+        Lack.LINES: ("link", _("Explain"), BankLines()),
+        Lack.SLIPS: ("cheque", pgettext("books", "Match"), BankLines()),
         Lack.CREDITS: ("euro", pgettext("books", "See"), Payments()),
         Lack.LEFT: ("door", pgettext("books", "See"), LateDues()),
     }[lack]
