@@ -174,6 +174,7 @@ def test_whatever_is_done_locked_figures_stay_the_journal_balances_and_all_say_t
 
 
 def _assert_the_file_says_what_the_screens_say(app: Application, archive: Path) -> None:
+    sample.registered(app)  # it may have been undone
     app.books.make_file(archive, YEAR)
     files, (_before, called_, received, _advances, owed) = sample.files_in(archive), app.books.accounts(YEAR).totals
     by_entry, by_member, on_screen = Counter[str](), Counter[str](), Counter[str]()
