@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import fields
 from datetime import date, datetime
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.phrases import delivered_subject, delivered_wording
@@ -22,6 +22,7 @@ from secretariat.store.journal import journal_change, journal_entry
 from secretariat.store.statements import Query, built_once
 
 _TIME_ZONE = select(Association.time_zone)
+_TURN = 0x4C4F434B
 _LOCKS = select(Lock).where(Lock.unlocked_on.is_(None)).order_by(Lock.until)
 
 
@@ -59,6 +60,16 @@ def territory(session: Session) -> Territory:
 def standing_locks(session: Session) -> list[Lock]:
     """The locks of the accounts that were not lifted, the one that reaches furthest last."""
     return list(session.scalars(_LOCKS))
+
+
+def locks_in_turn(session: Session, *, is_alone: bool) -> list[Lock]:
+    """The same until the commit: on a server, who locks ``is_alone`` and waits for those who write about money.
+
+    No row stands for that turn: an action that waited for one at its end would meet those that hold it from the start.
+    """
+    if session.get_bind().dialect.name != "sqlite":
+        session.execute(select((func.pg_advisory_xact_lock if is_alone else func.pg_advisory_xact_lock_shared)(_TURN)))
+    return standing_locks(session)
 
 
 def locked_until(session: Session) -> date | None:

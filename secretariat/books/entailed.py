@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 from sqlalchemy import Table, exists, select
 from sqlalchemy.orm import Session
 
-from secretariat.association.reads import standing_locks
-from secretariat.association.records import Association, Lock
+from secretariat.association.reads import locks_in_turn
+from secretariat.association.records import Lock
 from secretariat.bank.records import BankLine, BankMatch
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text, short_date
@@ -103,9 +103,7 @@ def refuse_locked(unit: WriteUnit) -> None:
     if not kinds:
         return
     session = unit.session
-    if session.get_bind().dialect.name != "sqlite":  # whoever locks meanwhile waits for us, or we for them
-        session.execute(select(Association.id).with_for_update(read=True))
-    if not (locks := standing_locks(session)):
+    if not (locks := locks_in_turn(session, is_alone=False)):
         return
     past, last_line_id = _Past(session, locks), max(lock.last_line_id for lock in locks)
     for kind in kinds:

@@ -12,6 +12,7 @@ import pytest
 from sqlalchemy import Date, select
 
 from secretariat.application import Application
+from secretariat.association.records import Association
 from secretariat.bank.records import BankAccount, BankLine, BankMatch, BankStatement
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.base.clock import FixedClock
@@ -93,6 +94,21 @@ def test_the_lock_wins_over_the_redo_of_another_seat(app: Application, clock: Fi
     other.undo()
     lock(app, clock)
     refused(other, other.redo)
+    other.let_go()
+
+
+@pytest.mark.parametrize("target", [pytest.param("postgresql", marks=pytest.mark.postgresql)], indirect=True)
+def test_on_a_server_what_was_under_way_when_another_seat_locked_is_refused(
+    app: Application, clock: FixedClock, target: str
+) -> None:
+    members = called(app)
+    other = Application(Store.open(target, clock=clock, actor="Yasmine", seat="seat-2"))
+    with other.store.write("Matching") as unit:  # as it holds the association; two such waits would never end
+        unit.session.execute(select(Association.id).with_for_update())
+        pay(app, members["Caillou"], "300")
+    with pytest.raises(Locked), other.store.write("Under way") as unit:
+        unit.add(DueLine(due_id=1, kind=LineKind.COMPLEMENT, amount=Decimal(1), noted_on=JUNE))
+        lock(app, clock)
     other.let_go()
 
 

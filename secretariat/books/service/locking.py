@@ -7,8 +7,8 @@ from datetime import date, timedelta
 from sqlalchemy import exists, func, select
 
 from secretariat.association.actions import Actions, reading
-from secretariat.association.reads import locked_until, standing_locks
-from secretariat.association.records import Association, Lock
+from secretariat.association.reads import locked_until, locks_in_turn
+from secretariat.association.records import Lock
 from secretariat.bank.records import BankLine
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import short_date
@@ -16,7 +16,6 @@ from secretariat.base.i18n import N_
 from secretariat.books.commands import Unlock
 from secretariat.books.records import Handover
 from secretariat.dues.records import Due, Payment
-from secretariat.store.units import WriteUnit
 
 
 class CannotLock(Refusal):
@@ -31,7 +30,7 @@ class LockActions(Actions):
     def lock(self, until: date) -> None:
         """Let nothing change any more up to a day, that one included. Raises ``CannotLock``."""
         with self._store.write(N_("Accounts locked until {date}"), date=short_date(until)) as unit:
-            locks, today = _locks(unit), self._today(unit)
+            locks, today = locks_in_turn(unit.session, is_alone=True), self._today(unit)
             if until >= today:
                 raise CannotLock(
                     N_("This period is not over: it can be locked from {date} on."),
@@ -48,7 +47,7 @@ class LockActions(Actions):
         days now open are to be sent again. Raises ``CannotLock`` for a day that is open."""
         said = N_("Accounts unlocked from {date} on: {reason}")
         with self._store.write(said, date=short_date(command.first_on), reason=command.reason) as unit:
-            locks, eve = _locks(unit), command.first_on - timedelta(days=1)
+            locks, eve = locks_in_turn(unit.session, is_alone=True), command.first_on - timedelta(days=1)
             lifted = [lock for lock in locks if lock.until > eve]
             if not lifted:
                 raise CannotLock(N_("Nothing is locked from {date} on."), date=short_date(command.first_on))
@@ -61,9 +60,3 @@ class LockActions(Actions):
             for made in unit.session.scalars(select(Handover).where(Handover.last_on > eve)).all():
                 made.is_withdrawn = True
             unit.is_undoable = False
-
-
-def _locks(unit: WriteUnit) -> list[Lock]:
-    """Those that stand, once the other seats have ended what they write about money."""
-    unit.session.execute(select(Association.id).with_for_update())
-    return standing_locks(unit.session)
