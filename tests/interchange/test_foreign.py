@@ -67,6 +67,7 @@ APART = {
 }  # fmt: skip
 OWN = {
     "base/spool.py": "values written here a moment ago, in a file without a name",
+    "books/printing/__init__.py": "writes an archive, and reads none",
     "documents/fonts.py": "the program's own fonts",
     "documents/merging.py": "PDFs written here, or anew by the process apart",
     "documents/minutes.py": "PDFs written here",

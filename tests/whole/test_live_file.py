@@ -43,6 +43,8 @@ OPENERS = {
     "base/logs.py": "the logs of the seat",
     "base/places.py": "the list of file systems",
     "base/settings.py": "the settings of the seat",
+    "books/printing/__init__.py": "workbooks that were just written",
+    "books/service/__init__.py": "a new file, made by replacing",
     "documents/merging.py": "letters that were just printed",
     "documents/metadata.py": "the colours of the program",
     "documents/target.py": "a new file, made by replacing",

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.association.printing import letterhead
+from secretariat.base.databases import read_chosen
 from secretariat.base.dates import add_months
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text, enumeration, short_date
@@ -25,6 +26,7 @@ from secretariat.books.rules.periods import Span
 from secretariat.books.rules.totals import Term
 from secretariat.directory.places import Dues, Identity, LateDues, Payments, Place, YearOfDues
 from secretariat.interchange.messages import Attachment, Mail, write_mail
+from secretariat.store.attachments import LARGEST, refuse_useless
 from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.books.cards import GapsCard, LockCard, PiecesCard, TotalsCard
@@ -197,9 +199,11 @@ class AccountsView(Page):
 
         def write(_progress: Progress) -> Path:
             try:
-                attached = Attachment(name=archive.name, content=archive.read_bytes(), kind="application/zip")
+                content = read_chosen(archive, LARGEST)
             except OSError as error:
                 raise Refusal(N_("“{name}” is no longer there: it was moved or deleted."), name=archive.name) from error
+            refuse_useless(content, archive.name)
+            attached = Attachment(name=archive.name, content=content, kind="application/zip")
             draft = passing(passing_folder("drafts") / f"{archive.stem}.eml")
             text = _("Hello,\n\nPlease find attached our file {span}. Its first page gives the totals, and says what "
                      "is missing.\n\n{name}", span=period, name=name)  # fmt: skip

@@ -42,9 +42,6 @@ from secretariat.ui.widgets.subtabs import SubTabs
 
 _Part = DebtsView | CampaignView | PaymentsView | BankView | ScaleView | PileView | AccountsView | HeadcountsView
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
-_PARTS: dict[type[Place], str] = {
-    LateDues: "debts", Scales: "scale", BankLines: "bank", Payments: "payments", Accountant: "accountant",
-}  # fmt: skip
 
 
 class DuesPage(Page):
@@ -216,7 +213,7 @@ class DuesPage(Page):
         if place in (NewPayment(), NewSlip()):
             self._type_pile(is_joining=place == NewSlip())
             return
-        self.tabs.choose(_PARTS.get(type(place), "campaign"))
+        self.tabs.choose(self._part_of(place))
         self._show_part("headcounts" if place == Headcounts() else "")
         match place:
             case Headcounts():
@@ -240,6 +237,20 @@ class DuesPage(Page):
                 self.campaign.year.call_year()
             case MissingCall():
                 self.campaign.live.when_shown(self.campaign.year.call_missing)
+
+    def _part_of(self, place: Place) -> str:
+        match place:
+            case LateDues():
+                return "debts"
+            case Payments():
+                return "payments"
+            case BankLines():
+                return "bank"
+            case Scales():
+                return "scale"
+            case Accountant():
+                return "accountant"
+        return "campaign"
 
     def save_state(self) -> None:
         """Keep the columns of the lists for the next start."""
