@@ -14,14 +14,14 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.base.settings import Settings
-from secretariat.directory.places import AskingHeadcounts, Dues, Headcounts, TellingCorrections
+from secretariat.directory.places import AskingHeadcounts, Dues, Headcounts, Scales, TellingCorrections
 from secretariat.dues.commands import NoteHeadcounts, SaveScale
 from secretariat.dues.rules.headcounts import Outcome
 from secretariat.ui.dues.headcounts import HeadcountsView
 from secretariat.ui.home.page import Gathering
 from secretariat.ui.members.setting import dues_sentence, read_editor
 from tests.documents.papers import flat
-from tests.services.dues_sample import COMPANIES, brackets, terms
+from tests.services.dues_sample import COMPANIES, add_member, brackets, terms
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.test_dues_page import Screen, app, members, screen  # noqa: F401
@@ -144,3 +144,32 @@ def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(
     app.dues.call_dues(terms(scale_id, year=2028))
     data = away(lambda: read_editor(app, members["Brume"]))
     assert flat(dues_sentence(data, COMPANIES, 60)).endswith("1 300,00 €")
+
+
+def test_a_file_that_is_only_read_offers_nothing_that_records(
+    screen: Screen, hands: Hands, app: Application, members: dict[str, int], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    app.dues.note_headcounts(NoteHeadcounts(counts={members["Brume"]: 30}))
+    monkeypatch.setattr(type(app.store), "is_read_only", property(lambda _store: True), raising=False)
+    screen.page.go_to(Headcounts())
+    hands.wait()
+    view = screen.page.headcounts
+    assert not [each for each in (view.entry.note, view.bring, view.panel.correct) if each.isEnabled()]
+    screen.page.go_to(Scales())
+    hands.wait()
+    screen.page.scale.new_record()
+    assert not screen.page.scale.record.isVisible()
+
+
+def test_the_campaign_stays_whole_on_a_small_screen_with_members_to_call(
+    screen: Screen, hands: Hands, app: Application
+) -> None:
+    for name in ("Neuve", "Novice"):
+        add_member(app, name, headcount=3)
+    screen.page.setMinimumSize(900, 440)  # as the window has
+    screen.page.resize(900, 440)
+    hands.wait(200)
+    card = screen.page.campaign.card
+    assert (screen.page.width(), card.missing.isVisible()) == (900, True)
+    assert_no_cut_text(card)
+    assert "Effectifs · 3 sans réponse" in [flat(each.text()) for each in card.more_menu().actions()]

@@ -16,7 +16,7 @@ from secretariat.dues.commands import SaveScale
 from secretariat.dues.phrases.scales import PRORATAS, against_text, change_text, left_out_texts, shares_texts, sums
 from secretariat.dues.rules import Prorata, prorated
 from secretariat.dues.rules.forecast import Forecast
-from secretariat.dues.rules.reductions import less
+from secretariat.dues.rules.reductions import ReductionKind, less
 from secretariat.dues.rules.scales import ScaleLineRow, bracket_text
 
 
@@ -41,13 +41,23 @@ def scale_paper(head: Letterhead, scale: SaveScale, found: Forecast, currency: C
               if found.former else []),
             _("Computed with the members and the headcounts known on {day}, for a whole year.", day=date_text(on)),
             *left_out_texts(found),
+            *_undated(found),
         ),
     )  # fmt: skip
+
+
+def _undated(found: Forecast) -> Iterator[str]:
+    if found.undated and any(rule.is_applied and rule.kind is ReductionKind.YOUNG for rule in found.tariff.reductions):
+        yield ngettext("The founding day of {count} member is not known: it is counted as not young.",
+                       "The founding days of {count} members are not known: they are counted as not young.",
+                       found.undated)  # fmt: skip
 
 
 def _line_name(line: ScaleLineRow) -> str:
     if line.is_flat:
         return line.category
+    if line.to_headcount is None:
+        return _("{category}, {count} employees and more", category=line.category, count=line.from_headcount)
     return _("{category}, {bracket} employees", category=line.category, bracket=bracket_text(line.bracket))
 
 

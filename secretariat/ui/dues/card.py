@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import Signal
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.base.formats import date_text, money, percent
@@ -18,6 +19,8 @@ from secretariat.ui.widgets.basics import Pill, button, column, icon_button, lab
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.plain import PlainMenu
+
+_ROOM_FOR_ALL = 940
 
 
 class CardFigure(QWidget):
@@ -59,7 +62,7 @@ class CampaignCard(Card):
         super().__init__(margins=(16, 12, 16, 13), spacing=8, parent=parent)
         self._sheet: CampaignSheet | None = None
         self._letters: Place | None = None
-        self._tally = HeadcountTally()
+        self._tally, self._has_headcounts = HeadcountTally(), False
         self.invoice_offers: Callable[[], Sequence[tuple[str, Callable[[], object]]]] = tuple
         """What may be done about the invoices of the dues that are listed."""
         self.title = label("", "title")
@@ -109,7 +112,13 @@ class CampaignCard(Card):
         self._tally, sheet = tally, self._sheet
         is_latest = sheet is not None and sheet.campaign in sheet.campaigns[:1]
         self.headcounts.setText(_headcounts(tally))
-        self.headcounts.setVisible(is_latest and bool(tally.asked_count))
+        self._has_headcounts = is_latest and bool(tally.asked_count)
+        has_room = self.missing.isHidden() or self.width() >= _ROOM_FOR_ALL  # else they are in the menu only
+        self.headcounts.setVisible(self._has_headcounts and has_room)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self.show_headcounts(self._tally)
 
     def _show_figures(self, sheet: CampaignSheet) -> None:
         figures = sheet.figures
@@ -163,6 +172,8 @@ class CampaignCard(Card):
         if sheet is not None and campaign in sheet.campaigns[:1] and sheet.campaigns[0].starts_on <= sheet.on:
             menu.addAction(_("Call the next year"), self.next_asked.emit)  # else it is called, or far away
         menu.addAction(_("Print the list"), self.print_asked.emit)
+        if self._has_headcounts:
+            menu.addAction(self.headcounts.text(), lambda: self.write_asked.emit(Headcounts()))
         if campaign is not None:
             menu.addSeparator()
             for text, place in (

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
+from PySide6.QtCore import Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
@@ -37,7 +38,9 @@ _TABLES = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
 
 
 class HeadcountsView(QWidget):
-    """Always of the latest campaign."""
+    """Always of the latest campaign; ``label_changed`` for the sub-tab."""
+
+    label_changed = Signal(str)
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -117,6 +120,7 @@ class HeadcountsView(QWidget):
         if sheet.campaign is None or not sheet.rows:
             self._say_empty(sheet)
             return
+        self.label_changed.emit(_("Campaign {year}", year=sheet.campaign.label))
         self.title.setText(_("Headcounts on {day}", day=date_text(sheet.counted_on)))
         self.list.table.setAccessibleName(self.title.whole_text())
         self.entry.show_sheet(sheet)

@@ -99,6 +99,7 @@ class DuesPage(Page):
     def headcounts(self) -> HeadcountsView:
         """The answers to the latest campaign."""
         made = HeadcountsView(self.context)
+        made.label_changed.connect(lambda text: self.tabs.set_text("campaign", text))
         add_page(self._stack, made)
         return made
 

@@ -222,6 +222,7 @@ class ComparedDialog(SheetDialog):
         self.list.shown_changed.connect(lambda: self.list.footer.say(*self._totals(self.list.model.shown_rows())))
         self.list.choose("all")
         self.list.set_rows(found.rows)
+        self.list.hide_unused(("more", "less", "moved") if found.former else ())
         self.body.addWidget(self.list, 1)
         self.add_button(_("Export"), icon="download", on=lambda: export_shown(context, self, list_of(self.list.table)))
         self.add_button(_("Print…"), icon="printer", on=lambda: print_shown(context, self, list_of(self.list.table)))
@@ -245,7 +246,7 @@ class ComparedDialog(SheetDialog):
             Column(key="headcount", title=lambda: _("Headcount"), value=lambda each: each.member.headcount, width=76,
                    text=lambda each: "" if each.member.headcount is None else str(each.member.headcount),
                    kind="number"),
-            Column(key="bracket", title=lambda: _("Bracket"), width=120, kind="muted",
+            Column(key="bracket", title=lambda: _("Bracket"), width=150, kind="muted",
                    text=lambda each: bracket_text(each.price.line.bracket) or each.member.category,
                    sort=lambda each: (each.member.category, each.price.line.from_headcount)),
             Column(key="reduction", title=lambda: _("Reduction"), width=130, min_width=90, stretch=1, kind="muted",

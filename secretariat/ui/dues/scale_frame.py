@@ -59,7 +59,7 @@ class ScaleFrame(QWidget):
         self.split.show_panel(WIDTH)
 
     def _make_bar(self) -> QWidget:
-        self.choice = named(ComboField(), _("Scale"), width=150)
+        self.choice = named(ComboField(), _("Scale"), width=172)
         self.choice.activated.connect(lambda at: self.chosen.emit(self._scales[at]))
         self.choice.setPlaceholderText(_("New scale"))
         self._add = icon_button("plus", _("New scale"), on=self.new_asked.emit, kind="secondary")
