@@ -30,6 +30,7 @@ from secretariat.directory.places import (
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.dialog import SettingsDialog, open_settings
+from tests.services.bank_sample import arrive
 from tests.ui.windows import settle
 
 Way = Callable[[MainWindow], object]
@@ -53,6 +54,14 @@ def _payments(window: MainWindow) -> None:
     page.tabs.choose("payments")
 
 
+def _bank(window: MainWindow) -> None:
+    """With a statement on which all who owe have paid."""
+    app = an_app(window)
+    if not app.bank.accounts():
+        arrive(app, *(f"{app.today};VIR {due.name} {due.reference};;{due.balance:.0f}" for due in app.dues.debts()))
+    window.go_to(BankLines())
+
+
 def _at(step: MeetingStep) -> Way:
     return lambda window: window.go_to(OneMeeting(assembly(an_app(window)), step))
 
@@ -67,7 +76,7 @@ SCREENS: dict[str, Way] = {
     "pile": lambda window: window.go_to(NewSlip()),
     "accountant": lambda window: window.go_to(Accountant()),
     "headcounts": lambda window: window.go_to(Headcounts()),
-    "bank": lambda window: window.go_to(BankLines()),
+    "bank": _bank,
     "scales": lambda window: window.go_to(Scales()),
     **{step.value: _at(step) for step in (
         MeetingStep.PREPARE, MeetingStep.ROLL, MeetingStep.PROXIES, MeetingStep.REGISTER, MeetingStep.ATTEND,
