@@ -9,7 +9,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.base.formats import money, short_date
 from secretariat.books.rows import Piece
@@ -121,6 +121,16 @@ def test_what_is_missing_comes_first_when_narrow_and_each_button_leads_somewhere
         assert not view.isVisible()
         opened.go_to(Accountant())
         hands.wait(600)
+
+
+def test_tab_goes_from_the_period_to_what_is_missing_and_ends_on_the_lock(opened: MainWindow, hands: Hands) -> None:
+    pay(opened)
+    view, met = shown(opened), list[QWidget]()
+    assert view.period.hasFocus()
+    while not view.locking.lock.hasFocus() and len(met) < 30:
+        hands.press("Tab")
+        met += [each for each in view.areas() if each.isAncestorOf(opened.focusWidget())]
+    assert list(dict.fromkeys(met)) == view.areas()
 
 
 def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from itertools import pairwise
 from pathlib import Path
 
 from PySide6.QtCore import QPoint, Qt
@@ -109,6 +110,12 @@ class AccountsView(Page):
             layout.insertWidget(layout.count() - 1, self.locking)
             self._columns.setStretch(1, 0 if is_narrow else 3)
 
+    def _order_keys(self) -> None:
+        """Tab follows the steps, whenever a button was made."""
+        buttons = [each for card in self.areas()[1:] for each in card.findChildren(QAbstractButton)]
+        for before, after in pairwise((self.period, self.make, self.more, self.steps, *buttons)):
+            QWidget.setTabOrder(before, after)
+
     # Reading
 
     def choose(self, span: Span | None) -> None:
@@ -140,6 +147,8 @@ class AccountsView(Page):
         self.locking.show_accounts(accounts, can_write=self._can_write)
         self.pill.set_state(*_state(accounts))
         self._say_steps()
+        if self._body.isVisible():
+            self._order_keys()
 
     def _say_unread(self, refusal: Refusal) -> None:
         """Figures that may be old are not left in sight."""

@@ -175,6 +175,8 @@ class DuesPage(Page):
             self.debts.list.table.setFocus()
         elif self.tabs.current() == "bank":
             self.bank.take_focus()
+        elif self.tabs.current() == "accountant":
+            self.accountant.period.setFocus()
         elif self._within:
             self.new_record()
 
@@ -219,6 +221,8 @@ class DuesPage(Page):
         match place:
             case Headcounts():
                 self.headcounts.live.when_shown(self.headcounts.new_record)
+            case Accountant():
+                self.activate()
             case YearOfDues(year):
                 self.campaign.show_year(year)
             case Payments(payment_id):
