@@ -79,7 +79,7 @@ class PagesDocument(PDFDocument):
         """Put pages behind the others, with these streams of their own."""
         # The numbers of a stamp begin with a full hundred.
         hundreds = self.objectcounter // 100 + 1
-        if len(str(hundreds)) < len(str(hundreds + stamp.hundreds)):
+        while len(str(hundreds)) < len(str(hundreds + stamp.hundreds)):
             # All of them have the same number of digits.
             hundreds = 10 ** len(str(hundreds))
         first = hundreds * 100

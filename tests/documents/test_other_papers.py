@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import io
+import re
+import zlib
 from dataclasses import replace
 from itertools import pairwise
 
@@ -204,3 +206,14 @@ def test_a_list_breaks_no_word_beside_an_empty_column() -> None:
     text = texts(_listing(columns=columns, rows=rows))[0]
     assert "Usson-en-Forez" in text
     assert all(row[-1] in text for row in rows)
+
+
+def test_a_list_of_more_than_nine_thousand_cells_has_its_objects_where_it_says() -> None:
+    """The journal of a year: its numbers went from two digits to three, and strict readers lost their place."""
+    columns, file = tuple(Column(title="A") for _column in range(9)), io.BytesIO()
+    write_listing(file, Listing(letterhead=HEAD, title="A", columns=columns, rows=[["1"] * 9] * 950))
+    packets = list(re.finditer(rb"/First (\d+)/Filter/FlateDecode/Length \d+>>stream\n", file.getvalue()))
+    assert len(packets) > 9
+    for packet in packets:
+        text, first = zlib.decompressobj().decompress(file.getvalue()[packet.end() :]), int(packet[1])
+        assert {text[first + int(place) - 1] for place in text[:first].split()[1::2]} == {ord("\n")}
