@@ -10,6 +10,7 @@ from secretariat.association.records import Association
 from secretariat.base.text import fold, sort_name
 from secretariat.dues.commands import CallDues, SaveScale
 from secretariat.dues.rules import Prorata
+from secretariat.dues.rules.reminders import Hold
 from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.records import Category, Headcount, Membership, Party
 from secretariat.members.rules import State
@@ -93,3 +94,9 @@ def called(app: Application, *, currency: str = "EUR") -> dict[str, int]:
     members = prepare(app, currency=currency)
     app.dues.call_dues(terms(save_scale(app)))
     return members
+
+
+def to_remind(app: Application) -> set[int]:
+    """The party ids of those who would get a letter today, if the sample had addresses."""
+    rows = app.dues.debts_sheet().rows
+    return {row.id for row in rows if row.late and (row.held is None or row.held.hold is Hold.NO_ADDRESS)}

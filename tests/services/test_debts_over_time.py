@@ -29,7 +29,7 @@ from secretariat.members.records import Membership
 from secretariat.members.rules import State
 from secretariat.store.store import Store
 from tests.helpers.tables import assert_undoable
-from tests.services.dues_sample import called, terms
+from tests.services.dues_sample import called, terms, to_remind
 
 PAID_ON, YEAR_END, RETURNED_ON = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 12)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
@@ -146,10 +146,10 @@ def test_who_comes_back_in_the_same_year_owes_it_once(app: Application) -> None:
 def test_who_left_is_not_among_those_to_remind(app: Application) -> None:
     """DUES-07: the one who left stayed « à relancer »."""
     members = called(app)
-    assert [late.figure.count for late in app.dues.campaign_sheet().late] == [3]
+    assert len(to_remind(app)) == 3
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=date(2027, 1, 2)))
     sheet = app.dues.campaign_sheet()
-    assert [late.figure.count for late in sheet.late] == [2]
+    assert len(to_remind(app)) == 2
     assert sheet.figures.late.count == 3, "it is owed all the same"
 
 

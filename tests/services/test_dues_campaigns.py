@@ -40,6 +40,7 @@ from tests.services.dues_sample import (
     prepare,
     save_scale,
     terms,
+    to_remind,
 )
 
 TODAY = date(2027, 6, 1)
@@ -323,7 +324,7 @@ def test_nobody_is_reminded_before_the_day_promised_nor_during_a_dispute(
     (row,) = app.dues.dues_of(called(app)["Caillou"])
     app.dues.follow_due(FollowDue(id=row.id, version=row.version, promised_on=promised_on, is_disputed=is_disputed))
     sheet = app.dues.campaign_sheet()
-    assert [late.figure.count for late in sheet.late] == [count]
+    assert len(to_remind(app)) == count
     assert sheet.figures.late.count == 3, "late it is all the same"
 
 

@@ -185,10 +185,12 @@ def test_who_was_reminded_is_no_longer_to_be_reminded_today(
 ) -> None:
     members = owing(app)
     chosen = {members["Awa"]: (Channel.EMAIL,)}
-    assert [each.asked.count for each in app.dues.campaign_sheet().late] == [0, 0]
+    before = {row.id for row in app.dues.debts_sheet().to_write(is_notice=False)}
     app.write_out(app.dues_letters.reminders(), chosen, enclosures=(), sender=USER, held_s=0)
     assert app.deliver().sent == 1
-    assert [each.asked.count for each in app.dues.campaign_sheet().late] == [1, 1]
+    sheet = app.dues.debts_sheet()
+    assert before ^ {row.id for row in sheet.to_write(is_notice=False)} == {members["Awa"]}
+    assert [row.next_on for row in sheet.rows if row.id == members["Awa"]] == [app.today + timedelta(days=30)]
 
 
 @pytest.mark.parametrize("bounces", [True, False])

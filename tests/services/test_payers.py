@@ -27,7 +27,7 @@ from secretariat.dues.service.doubles import SamePayment
 from secretariat.dues.service.payments import NothingLeft
 from secretariat.dues.service.single import DuePaid
 from tests.helpers.tables import assert_undoable, tables_of
-from tests.services.dues_sample import called
+from tests.services.dues_sample import called, to_remind
 
 TODAY, KEPT_UNTIL = date(2027, 6, 1), date(2027, 6, 30)
 JULY = datetime(2027, 7, 5, 9, tzinfo=ZoneInfo("Europe/Paris"))
@@ -119,7 +119,7 @@ def test_a_cheque_that_is_kept_is_received_once_it_is_at_the_bank(app: Applicati
     cheque = {"method": PaymentMethod.CHEQUE, "cheque_number": "0042", "deposit_from": KEPT_UNTIL}
     pay(app, "300", party_id=company, **cheque)
     due, row = due_of(app, company), latest(app)
-    assert (due.paid, due.kept_until, due.is_to_remind(TODAY)) == (0, KEPT_UNTIL, False)
+    assert (due.paid, due.kept_until, company in to_remind(app)) == (0, KEPT_UNTIL, False)
     assert (row.kept_until, row.is_received, row.allocated_to) == (KEPT_UNTIL, False, "COT-2027-0002")
     banking = BankCheque(id=row.id, version=row.version, banked_on=TODAY)
     with pytest.raises(Invalid) as refused:
@@ -152,7 +152,7 @@ def test_a_cheque_that_was_kept_and_given_back_was_never_received(app: Applicati
     row = latest(app)
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Rendu"))
     due = due_of(app, members["Caillou"])
-    assert (due.paid, due.kept_until, due.is_to_remind(TODAY)) == (0, None, True)
+    assert (due.paid, due.kept_until, due.party_id in to_remind(app)) == (0, None, True)
 
 
 def test_lines_are_added_to_a_due_and_taken_off(app: Application) -> None:

@@ -17,8 +17,19 @@ from secretariat.directory.agenda import Desk, Facts, MemberFigures, Urgency
 from secretariat.directory.agenda.dates import next_dates
 from secretariat.directory.agenda.figures import event_figures, member_figures
 from secretariat.directory.agenda.lines import today_lines
-from secretariat.directory.places import CallingDues, MeetingStep, OneEvent, OneMeeting, Sitting, WeeklyLetter
-from secretariat.dues.rows import CampaignFigures, CampaignSheet, Figure, LateYear
+from secretariat.directory.places import (
+    CallingDues,
+    GivingNotice,
+    MeetingStep,
+    OneEvent,
+    OneMeeting,
+    Reminding,
+    Sitting,
+    WeeklyLetter,
+)
+from secretariat.dues.rows import CampaignFigures, CampaignSheet, Figure
+from secretariat.dues.rows.debts import DebtRow, DebtsSheet
+from secretariat.dues.rules.reminders import Held, Hold, Level
 from secretariat.events.rows import RegistrationCounts
 from secretariat.events.rules import EventMode, EventStatus
 from secretariat.mailing.rules import MessageState
@@ -150,31 +161,43 @@ def test_convocations_far_ahead_are_not_listed() -> None:
     assert today_lines(replace(BLANK, drafts=(_draft(61),))) == ()
 
 
+def _debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
+    due = SimpleNamespace(label=str(year), overdue=Decimal(amount))
+    row = DebtRow(
+        id=1, number="", name="", sort_key="", search_key="", person="", email="", dues=cast(Any, (due,)), held=None,
+        owed=due.overdue, late=due.overdue, since=TODAY - timedelta(days=days), level=Level.FIRST, reminded=(),
+    )  # fmt: skip
+    return replace(row, **changes)
+
+
+def _owing(*rows: DebtRow) -> Facts:
+    return replace(BLANK, debts=DebtsSheet(rows=rows, label="2027", currency="EUR", on=TODAY))
+
+
 def test_late_dues_are_urgent_and_on_the_treasurers_desk() -> None:
     """DUES-03: who owes what, every year together; those of before stay when another year is called."""
-    late = (
-        LateYear(year=2026, figure=Figure(amount=Decimal("4800"), count=8), since=TODAY - timedelta(days=30)),
-        LateYear(year=2025, figure=Figure(amount=Decimal("3000"), count=6), since=TODAY - timedelta(days=400)),
-    )
-    (line,) = today_lines(replace(BLANK, campaign=_campaign(late=late)))
+    (line,) = today_lines(_owing(*[_debt(2026, 600, 30)] * 8, *[_debt(2025, 500, 400)] * 6))
     assert line.urgency is Urgency.URGENT
     assert line.desk is Desk.TREASURER
-    assert line.title.startswith("14 cotisations en retard")
+    assert line.title == "14 adhérents en retard à relancer"
     assert "7\u202f800,00\u00a0€" in line.detail
     assert "2025, 2026" in line.detail
     assert line.when == "depuis le 27\u00a0avr.\u00a026", "the first of them"
 
 
 def test_late_dues_that_were_all_reminded_are_not_urgent() -> None:
-    all_of = Figure(amount=Decimal("4800"), count=8)
-    late = LateYear(year=2027, figure=all_of, since=TODAY - timedelta(days=30), asked=all_of, next_on=date(2027, 7, 1))
-    (line,) = today_lines(replace(BLANK, campaign=_campaign(late=(late,))))
-    assert (line.urgency, line.title) == (Urgency.WEEK, "8 cotisations en retard, relancées")
-    assert line.detail.startswith("Prochaine relance à partir du 1er")
-    some = replace(late, asked=Figure(amount=Decimal("4200"), count=7))
-    (line,) = today_lines(replace(BLANK, campaign=_campaign(late=(some,))))
-    assert (line.urgency, line.title[:22]) == (Urgency.URGENT, "1 cotisation en retard")
-    assert "600,00" in line.detail
+    reminded = _debt(2027, 600, 30, held=Held(Hold.REMINDED, TODAY), next_on=date(2027, 7, 1))
+    (line,) = today_lines(_owing(*[reminded] * 8))
+    assert (line.urgency, line.title) == (Urgency.WEEK, "8 adhérents en retard, pas de relance aujourd’hui")
+    assert "Prochaine relance à partir du 1er" in line.detail
+    (line,) = today_lines(_owing(*[reminded] * 7, _debt(2027, 600, 30)))
+    assert (line.urgency, line.title[:20]) == (Urgency.URGENT, "1 adhérent en retard")
+    assert line.detail.startswith("600,00")
+
+
+def test_formal_notices_have_their_own_line() -> None:
+    lines = today_lines(_owing(_debt(2027, 600, 30), *[_debt(2026, 600, 400, level=Level.NOTICE)] * 2))
+    assert [(line.title[0], line.place) for line in lines] == [("1", Reminding()), ("2", GivingNotice())]
 
 
 def test_a_year_without_campaign_asks_for_the_call() -> None:

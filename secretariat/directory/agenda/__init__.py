@@ -9,6 +9,7 @@ from datetime import date, datetime
 from secretariat.association.rules import Period
 from secretariat.directory.places import Place
 from secretariat.dues.rows import CampaignSheet
+from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.dues.rows.headcounts import HeadcountTally
 from secretariat.dues.rows.piles import Waiting
 from secretariat.events.rows import EventRow
@@ -126,6 +127,7 @@ class Facts:
     late_decisions: tuple[DecisionRow, ...] = ()
     recipient_counts: dict[int, int]
     campaign: CampaignSheet | None = None
+    debts: DebtsSheet | None = None
     headcounts: HeadcountTally = field(default_factory=HeadcountTally)
     cheques: Waiting | None = None
     events: tuple[EventRow, ...] = ()

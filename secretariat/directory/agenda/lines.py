@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import timedelta
-from decimal import Decimal
 
 from secretariat.base import formats
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import _, ngettext
 from secretariat.directory.agenda import GONE, AssemblyFigures, Desk, Facts, TodayLine, TodaySheet, Urgency
 from secretariat.directory.agenda.dates import days_until, event_detail, next_dates, said
+from secretariat.directory.agenda.debts import debt_lines
 from secretariat.directory.agenda.figures import event_figures
 from secretariat.directory.agenda.headcounts import headcount_lines
 from secretariat.directory.agenda.mailings import mailing_lines
@@ -20,7 +20,6 @@ from secretariat.directory.places import (
     CallingDues,
     Candidates,
     DuesCall,
-    LateDues,
     MeetingStep,
     MembersImport,
     MissingCall,
@@ -52,6 +51,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *_sitting_lines(facts),
         *_convocation_lines(facts),
         *preparation_lines(facts),
+        *debt_lines(facts),
         *_dues_lines(facts),
         *_cheque_lines(facts),
         *headcount_lines(facts),
@@ -167,38 +167,6 @@ def _dues_lines(facts: Facts) -> Iterable[TodayLine]:
     if sheet is None:
         return
     latest = max((campaign.year for campaign in sheet.campaigns), default=None)
-    late = [each for each in sheet.late if each.figure.count > each.asked.count]
-    count = sum(each.figure.count - each.asked.count for each in late)
-    if count:
-        owed = sum((each.figure.amount - each.asked.amount for each in late), Decimal(0))
-        amount = formats.money(owed, sheet.currency)
-        years = ", ".join(str(each.year) for each in reversed(late))
-        yield TodayLine(
-            key="late",
-            urgency=Urgency.URGENT,
-            desk=Desk.TREASURER,
-            icon="alert",
-            tone="bad",
-            title=ngettext("{count} late due to follow up", "{count} late dues to follow up", count),
-            detail=said(_("{amount} late", amount=amount), years),
-            when=_("since {day}", day=formats.day_month(min(each.since for each in late), facts.today)),
-            is_late=True,
-            verb=_("See"),
-            place=LateDues(),
-        )
-    elif next_on := min((each.next_on for each in sheet.late if each.next_on), default=None):
-        asked = sum(each.asked.count for each in sheet.late)
-        yield TodayLine(
-            key="late",
-            urgency=Urgency.WEEK,
-            desk=Desk.TREASURER,
-            icon="clock",
-            tone="neutral",
-            title=ngettext("{count} late due, reminded", "{count} late dues, reminded", asked),
-            detail=_("Next reminder from {day}", day=formats.day_month(next_on, facts.today)),
-            verb=_("See"),
-            place=LateDues(),
-        )
     if (campaign := sheet.campaign) is not None and _is_unwritten(campaign, facts):
         title = _("Send the calls for the {year} dues", year=campaign.label)
         yield TodayLine(key="calls", urgency=Urgency.TODAY, desk=Desk.TREASURER, icon="send", tone="warn", title=title,

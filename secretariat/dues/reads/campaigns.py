@@ -16,7 +16,6 @@ from secretariat.dues.reads.standings import exempt_category_ids, is_uncalled
 from secretariat.dues.records import Campaign, Due, Scale
 from secretariat.dues.rows import CampaignFigures, CampaignRow, CampaignSheet, DueRow, Figure, LateYear
 from secretariat.dues.rules import ZERO, Standing
-from secretariat.dues.rules.reminders import STEP
 from secretariat.members.records import Membership, Party
 from secretariat.members.rules import State
 
@@ -65,7 +64,7 @@ def campaign_sheet(session: Session, year: int | None, on: date) -> CampaignShee
     campaigns = campaign_rows(session)
     campaign = next((row for row in campaigns if year is None or row.year == year), None)
     rows = dues_rows(session, campaign.year, on) if campaign else ()
-    to_remind = _dues_to_remind(session, on)
+    overdue = tuple(row for row in debts(session, on, Due.due_on < on) if row.overdue)
     return CampaignSheet(
         campaign=campaign,
         campaigns=campaigns,
@@ -76,8 +75,8 @@ def campaign_sheet(session: Session, year: int | None, on: date) -> CampaignShee
         has_members=session.scalar(select(Membership.id).where(Membership.state == State.ACTIVE).limit(1)) is not None,
         currency=currency_of(session).code,
         on=on,
-        late=_late_years(to_remind, on),
-        to_remind=to_remind,
+        late=_late_years(overdue),
+        overdue=overdue,
     )
 
 
@@ -85,32 +84,15 @@ def campaign_after(session: Session, sheet: CampaignSheet, due_ids: Collection[i
     """What a sheet has become since a few dues were paid: they alone are read."""
     read = {row.id: row for row in dues_where(session, sheet.on, Due.id.in_(due_ids))}
     rows = tuple(read.get(row.id, row) for row in sheet.rows)
-    late = {row.id: row for row in sheet.to_remind} | read
-    to_remind = tuple(row for row in late.values() if row.is_to_remind(sheet.on))
-    by_year = _late_years(to_remind, sheet.on)
-    return replace(sheet, rows=rows, figures=figures_of(rows), to_remind=to_remind, late=by_year)
+    late = {row.id: row for row in sheet.overdue} | read
+    overdue = tuple(row for row in late.values() if row.overdue)
+    return replace(sheet, rows=rows, figures=figures_of(rows), overdue=overdue, late=_late_years(overdue))
 
 
-def _dues_to_remind(session: Session, on: date) -> tuple[DueRow, ...]:
-    return tuple(row for row in debts(session, on, Due.due_on < on) if row.is_to_remind(on))
-
-
-def _late_years(to_remind: Iterable[DueRow], on: date) -> tuple[LateYear, ...]:
-    by_year: dict[int, list[DueRow]] = {}
-    next_on: dict[int, date] = {}  # by member: one letter speaks of all years
-    for row in to_remind:
-        by_year.setdefault(row.year, []).append(row)
-        if row.reminded_on is not None and row.reminded_on + STEP > on:
-            next_on[row.party_id] = max(row.reminded_on + STEP, next_on.get(row.party_id, on))
+def _late_years(overdue: Collection[DueRow]) -> tuple[LateYear, ...]:
     return tuple(
-        LateYear(
-            year=year,
-            figure=figures_of(rows).late,
-            since=min(row.due_on for row in rows),
-            asked=figures_of(row for row in rows if row.party_id in next_on).late,
-            next_on=min((next_on[row.party_id] for row in rows if row.party_id in next_on), default=None),
-        )
-        for year, rows in sorted(by_year.items(), reverse=True)
+        LateYear(year=year, figure=figures_of(row for row in overdue if row.year == year).late)
+        for year in sorted({row.year for row in overdue}, reverse=True)
     )
 
 

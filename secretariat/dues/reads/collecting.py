@@ -45,6 +45,7 @@ def _row(debtor: Debtor, on: date, refused: Container[str]) -> DebtRow:
     level = next_level(len(reminded))
     held = late.held(on, is_notice=level is Level.NOTICE) if late.dues else None
     has_email = level is not Level.NOTICE and reader.email and reader.email.casefold() not in refused
+    next_on = late.next_on(is_notice=level is Level.NOTICE) if held else None
     if late.dues and held is None and not (has_email or reader.address_lines):
         held = Held(Hold.NO_ADDRESS)
     return DebtRow(
@@ -52,4 +53,5 @@ def _row(debtor: Debtor, on: date, refused: Container[str]) -> DebtRow:
         search_key="\n".join((*(due.search_key for due in debtor.dues), search_key(reader.representative))),
         person=reader.representative, email=reader.email, dues=debtor.dues, owed=debtor.owed,
         late=sum((due.overdue for due in late.dues), ZERO), since=since, level=level, held=held, reminded=reminded,
+        next_on=next_on,
     )  # fmt: skip

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from fractions import Fraction
 
@@ -13,7 +13,7 @@ from secretariat.base.i18n import pgettext
 from secretariat.dues.rules import ZERO, Charge, LineKind, PaymentMethod, Prorata, Standing
 from secretariat.dues.rules.instalments import Part
 from secretariat.dues.rules.reductions import Reduction
-from secretariat.dues.rules.reminders import Held, Written, left_out
+from secretariat.dues.rules.reminders import PATIENCE, STEP, Held, Written, left_out, reminders_of
 from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.rows import Reader
 
@@ -79,12 +79,6 @@ class DueRow:
     def corrections(self) -> tuple[DueChange, ...]:
         """What other headcounts changed of it."""
         return tuple(line for line in self.lines if line.former_headcount is not None)
-
-    def is_to_remind(self, on: date) -> bool:
-        """Late on a day, by a member who stays: not disputed, nor promised for that day or a later one, nor at hand."""
-        is_promised = self.promised_on is not None and self.promised_on >= on
-        is_held = self.is_disputed or is_promised or self.kept_until is not None or self.has_left
-        return self.standing is Standing.LATE and not is_held
 
     def asked_now(self) -> DueRow:
         """The same without what has its day still to come, as a reminder asks for it."""
@@ -157,16 +151,10 @@ class CampaignFigures:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LateYear:
-    """What is late of one year's dues and to be reminded, the oldest ``since`` a day.
-
-    ``asked`` is the part that was asked for lately: the next letter about it is due on ``next_on`` at the earliest.
-    """
+    """What is late of one year's dues, reminded or not: who gets a letter is said by the ``DebtsSheet``."""
 
     year: int
     figure: Figure
-    since: date
-    asked: Figure = Figure()
-    next_on: date | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -174,7 +162,7 @@ class CampaignSheet:
     """Everything the campaign's screen shows on a day; ``campaign`` is nothing before the first one.
 
     ``late`` is what is owed of every year, the latest first: calling another year settles nothing. It adds up the dues
-    ``to_remind``.
+    ``overdue``.
     """
 
     campaign: CampaignRow | None
@@ -187,7 +175,7 @@ class CampaignSheet:
     currency: str
     on: date
     late: tuple[LateYear, ...] = ()
-    to_remind: tuple[DueRow, ...] = ()
+    overdue: tuple[DueRow, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -221,6 +209,12 @@ class Debtor:
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None), left_on=self.left_on,
         )  # fmt: skip
+
+    def next_on(self, *, is_notice: bool) -> date | None:
+        """The first day on which that letter is written, unless something else than time holds it back."""
+        promised = (due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on)
+        day = max([self.since + PATIENCE, *promised, *(each + STEP for each in reminders_of(self.written, self.since))])
+        return None if self.held(day, is_notice=is_notice) else day
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

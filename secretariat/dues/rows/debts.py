@@ -25,7 +25,8 @@ class DebtRow:
     """A member who owes, under the id of its party; its ``dues`` are the oldest first.
 
     ``level`` is that of its next letter, which is not written today where it is ``held``. ``reminded`` are the days on
-    which those before left. ``person`` and ``email`` are who reads them, and where.
+    which those before left. ``person`` and ``email`` are who reads them, and where. ``next_on`` is
+    the day of its next letter, where nothing but time holds that back.
     """
 
     id: int
@@ -42,6 +43,7 @@ class DebtRow:
     level: Level
     held: Held | None
     reminded: tuple[date, ...]
+    next_on: date | None = None
 
     @property
     def course(self) -> Course:
@@ -56,6 +58,16 @@ class DebtsSheet:
     label: str
     currency: str
     on: date
+
+    def to_write(self, *, is_notice: bool) -> tuple[DebtRow, ...]:
+        """Who gets a reminder today, or a formal notice: those whom the desk then writes to."""
+        asked = (row for row in self.rows if row.course is Course.TO_REMIND)
+        return tuple(row for row in asked if (row.level is Level.NOTICE) == is_notice)
+
+    @property
+    def next_on(self) -> date | None:
+        """The first day on which one of those who are left out gets a letter, if nothing happens meanwhile."""
+        return min(filter(None, (row.next_on for row in self.rows)), default=None)
 
     def figure(self, course: Course) -> Figure:
         """The three amounts add up to all that is owed; a member is counted once, under what comes first for it."""

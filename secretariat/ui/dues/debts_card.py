@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from PySide6.QtCore import Signal
 
-from secretariat.base.formats import date_text, money
+from secretariat.base.formats import date_text, day_month, money
 from secretariat.base.i18n import _, ngettext
 from secretariat.directory.places import GivingNotice, Reminding
 from secretariat.dues.rows.debts import Course, DebtsSheet
 from secretariat.dues.rules import ZERO
-from secretariat.dues.rules.reminders import Level
 from secretariat.ui.draw import BarPart
 from secretariat.ui.dues.card import CardFigure
 from secretariat.ui.widgets.basics import button, column, label, row, set_shown
@@ -52,10 +51,12 @@ class DebtsCard(Card):
         said = _("{late} of it late · the oldest since {day}", late=late, day=date_text(oldest or sheet.on))
         self.detail.setText(said if oldest else _("Nothing is late"))
         figures = {course: sheet.figure(course) for course in Course}
-        notices = sum(row.course is Course.TO_REMIND and row.level is Level.NOTICE for row in rows)
-        reminders, self._left_out = figures[Course.TO_REMIND].count - notices, figures[Course.LEFT_OUT].count
+        reminders, notices = (len(sheet.to_write(is_notice=each)) for each in (False, True))
+        self._left_out = figures[Course.LEFT_OUT].count
         self.remind.setText(_("Remind {count}", count=reminders) if reminders else _("Nobody to remind"))
         self.remind.setEnabled(bool(reminders))
+        next_on = None if reminders else sheet.next_on
+        self.remind.setToolTip(_("Next reminder from {day}", day=day_month(next_on, sheet.on)) if next_on else "")
         self.notice.setText(_("Give notice to {count}", count=notices))
         set_shown(self.notice, bool(notices))
         self.why.setText(ngettext("{count} left out: why?", "{count} left out: why?", self._left_out))

@@ -94,6 +94,7 @@ class Gathering:
 
     def _read_dues(self) -> None:
         self._facts["campaign"] = self._app.dues.campaign_sheet(None, self._today)
+        self._facts["debts"] = self._app.dues.debts_sheet(self._today)
         self._facts["headcounts"] = self._app.dues.headcount_tally()
         self._facts["cheques"] = self._app.dues.waiting_cheques()
 
