@@ -18,7 +18,7 @@ from secretariat.base.fields import made_from
 from secretariat.base.text import fold
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.mailing.rows import File, MailingRow, MessageRow, OutgoingMessage
-from secretariat.mailing.rules import ABOUT_MONEY, NEVER_ARRIVED, TO_REDO, MessageState, Moot, Trouble
+from secretariat.mailing.rules import ABOUT_MONEY, ASKING_AGAIN, NEVER_ARRIVED, TO_REDO, MessageState, Moot, Trouble
 from secretariat.mailing.rules.replies import is_dead, trouble_of
 from secretariat.members.reads.reaching import LETTERS_TO
 from secretariat.members.reads.readers import DUES_TO, readers
@@ -29,7 +29,6 @@ from secretariat.store.statements import alias, built_once
 
 TEXT, PAGE = "text/plain", "text/html"
 _SHOWN = 50
-_ASKING = frozenset({"reminder", "formal_notice"})
 _PASSING = frozenset({Trouble.FULL, Trouble.OTHER})
 
 
@@ -229,7 +228,7 @@ def sharing(session: Session, message: Message) -> Sequence[Message]:
 
 def is_followed(session: Session, message: Message, mailing: Mailing) -> bool:
     """Whether its reader was written the same about the same since, or asked for the same money."""
-    if message.party_id is None or (mailing.about_id is None and mailing.kind not in _ASKING):
+    if message.party_id is None or (mailing.about_id is None and mailing.kind not in ASKING_AGAIN):
         return False
     about = (Mailing.kind == mailing.kind, Mailing.about_table == mailing.about_table, Mailing.id > mailing.id)
     gone = Message.state.in_(NEVER_ARRIVED | {MessageState.WITHDRAWN})

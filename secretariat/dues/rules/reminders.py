@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import Self
 
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, Labelled, Reason, _
+from secretariat.mailing.rules import ASKING_AGAIN
 
-CALL, REMINDER, NOTICE = "dues_call", "reminder", "formal_notice"
+CALL, (REMINDER, NOTICE) = "dues_call", ASKING_AGAIN
 """What mailings about dues are called in the outbox."""
 
 PATIENCE = timedelta(days=15)
@@ -29,22 +31,31 @@ class Level(Labelled):
 
 
 class Hold(Labelled):
-    """Why who owes gets no letter today."""
+    """Why who owes gets no letter today; ``brief`` says it in a column, with its ``{day}``."""
+
+    brief: str
+
+    def __new__(cls, value: str, label: str = "", brief: str = N_("Too soon")) -> Self:
+        hold = str.__new__(cls, value)
+        hold._value_, hold.label, hold.brief = value, label, brief
+        return hold
 
     NOT_LATE = "not_late", N_("nothing is late")
-    LEFT = "left", N_("left the association on {date}")
-    DISPUTED = "disputed", N_("contests what is asked")
-    PROMISED = "promised", N_("promised to pay by {date}")
-    CHEQUE = "cheque", N_("gave a cheque that is kept until {date}")
-    AT_BANK = "at_bank", N_("seems to have paid: a bank line of {date} is still to be decided")
-    UNSENT = "unsent", N_("the letter of {date} has not left yet")
-    REMINDED = "reminded", N_("reminded on {date}")
+    LEFT = "left", N_("left the association on {date}"), N_("No longer a member")
+    DISPUTED = "disputed", N_("contests what is asked"), N_("Disputed")
+    PROMISED = "promised", N_("promised to pay by {date}"), N_("Promised for {day}")
+    CHEQUE = "cheque", N_("gave a cheque that is kept until {date}"), N_("Cheque kept until {day}")
+    AT_BANK = (
+        "at_bank", N_("seems to have paid: a bank line of {date} is still to be decided"), N_("At the bank on {day}")
+    )  # fmt: skip
+    UNSENT = "unsent", N_("the letter of {date} has not left yet"), N_("Letter still to leave")
+    REMINDED = "reminded", N_("reminded on {date}"), N_("Reminded on {day}")
     RECENT = "recent", N_("late since {date} only")
-    NOTICE_GIVEN = "notice_given", N_("was given formal notice on {date}")
+    NOTICE_GIVEN = "notice_given", N_("was given formal notice on {date}"), N_("Given notice on {day}")
     REMINDERS_FIRST = "reminders_first", N_("has not had the three reminders yet")
-    NOTICE_NEXT = "notice_next", N_("had three reminders: the formal notice comes next")
-    NEXT = "next", N_("next letter from {date}")
-    NO_ADDRESS = "no_address", N_("has no postal address")
+    NOTICE_NEXT = "notice_next", N_("had three reminders: the formal notice comes next"), N_("Formal notice")
+    NEXT = "next", N_("next letter from {date}"), N_("Next letter on {day}")
+    NO_ADDRESS = "no_address", N_("has no postal address"), N_("No address")
 
 
 @dataclass(frozen=True, slots=True)

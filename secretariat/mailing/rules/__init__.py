@@ -49,9 +49,12 @@ BY_ITSELF = frozenset({MessageState.WAITING, MessageState.LATER})
 STILL_HERE = BY_ITSELF | BY_A_PERSON
 """Nobody was sent it, as far as is known."""
 
+ASKING_AGAIN = ("reminder", "formal_notice")
+"""The kinds of mailing that ask for all that is late, whatever the year."""
+
 ABOUT_MONEY = frozenset({
-    "dues_call", "reminder", "formal_notice", "receipt", "payment_certificate", "invoice", "credit_note",
-    "headcount_request", "dues_correction",
+    "dues_call", *ASKING_AGAIN, "receipt", "payment_certificate", "invoice", "credit_note", "headcount_request",
+    "dues_correction",
 })  # fmt: skip
 """The kinds of mailing that go to whoever settles the invoices."""
 

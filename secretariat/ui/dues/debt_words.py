@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from datetime import date
 
 from secretariat.base.formats import day_month, money, short_date, short_money
-from secretariat.base.i18n import N_, _, pgettext
+from secretariat.base.i18n import _, pgettext
 from secretariat.dues.rows.debts import Course, DebtRow
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import Hold, Level
@@ -14,19 +14,12 @@ from secretariat.ui.draw import PillSpec
 from secretariat.ui.dues.columns import Setting
 from secretariat.ui.widgets.columns import Column
 
-_HELD = {
-    Hold.LEFT: (N_("No longer a member"), "neutral", "none"),
-    Hold.DISPUTED: (N_("Disputed"), "neutral", "none"),
-    Hold.PROMISED: (N_("Promised for {day}"), "warn", "part"),
-    Hold.AT_BANK: (N_("At the bank on {day}"), "info", "wait"),
-    Hold.CHEQUE: (N_("Cheque kept until {day}"), "info", "wait"),
-    Hold.UNSENT: (N_("Letter still to leave"), "warn", "part"),
-    Hold.REMINDED: (N_("Reminded on {day}"), "neutral", "none"),
-    Hold.RECENT: (N_("Too soon"), "neutral", "none"),
-    Hold.NOTICE_GIVEN: (N_("Given notice on {day}"), "neutral", "none"),
-    Hold.NEXT: (N_("Next letter on {day}"), "neutral", "none"),
-    Hold.NO_ADDRESS: (N_("No address"), "bad", "act"),
+_LOOKS = {
+    **dict.fromkeys((Hold.PROMISED, Hold.UNSENT), ("warn", "part")),
+    **dict.fromkeys((Hold.AT_BANK, Hold.CHEQUE), ("info", "wait")),
+    Hold.NO_ADDRESS: ("bad", "act"),
 }
+"""The holds that stand out; the others are grey."""
 
 
 def level_text(level: Level) -> str:
@@ -40,8 +33,8 @@ def next_step(row: DebtRow, today: date) -> PillSpec:
         return PillSpec(text=pgettext("dues", "To come"), tone="info", sign="wait")
     if row.held is None:
         return PillSpec(text=level_text(row.level), tone="bad", sign="act")
-    text, tone, sign = _HELD[row.held.hold]
-    return PillSpec(text=_(text, day=day_month(row.held.day or today, today)), tone=tone, sign=sign)
+    tone, sign = _LOOKS.get(row.held.hold, ("neutral", "none"))
+    return PillSpec(text=_(row.held.hold.brief, day=day_month(row.held.day or today, today)), tone=tone, sign=sign)
 
 
 def last_letter(row: DebtRow, today: date) -> str:
