@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.base.formats import money
 from secretariat.base.money import EUR
 from secretariat.directory.places import Dues, Home, LateDues, Members
-from secretariat.dues.commands import AgreeInstalments, FollowDue, RecordPayment
+from secretariat.dues.commands import AgreeInstalments, CancelPayment, FollowDue, RecordPayment
 from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.rules.instalments import monthly
 from secretariat.meetings.reads.electors import voters
@@ -26,6 +26,8 @@ pytestmark = pytest.mark.leaves_home
 
 def _troubled(app: Application) -> tuple[set[int], int]:
     """A dispute, a promise and a kept cheque, which stay late; instalments, which do not. Their members."""
+    for each in app.dues.payments()[:6]:
+        app.dues.cancel_payment(CancelPayment(id=each.id, version=each.version, reason="Impayé"))
     rows = app.dues.debts_sheet().to_write(is_notice=False)
     disputed, promised, kept, parted = [row.dues[0] for row in rows if len(row.dues) == 1][:4]
     later = app.today + timedelta(days=9)
