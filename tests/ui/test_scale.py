@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 from decimal import Decimal
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat.association.records import Association
 from secretariat.association.rules import YearKind
-from secretariat.directory.places import Dues, Scales
-from secretariat.dues.commands import SaveScale
+from secretariat.directory.places import Dues, Headcounts, Scales
+from secretariat.dues.commands import NoteHeadcounts, SaveScale
 from secretariat.dues.records import Campaign
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.ui.dues.page import DuesPage
@@ -20,7 +21,7 @@ from secretariat.ui.dues.scale_forecast import ComparedDialog
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from tests.documents.papers import flat
-from tests.services.dues_sample import prepare
+from tests.services.dues_sample import called, prepare
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.screens import an_app
@@ -201,3 +202,17 @@ def test_on_a_narrow_window_the_figures_are_one_line_and_missing_days_are_one_cl
     page = opened.current_page()
     assert isinstance(page, MembersPage)
     assert {each.is_undated for each in page.view.shown_rows()} == {True}
+
+
+def test_francs_have_no_decimals_anywhere(qtbot, look, app, hands: Hands) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
+    party_id = called(app, currency="XPF")["Brume"]
+    app.dues.note_headcounts(NoteHeadcounts(counts={party_id: 30}))
+    shown = Screen(qtbot, look, app)
+    for place in (Headcounts(), Scales()):
+        shown.page.go_to(place)
+        hands.wait()
+        shown.page.new_record()
+        hands.wait(300)
+        said = " ".join(each.text() for each in shown.page.findChildren(QLabel) if each.isVisible())
+        assert ("FCFP" in said, "€" in said, re.search(r"\d,\d+\sF", said)) == (True, False, None)
+    shown.close()
