@@ -282,7 +282,8 @@ class AccountsView(Page):
             months = 3 if span in accounts.quarters else 12
             self.choose(Span(add_months(span.first_on, -months), span.eve))
         elif term is Term.CALLED:
-            self.context.go_to(YearOfDues(span.first_on.year) if accounts.year else Dues())
+            is_called = any(each.year == accounts.year for each in accounts.dues)
+            self.context.go_to(YearOfDues(span.first_on.year) if is_called else Dues())
         else:
             self.context.go_to(LateDues() if term is Term.OWED_AFTER else Payments())
 
