@@ -80,6 +80,11 @@ def test_a_known_payer_who_speaks_of_something_else_is_not_certain(text: str) ->
     assert not first(line(f"VIR CASSIN {text}", iban=IBAN), lessons=paid_before(2)).is_certain
 
 
+def test_money_that_came_before_its_call_is_not_certain_and_says_so() -> None:
+    found = first(line("VIR CASSIN", iban=IBAN, day=date(2026, 12, 20)), lessons=paid_before(2))
+    assert (found.is_certain, found.clues[-1].verdict) == (False, "against")
+
+
 def test_a_payer_whose_group_owes_just_as_much_is_not_certain() -> None:
     assert not first(line("VIR CASSIN", iban=IBAN), lessons=paid_before(5)).is_certain
 

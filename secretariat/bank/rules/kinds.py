@@ -30,4 +30,4 @@ class Heading(Labelled):
     FEES = "fees", N_("Bank fees")
     TRANSFER = "transfer", N_("Internal transfer")
     """From one account of the association to another, HelloAsso being one."""
-    OTHER = "other", N_("Other")
+    OTHER = "other", N_("Something else")

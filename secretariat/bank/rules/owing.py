@@ -93,9 +93,10 @@ class Owing:
             clues = (*lead.clues, _exact(due), _reference(said, lead, named))
             proof = _proof(said, lead, named) if named or _fits(said, due.year) else None
             score = lead.score - (_PART if rank and exact[0].id in quoted else rank)
-            yield Proposal(
-                (self._share(due, amount),), score, clues, proof if due.called_on <= said.line.booked_on else None
-            )
+            if due.called_on > said.line.booked_on:
+                early = Clue(About.DATE, "against", N_("before the call of {day}"), {"day": due.called_on})
+                clues, proof = (*clues[:3], early), None
+            yield Proposal((self._share(due, amount),), score, clues, proof)
         if exact or not (lead.is_payer or lead.quoted or (lead.naming and dues)):
             return
         shares, rest = [], amount

@@ -162,15 +162,16 @@ class BankView(QWidget):
         if account is None:
             return
         lines = [each.id for each in self._to_do() if each.row is not None]
-        is_right, said = verdict(account)
+        _is_right, said = verdict(account)
         self._summary.setText(f"{statement_title(account)} · {said}")
         self.chips.set_counts({"certain": len(account.waiting) - len(lines), "open": len(lines)})
         self.chips.chip("certain").setVisible(bool(self.certain.model.rows))
         part = "all" if self._is_listing else "certain" if entry and not entry.row else "open"
         self.chips.chip(part).setChecked(True)
         if entry is None:
-            title = _("Choose a line") if account.waiting else _("Every line is explained.")
-            self.done.set_texts(title, said if is_right else _("Still to see: {reason}", reason=said))
+            done = _("Lines of another account wait.") if self.sheet.waiting_count else _("Every line is explained.")
+            title = _("Choose a line") if account.waiting else done
+            self.done.set_texts(title, said)
             self._right.setCurrentIndex(0)
         elif entry.row is None:
             self._right.setCurrentWidget(self.certain)
@@ -217,6 +218,7 @@ class BankView(QWidget):
     def _choose_account(self, account_id: int) -> None:
         self._account = next(each for each in self.sheet.accounts if each.account.id == account_id)
         self._fill(from_start=True)
+        self.take_focus()
 
     def _taken(self, taken: TakenFile) -> None:
         self._wanted = taken.statements[0].account
