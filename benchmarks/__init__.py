@@ -32,6 +32,8 @@ memory          resident memory for 100 000 members shown,     the same rows as 
 mailing         1 000 convocations with their papers: composed,  one paper compiled for each message, one connection
                 kept, handed to a local server                 of ``smtplib``
 mailing_memory  memory that writing to 5 000 adds               the same to 500
+matching        bank lines told right at first sight; the time  « same amount, same day »; the time of one among 1 000
+                of one among 100 000
 preview         keystroke in a wording → page painted          the whole document made again, then its page painted
 =============== ============================================== ======================================================
 
