@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from random import Random
@@ -42,6 +43,7 @@ def save_scale(services: Any, profile: Profile, categories: Mapping[str, int], t
 
 def call_and_pay(services: Any, random: Random, scale_id: int, today: date, progress: Progress) -> None:
     """Call each year and record what came in: all but a few for the past years, about four in five for this one."""
+    joined = {row.id: row.joined_on for row in services.directory.rows(today)}
     for year in range(today.year - YEARS + 1, today.year + 1):
         called_on = min(date(year, 1, 4), today)
         services.dues.call_dues(
@@ -63,7 +65,7 @@ def call_and_pay(services: Any, random: Random, scale_id: int, today: date, prog
             )
             sheet = services.dues.campaign_sheet(year, today)
         payments = [
-            payment
+            replace(payment, paid_on=max(payment.paid_on, joined[row.party_id]))
             for row in sheet.rows
             if row.balance > 0
             for payment in _payments(random, row, year, today, called_on)

@@ -132,7 +132,7 @@ def payment_columns(setting: Setting) -> tuple[Column, ...]:
                kind="muted"),
         Column(key="bank", title=lambda: _("Bank"), width=120, kind="muted", is_hidden=True),
         Column(key="slip", title=lambda: _("Slip"), width=120, kind="muted", is_hidden=True),
-        Column(key="reference", title=lambda: _("Reference"), width=140, kind="muted", is_hidden=True),
+        Column(key="reference", title=lambda: _("Reference"), width=140, min_width=90, kind="muted"),
         Column(key="allocated", title=lambda: _("Allocated to"), text=lambda row: row.allocated_to, width=150,
                min_width=114, stretch=1, kind="muted", is_brief=True),
         Column(key="amount", title=lambda: pgettext("payment", "Amount"),

@@ -81,6 +81,7 @@ class HistorySection(Section):
         self.search = SearchField(_("Search the history"))
         self.search.setMinimumWidth(theme.current().px(240))
         self.search.searched.connect(self.model.set_search)
+        self.search.searched.connect(lambda _text: self.strip.hide())
         fill(self.head, self.search, self.undo)
         self.body.add((self.view, 1))
         self.view.current_changed.connect(lambda _row: self._enable())
