@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from datetime import date
 
+from secretariat.association.rules import Territory
 from secretariat.base.formats import date_text, full_day_month, money, short_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.books.rows import Accounts, Gap, Lack, Total
-from secretariat.books.rules.periods import Span
+from secretariat.books.rules.chart import Account
+from secretariat.books.rules.periods import Span, receipts_declared_by
 from secretariat.books.rules.totals import Term
 
 
@@ -75,6 +77,15 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
             return said, _("{amount}, given to no dues", amount=amount)
     said = ngettext("{count} due of a member who left", "{count} dues of members who left", count)
     return said, _("{amount}, still counted as owed", amount=amount)
+
+
+def gifts_text(accounts: Accounts) -> str:
+    """What a whole year in which gifts came in may have to declare; nothing for any other period."""
+    has_gifts = any(entry.on_account(Account.GIFTS) for entry in accounts.entries)
+    if not (has_gifts and accounts.year and accounts.association.territory is Territory.METROPOLE):
+        return ""
+    said = _("If tax receipts were given for gifts, their number and their total are to be declared online by {date}.")
+    return said.format(date=date_text(receipts_declared_by(accounts.span.last_on)))
 
 
 def standing_text(accounts: Accounts) -> str:

@@ -1,22 +1,27 @@
-"""Commands on invoices: invoices list, issue, credit, print."""
+"""Commands on invoices: invoices list, issue, credit, print, penalty."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _, pgettext
+from secretariat.base.money import EUR, currency
 from secretariat.cli.console import ConsoleProgress, say, say_rows, say_table
 from secretariat.cli.context import CommandContext, calendar_year, command, document, group
 from secretariat.cli.dues import due_called
 from secretariat.dues.commands import CreditInvoice, IssueInvoices
-from secretariat.dues.rules.invoices import Taxation
+from secretariat.dues.rules.invoices import RECOVERY_FEE, Taxation, late_penalty
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.dues.rows.invoices import InvoiceRow
+
+_RATE = re.compile(r"[0-9]{1,2}([.,][0-9]{1,3})?")
 
 
 def add_commands(commands: Any) -> None:
@@ -31,7 +36,9 @@ def add_commands(commands: Any) -> None:
     crediting = command(invoices, "credit", credit, _("cancel an invoice by a credit note"), has_json=True)
     crediting.add_argument("--reason", required=True, metavar="TEXT")
     printing = command(invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"))
-    for each in (crediting, printing):
+    charging = command(invoices, "penalty", penalty, _("work out what being late costs today; nothing is recorded"))
+    charging.add_argument("--rate", required=True, metavar="R", help=_("the yearly rate, in hundredths"))
+    for each in (crediting, printing, charging):
         each.add_argument("number", metavar="FAC-…")
     printing.add_argument("target", metavar="TARGET.pdf")
 
@@ -65,6 +72,22 @@ def print_invoice(context: CommandContext, arguments: Any) -> None:
     letters = context.app.dues_letters.invoices((_invoice(context.app, arguments.number).id,))
     letters.write_pages(target, letters.addressees, (), ConsoleProgress())
     say(_("“{name}” saved", name=target))
+
+
+def penalty(context: CommandContext, arguments: Any) -> None:
+    """``invoices penalty``: on what is left of an invoice, since its day."""
+    app, invoice = context.app, _invoice(context.app, arguments.number)
+    if not _RATE.fullmatch(arguments.rate):
+        raise Refusal(N_("Type the rate as a number, for example 12.15."))
+    (due,) = (each for each in app.dues.dues_of(invoice.party_id) if each.id == invoice.due_id)
+    if not (invoice.stands and due.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
+        raise Refusal(N_("Nothing is late of {number}."), number=invoice.number)
+    unit = currency(app.dues.invoices().currency)
+    amount = late_penalty(due.balance, Decimal(arguments.rate.replace(",", ".")), days, unit)
+    say(_("Penalty on {owed} since {day}: {amount}", owed=money(due.balance, unit), day=short_date(invoice.due_on),
+          amount=money(amount, unit)))  # fmt: skip
+    if unit is EUR:
+        say(_("A professional also owes {amount} for the costs of recovery.", amount=money(RECOVERY_FEE, unit)))
 
 
 def _invoice(app: Application, number: str) -> InvoiceRow:

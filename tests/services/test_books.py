@@ -17,10 +17,11 @@ from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Cancelled, EnvironmentFault, Invalid
 from secretariat.base.progress import Progress
 from secretariat.books.commands import NumberAccounts, Unlock, chosen_span
+from secretariat.books.phrases import gifts_text
 from secretariat.books.rows import Lack, Piece
 from secretariat.books.rules.chart import Account
 from secretariat.books.rules.entries import Cause
-from secretariat.books.rules.periods import Span
+from secretariat.books.rules.periods import Span, receipts_declared_by
 from secretariat.books.service import NothingHappened
 from secretariat.dues.commands import AddLines, CancelDue, CancelPayment, CreditInvoice, IssueInvoices
 from secretariat.dues.rules import PaymentMethod
@@ -333,3 +334,19 @@ def test_last_year_is_offered_for_six_months_until_it_is_locked(app: Application
 def test_a_period_does_not_end_before_it_begins() -> None:
     with pytest.raises(Invalid):
         chosen_span(JANUARY, JUNE)
+
+
+@pytest.mark.parametrize(
+    ("closed_on", "last_on"), [(date(2026, 12, 31), date(2027, 5, 4)), (date(2027, 8, 31), date(2027, 11, 30))]
+)
+def test_tax_receipts_are_declared_in_three_months_or_early_in_may(closed_on: date, last_on: date) -> None:
+    """TV-COT-06."""
+    assert receipts_declared_by(closed_on) == last_on
+
+
+@on_a_file
+def test_only_a_year_with_gifts_is_told_to_declare_its_receipts(app: Application) -> None:
+    called(app)
+    assert not gifts_text(app.books.accounts(YEAR))
+    explain(app, statement(app, (JUNE, "DON", 50)), MatchKind.CLASSED, heading=Heading.GIFT)
+    assert flat(gifts_text(app.books.accounts(YEAR))).endswith("au plus tard le 3 mai 2028.")

@@ -18,7 +18,7 @@ from secretariat.base.money import currency
 from secretariat.dues.commands import AddLines, AdjustDue, CancelDue, CreditInvoice, IssueInvoices
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import LineKind
-from secretariat.dues.rules.invoices import Taxation, net_amounts
+from secretariat.dues.rules.invoices import Taxation, late_penalty, net_amounts
 from secretariat.dues.service.invoices import CannotInvoice, Invoiced
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rules import MessageState, Moot
@@ -83,6 +83,12 @@ def test_the_tax_is_taken_out_of_what_is_owed(total: str, taxation: Taxation, co
 def test_the_lines_add_up_to_the_net_of_the_whole(amounts: list[Decimal], taxation: Taxation) -> None:
     euro, nothing = currency("EUR"), Decimal(0)
     assert (sum(net_amounts(amounts, nothing, taxation, euro)),) == net_amounts([sum(amounts)], nothing, taxation, euro)
+
+
+@pytest.mark.parametrize(("rate", "days", "penalty"), [("10", 30, "4.73"), ("12.15", 45, "8.63"), ("10", -3, "0")])
+def test_a_late_penalty_runs_by_the_day(rate: str, days: int, penalty: str) -> None:
+    """TV-COT-04."""
+    assert late_penalty(Decimal(576), Decimal(rate), days, currency("EUR")) == Decimal(penalty)
 
 
 def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict[str, int]) -> None:

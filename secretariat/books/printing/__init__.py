@@ -16,7 +16,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.money import currency
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
-from secretariat.books.phrases import difference_text, gap_words, span_text, standing_text, term_words
+from secretariat.books.phrases import difference_text, gap_words, gifts_text, span_text, standing_text, term_words
 from secretariat.books.printing.tables import Cell, Table, fec_lines, tables
 from secretariat.books.rows import Accounts, Piece
 from secretariat.documents.letterhead import Letterhead
@@ -136,7 +136,7 @@ class Archive:
                 columns=(Column(title=_("File"), width=4.6), Column(title=_("What it holds"), width=4.6), amount),
                 rows=[(name, table.detail, money(table.total, code)) for name, table in self._tables.items()],
             ),
-            Part(title=_("How the entries are made"), texts=tuple(map(_, _RULES))),
+            Part(title=_("How the entries are made"), texts=(*map(_, _RULES), *filter(None, [gifts_text(accounts)]))),
         )  # fmt: skip
         return Summary(letterhead=self._head, title=_("File for the accountant"), notes=_notes(accounts), parts=parts)
 

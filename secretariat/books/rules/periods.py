@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from secretariat.base.dates import add_months
+from secretariat.base.dates import add_months, next_working_day
 
 DAY = timedelta(days=1)
 
@@ -26,6 +26,13 @@ class Span(NamedTuple):
 
     def holds(self, day: date) -> bool:
         return self.first_on <= day <= self.last_on
+
+
+def receipts_declared_by(closed_on: date) -> date:
+    """The last day to declare the tax receipts of a year (CGI art. 222 bis, TV-COT-06)."""
+    if (closed_on.month, closed_on.day) == (12, 31):
+        return next_working_day(next_working_day(date(closed_on.year + 1, 5, 2)) + DAY)
+    return Span.of_months(closed_on + DAY, 3).last_on
 
 
 def years_since(first: date, this_year: Span) -> list[Span]:

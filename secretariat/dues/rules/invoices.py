@@ -38,6 +38,15 @@ class Taxation(Labelled):
         return Territory.CALEDONIE if "tgc" in self else Territory.METROPOLE
 
 
+RECOVERY_FEE = Decimal(40)
+"""What a professional who pays late owes once for each invoice, in euros (C. com. D.441-5)."""
+
+
+def late_penalty(owed: Decimal, rate: Decimal, days: int, currency: Currency) -> Decimal:
+    """The interest on what is owed with tax, at a yearly ``rate`` in hundredths, for days of delay (TV-COT-04)."""
+    return round_half_up(owed * rate * max(days, 0) / 36_500, currency)
+
+
 class OtherTax(Refusal):
     """Tax was added to a due whose invoice would name none."""
 
