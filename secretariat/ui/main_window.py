@@ -17,6 +17,7 @@ from secretariat.ui.page import Page
 from secretariat.ui.scans import TakesScans, watch_scans
 from secretariat.ui.waiting import WaitingPage
 from secretariat.ui.widgets.basics import fill
+from secretariat.ui.widgets.tabbing import TabKey, tab_on
 from secretariat.ui.window_changes import WindowChanges
 from secretariat.ui.window_dialogs import WindowDialogs
 from secretariat.ui.window_pages import WindowPages
@@ -46,6 +47,7 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         new_association: Callable[..., Application],
     ) -> None:
         super().__init__()
+        self._tab_key = TabKey(self)
         self.settings = settings
         self.theme = theme
         self._openers = (open_association, new_association)
@@ -293,7 +295,13 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         # Sent before every key that is pressed, wherever the cursor is, and before what the key means is done.
         if event.type() == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
             self._is_alt_alone = event.key() == Qt.Key.Key_Alt
+        elif event.type() == QEvent.Type.Show:
+            self.windowHandle().installEventFilter(self._tab_key)
         return super().event(event)
+
+    def focusNextPrevChild(self, is_forward: bool) -> bool:
+        is_read = self._tab_key.take() and self._is_built and not self.current_page().has_own_tab_order
+        return (is_read and tab_on(self, is_forward)) or super().focusNextPrevChild(is_forward)
 
     def show_menus(self) -> None:
         """Show the menus, or put them away again."""

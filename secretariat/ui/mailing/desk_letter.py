@@ -8,6 +8,7 @@ from math import ceil
 from PySide6.QtCore import Qt
 from PySide6.QtGui import (
     QImage,
+    QKeyEvent,
     QResizeEvent,
     QTextBlockFormat,
     QTextCharFormat,
@@ -27,6 +28,7 @@ _LINE = 130  # per cent
 _WIDEST = 480
 _GAP, _INDENT, _LABEL, _DAY = 10, 28, 144, 100
 _BOLD = re.compile(r"<b>(.*?)</b>", re.S)
+_SCROLLING = (Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown)
 _NARROW, _FEW = 420, 3  # pixels, and the columns that fit into them
 
 
@@ -51,6 +53,13 @@ class LetterText(QTextBrowser):
         """Show another text."""
         self._letter = letter
         self._write()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """The arrows are for what it is scrolled in."""
+        if event.key() in _SCROLLING and not event.modifiers():
+            event.ignore()
+        else:
+            super().keyPressEvent(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
