@@ -177,6 +177,27 @@ def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(sheet: Lett
     assert "{% else %}, à distance seulement{% endif %}" in sheet.template()
 
 
+@pytest.mark.parametrize("last_key", ["Return", "Ctrl+Return"])
+def test_a_passage_is_opened_changed_and_left_by_keys(sheet: LetterSheet, hands: Hands, last_key: str) -> None:
+    _at(sheet, ", et à distance")
+    sheet.tell_tile()
+    hands.press("Tab", "End")
+    hands.type(" seulement")
+    hands.press(last_key)
+    assert "{% else %}, à distance seulement{% endif %}" in sheet.template()
+    assert ", et à distance" in _focused(sheet).toPlainText()
+
+
+def test_what_is_typed_between_two_ctrl_b_is_bold(sheet: LetterSheet, hands: Hands) -> None:
+    sheet.set_template("Venez tous.")
+    _at(sheet, "tous")
+    hands.press("Ctrl+B")
+    hands.type("donc")
+    hands.press("Ctrl+B")
+    hands.type(" ")
+    assert sheet.template() == "Venez **donc** tous."
+
+
 def _is_in_sight(sheet: LetterSheet, text: ParagraphText) -> bool:
     """The line with the cursor can be read."""
     line = text.cursorRect()

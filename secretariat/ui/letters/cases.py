@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.base.i18n import _
 from secretariat.mailing.phrases.passages import Case, Choice, Node, condition_text, truth
@@ -16,11 +16,14 @@ from secretariat.ui.letters.paragraph_text import ParagraphText
 from secretariat.ui.letters.popup import Popup
 from secretariat.ui.widgets.basics import Pill, label, row
 
+_STEPS = {Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1, Qt.Key.Key_Return: 0, Qt.Key.Key_Enter: 0}
+
 
 class CasesPopup(Popup):
     """``changed`` gives the path of a case and its text once the cursor leaves it; Échap leaves all as it was."""
 
     changed = Signal(str, str)
+    left = Signal()  # the keyboard has to go elsewhere
 
     def __init__(self, nodes: Sequence[Node], path: str, values: Mapping[str, Any], parent: QWidget) -> None:
         super().__init__(_("This passage adapts"), parent)
@@ -35,9 +38,23 @@ class CasesPopup(Popup):
             field = ParagraphText(is_framed=True)
             field.setAccessibleName(said)
             field.show_nodes(case.body, values)
+            field.installEventFilter(self)
             self.content.addWidget(field)
             self.fields.append((f"{before}.{at}", field.source(), field))
         self.first = self.fields[max(0, shown)][2]
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Tab goes round the cases. Entrée ends here, with Ctrl too: it keeps the passage, not the whole text."""
+        if not isinstance(event, QKeyEvent) or event.key() not in _STEPS:
+            return False
+        event.accept()
+        if event.type() == QEvent.Type.KeyPress and (step := _STEPS[Qt.Key(event.key())]):
+            fields = [field for _path, _before, field in self.fields]
+            at = next(at for at, field in enumerate(fields) if field is watched)
+            fields[(at + step) % len(fields)].setFocus()
+        elif event.type() == QEvent.Type.KeyPress:
+            self.close()
+        return True
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() == Qt.Key.Key_Escape:
@@ -45,9 +62,13 @@ class CasesPopup(Popup):
         super().keyPressEvent(event)
 
     def closeEvent(self, event: Any) -> None:
-        for path, before, field in self.fields:
+        fields, self.fields = self.fields, []
+        had_keyboard = self.isAncestorOf(QApplication.focusWidget() or self.window())
+        for path, before, field in fields:
             if field.source() != before:
                 self.changed.emit(path, field.source())
+        if had_keyboard:
+            self.left.emit()
         super().closeEvent(event)
 
 

@@ -118,6 +118,10 @@ class ParagraphText(QTextEdit):
         cursor.setPosition(min(position + 1, self.document().characterCount() - 1))
         return str(cursor.charFormat().property(HOME) or _ROOT)
 
+    def adapts_at(self, position: int) -> bool:
+        """Whether the sign after a position stands in a passage that adapts."""
+        return self.path_at(position) != _ROOT
+
     def tile_at(self, position: int) -> str:
         """The name of the field whose tile is the sign after a position, if it is one."""
         signs = list(self._signs())
@@ -251,7 +255,7 @@ class ParagraphText(QTextEdit):
             self.selectAll()
         elif event.button() == Qt.MouseButton.LeftButton and not self.textCursor().hasSelection():
             place = self._sign_at(event.position())
-            if place >= 0 and self.path_at(place) != _ROOT:
+            if place >= 0 and self.adapts_at(place):
                 self.case_asked.emit(place)
             elif name := self.tile_at(place):
                 self.tile_asked.emit(name)
@@ -292,19 +296,13 @@ class ParagraphText(QTextEdit):
         self.parted.emit(before.rstrip(), after.lstrip())
 
     def _embolden(self) -> None:
+        """What is selected, else what is typed next."""
         cursor = self.textCursor()
-        if not cursor.hasSelection():
-            return
-        start, end = cursor.selectionStart(), cursor.selectionEnd()
-        strong = not bool(QTextCursor(cursor).charFormat().property(STRONG))
-        look = theme.current()
+        strong = not bool(cursor.charFormat().property(STRONG))
         change = QTextCharFormat()
-        change.setFont(look.font("bodyb" if strong else "body"))
+        change.setFont(theme.current().font("bodyb" if strong else "body"))
         change.setProperty(STRONG, strong)
-        cursor.mergeCharFormat(change)
-        cursor.setPosition(start)
-        cursor.setPosition(end, QTextCursor.MoveMode.KeepAnchor)
-        self.setTextCursor(cursor)
+        self.mergeCurrentCharFormat(change)
 
     def _changed(self) -> None:
         if self._hint and not self.is_hint():

@@ -308,11 +308,13 @@ class LetterSheet(ScrollColumn):
         text.cursorPositionChanged.connect(popup.close)
 
     def tell_tile(self) -> None:
-        """F2: the same of the tile beside the cursor."""
+        """F2 does what a click does: the cases of the passage beside the cursor, else the same of its tile."""
         text = self._held[self._current].text if self._held else None
         if text is not None:
             place = text.textCursor().position()
-            if name := text.tile_at(place) or text.tile_at(place - 1):
+            if inside := [each for each in (place, max(0, place - 1)) if text.adapts_at(each)]:
+                self._open_cases(self._held[self._current], inside[0])
+            elif name := text.tile_at(place) or text.tile_at(place - 1):
                 self._open_origin(text, name)
 
     def _open_cases(self, held: LetterRow, place: int) -> None:
@@ -324,6 +326,7 @@ class LetterSheet(ScrollColumn):
         path = fresh.text.path_at(place)
         popup = CasesPopup(fresh.nodes(), path, self._values, self)
         popup.changed.connect(lambda where, text: self._set_case(rank, where, text))
+        popup.left.connect(lambda: self._show(self._whole(), rank, place))
         popup.open_at(on_screen(fresh.text))
 
     def _set_case(self, rank: int, path: str, text: str) -> None:

@@ -68,7 +68,8 @@ class TextEditor(QFrame):
         self.looked_for = SearchField(_("Insert…"), key="/")
         self.looked_for.searched.connect(self.fields.narrow)
         self.looked_for.left_down.connect(self._insert_found)
-        adapts = boxed(row(Adapting(), (label(_("The text adapts"), "small"), 1), margins=(16, 10, 12, 10)))
+        said = label(_("The text adapts"), "small")
+        adapts = boxed(row(Adapting(), (said, 1), KeyCap("F2"), margins=(16, 10, 12, 10)))
         search = row(self.looked_for, margins=(12, 12, 12, 0))
         self.offered = boxed(column(search, (row(self.fields, margins=(12, 0, 0, 0)), 1), line(), adapts, spacing=6))
         self.offered.setFixedWidth(_FIELDS_WIDTH)
@@ -105,7 +106,7 @@ class TextEditor(QFrame):
         self.subject.installEventFilter(self)
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
-        """Tab leads from the subject into the text, whose paragraphs are made after the buttons."""
+        """Tab leads from the subject to what waits for words."""
         if isinstance(event, QKeyEvent) and event.type() == QEvent.Type.KeyPress and event.key() == Qt.Key.Key_Tab:
             self.sheet.focus_text()
             return True
