@@ -7,12 +7,12 @@ from datetime import date, time, timedelta
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
 from secretariat.association.commands import SaveSignatory, SetWording
 from secretariat.directory.phrases import OWN, own_letters
-from secretariat.directory.places import Members, Writing, WritingToGuests
+from secretariat.directory.places import Members, Writing, WritingToGuests, WritingToMembers
 from secretariat.documents.letter_parts import Letter, Words
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.mailing.rows import Addressee, Enclosure
@@ -478,3 +478,20 @@ def test_who_signs_is_chosen_once_for_a_kind_of_letter(opened: MainWindow, hands
         assert [each.name for each in letter.signatories] == ["Olivier Lucas"]
         assert desk.options.signers.value() == "Olivier Lucas"
         hands.press("Esc")
+
+
+def test_whose_letter_has_more_pages_is_named(opened: MainWindow, hands: Hands) -> None:
+    app = opened.context.opened
+    readers = app.member_letters.to([row.id for row in app.directory.rows()]).addressees
+    three = [each for each in readers if each.address_lines and not each.aside][:3]
+    long = "{% if member == " + repr(three[1].name) + " %}" + "Un mot de plus. " * 300 + "{% endif %}"
+    app.association.set_wording(SetWording(name="letter", body=f"Bonjour.\n\n{long}", subject="Un mot"))
+    opened.go_to(WritingToMembers(tuple(each.party_id for each in three)))
+    hands.wait(300)
+    desk = opened.current_page()
+    assert isinstance(desk, WritingPage)
+    for reader in desk.readers.chosen():
+        desk.list.table.ways_chosen.emit(reader, (Channel.PAPER,))
+    hands.wait(400)
+    said = [each.text() for each in desk.options.longer.findChildren(QLabel) if each.isVisible()]
+    assert said[-2:] == ["Des lettres ont plus de pages", three[1].name]

@@ -179,3 +179,11 @@ def test_two_letters_are_begun_side_by_side(office: Office) -> None:
     for line, words in enumerate(("Premier", "Second")):
         office.choose(line)
         office.assert_whole(words)
+
+
+def test_letters_begun_for_the_same_reader_are_told_apart_by_their_words(office: Office) -> None:
+    office.write("Le devis du traiteur")
+    office.write("La salle de jeudi", keeps=False)
+    office.go(Mail())
+    lines = [each.text() for each in office.window.current_page().begun.button.menu().actions()]
+    assert [each.rpartition(" · ")[2] for each in lines[:2]] == ["Le devis du traiteur", "La salle de jeudi"]

@@ -115,6 +115,7 @@ def test_a_new_model_begins_as_a_copy_is_called_by_its_subject_and_can_be_delete
     hands.type("Retour")
     hands.double_click(editor.keep)
     assert app.association.changed_wordings() == {"letter:Retour"}
+    assert listed.table.current_row().name == "letter:Retour"
     assert app.association.wording("letter:Retour") == app.association.wording("welcome")
     app.association.set_wording(SetWording(name="letter:Suite", subject="Suite", body="Bonjour"))
     models(opened, hands, "letter:Retour")

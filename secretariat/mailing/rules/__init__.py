@@ -12,7 +12,7 @@ class MessageState(Labelled):
     SENDING = "sending", N_("On its way")  # its text may be on the line at this moment
     ACCEPTED = "accepted", N_("Delivered")  # the server answered 250: « Remis », which is not « lu »
     LATER = "later", N_("Tried again later")  # the server asked for patience
-    REFUSED = "refused", N_("Refused")  # at once, or by a failure report
+    REFUSED = "refused", N_("Refused by the server")  # at once, or by a failure report
     UNCERTAIN = "uncertain", N_("Uncertain")  # cut between the text and the answer: never sent again by itself
     DRAFTED = "drafted", N_("Draft to send")  # a file for the mail program, until somebody says that it left
     PRINTED = "printed", N_("To post")

@@ -278,7 +278,7 @@ class WritingPage(LettersPage):
         super()._say_leaving()
         printed = [each for each in self.readers.chosen() if self.readers.on_paper(each)]
         refused = [each.addressee.name for each in printed if each.addressee.is_refused]
-        self.options.say_letters(refused, len(printed), self.counting.pages)
+        self.options.say_letters(refused, len(printed), self.counting.pages, self.counting.longer)
 
     def reader(self) -> Reader | None:
         """The row of the list, or the only one there is."""

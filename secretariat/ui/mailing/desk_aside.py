@@ -75,9 +75,7 @@ class Aside(Panel):
 
     def _reason(self, reason: str, found: Sequence[LeftOut]) -> QWidget:
         see = button(_("See"), "link", compact=True, on=lambda: self.reason_asked.emit(found))
-        count = label(str(len(found)), "strong")
-        count.setMinimumWidth(24)
-        return boxed(row(count, (ElidedLabel(reason, "small"), 1), see, spacing=4))
+        return boxed(row((ElidedLabel(reason, "small"), 1), label(str(len(found)), "strong"), see))
 
 
 def reason_text(left_out: LeftOut) -> str:

@@ -16,11 +16,11 @@ from secretariat.mailing.rows import Addressee
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.jobs import Job
-from secretariat.ui.mailing.desk_compose import count_pages
+from secretariat.ui.mailing.desk_compose import count_pages, longer_letters
 from secretariat.ui.pause import pause
 
 _PAUSE_MS = 150
-_MOST_COUNTED = 500
+_MOST_COUNTED, _MOST_NAMED = 500, 60
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +89,7 @@ class Checking(QObject):
 class Counting(QObject):
     """Counts the pages of all the letters that leave, aside: ``counted`` once ``pages`` is known, 0 until then.
 
-    Of more than some hundreds of letters nothing is said.
+    Of more than some hundreds of letters nothing is said; of some dozens, whose are ``longer``.
     """
 
     counted = Signal()
@@ -99,22 +99,28 @@ class Counting(QObject):
         self._context = context
         self._asked: tuple[Correspondence, tuple[Addressee, ...], tuple[str, ...]] | None = None
         self.pages = 0
+        self.longer: tuple[str, ...] = ()
         self._wait = pause(self, _PAUSE_MS, self._begin)
 
     def ask(self, text: Correspondence, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Count again, unless nothing changed."""
         asked, before = (text, tuple(addressees), tuple(keys)), self._asked
         if before is None or text is not before[0] or asked[1:] != before[1:]:
-            self._asked, self.pages = asked, 0
+            self._asked, self.pages, self.longer = asked, 0, ()
             self._wait.start()
 
     def _begin(self) -> None:
         asked = self._asked
         if asked is not None and 0 < len(asked[1]) <= _MOST_COUNTED:
-            act(self._context, lambda _progress: (asked, count_pages(*asked)), on_done=self._end, owner=self,
-                on_refused=lambda _refusal: None, lane="files").stay_aside()
 
-    def _end(self, found: tuple[object, int]) -> None:
+            def count(_progress: Progress) -> tuple[object, int, tuple[str, ...]]:
+                pages, letters = count_pages(*asked), len(asked[1])
+                return asked, pages, longer_letters(*asked) if pages % letters and letters <= _MOST_NAMED else ()
+
+            act(self._context, count, on_done=self._end, owner=self, on_refused=lambda _refusal: None,
+                lane="files").stay_aside()
+
+    def _end(self, found: tuple[object, int, tuple[str, ...]]) -> None:
         if found[0] is self._asked and self._context.app is not None:
-            self.pages = found[1]
+            _asked, self.pages, self.longer = found
             self.counted.emit()

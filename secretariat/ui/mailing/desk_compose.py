@@ -78,6 +78,12 @@ def count_pages(text: Correspondence, addressees: Sequence[Addressee], keys: Col
     return page_count(target.getvalue())
 
 
+def longer_letters(text: Correspondence, addressees: Sequence[Addressee], keys: Collection[str]) -> tuple[str, ...]:
+    """The names of those whose letters have more pages than the shortest."""
+    counts = [count_pages(text, (each,), keys) for each in addressees]
+    return tuple(each.name for each, count in zip(addressees, counts, strict=True) if count > min(counts))
+
+
 def joined(wanted: Wanted) -> tuple[Joined, ...]:
     """The files that go with somebody's e-mail, in order."""
     found = []

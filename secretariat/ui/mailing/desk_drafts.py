@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from functools import partial
 from hashlib import sha256
+from textwrap import shorten
 
 from PySide6.QtWidgets import QPushButton
 
+from secretariat.association.phrases import delivered_wording
 from secretariat.base.i18n import _, ngettext
+from secretariat.directory.phrases import OWN
 from secretariat.directory.places import Place, Rewording, WritingToMembers
 from secretariat.mailing.printing import Correspondence
 from secretariat.ui.context import UiContext
@@ -17,6 +21,7 @@ from secretariat.ui.widgets.basics import button, set_shown
 from secretariat.ui.widgets.plain import PlainMenu
 
 _SENT, _MOST_SENT = "writing-sent:", 10
+_CODE, _FIRST_WORDS = re.compile(r"\{[{%#].*?[}%#]\}|\*\*"), 48
 
 
 def named_readers(place: Place | None) -> list[int]:
@@ -98,14 +103,25 @@ class BegunLetters:
             if "members" in (draft := drafts.get(name) or {}) and (draft["added"] or has_words(drafts, name))
         }
         self._menu.clear()
-        for draft in begun.values():
-            place = WritingToMembers(tuple(draft["members"]), draft["kind"], draft["draft"])
-            self._menu.addAction(draft["title"], partial(self._context.go_to, place))
-        self._menu.addSeparator()
+        titles = {name: self._title(name, draft, begun.values()) for name, draft in begun.items()}
         for name, draft in begun.items():
-            self._menu.addAction(_("Discard “{title}”", title=draft["title"]), partial(self._discard, name))
+            place = WritingToMembers(tuple(draft["members"]), draft["kind"], draft["draft"])
+            self._menu.addAction(titles[name], partial(self._context.go_to, place))
+        self._menu.addSeparator()
+        for name, title in titles.items():
+            self._menu.addAction(_("Discard “{title}”", title=title), partial(self._discard, name))
         self.button.setText(ngettext("{count} letter begun", "{count} letters begun", len(begun)))
         set_shown(self.button, bool(begun))
+
+    def _title(self, name: str, draft: Draft, begun: Iterable[Draft]) -> str:
+        """Letters of one title are told apart by the first words of their own."""
+        if sum(each["title"] == draft["title"] for each in begun) == 1:
+            return str(draft["title"])
+        body = (self._context.drafts.get(typed_name(name)) or {}).get("text") or "".join(draft["text"][1:])
+        delivered = "" if draft["kind"].startswith(OWN) else delivered_wording(draft["kind"])
+        own = (each for each in body.splitlines() if each not in delivered)
+        words = shorten(_CODE.sub("", " ".join(own)), _FIRST_WORDS, placeholder="…")
+        return " · ".join(filter(None, (draft["title"], words)))
 
     def _discard(self, name: str) -> None:
         drafts = self._context.drafts

@@ -19,6 +19,7 @@ from secretariat.ui.widgets.fields import ComboField, FieldRow
 from secretariat.ui.widgets.panels import Panel, ScrollColumn, SectionTitle
 
 WIDTH = 304
+_NAMED = 4
 _SIGNS = {"ok": "checkcircle", "wait": "clock", "warn": "alert"}
 
 
@@ -77,7 +78,7 @@ class DeskOptions(QFrame):
         body.add(self.text, FieldRow(_("Model"), self.kinds), FieldRow(_("Sender"), self.senders), self._signers,
                  self._ways, line(), self.files, self._enclosures)
         body.add(line(), proof, self.refused, self.longer, self.alone, self.full, self.tried, None)
-        self.say_letters((), 0, 0)
+        self.say_letters((), 0, 0, ())
         self.setLayout(row(line(vertical=True), (ScrollColumn(body), 1), spacing=0))
 
     def show_kinds(self, kinds: Sequence[tuple[str, str]], kind: str) -> None:
@@ -147,12 +148,13 @@ class DeskOptions(QFrame):
         else:
             self.tried.say("wait", _("No trial sent yet"), _("Read it again in your own mailbox."))
 
-    def say_letters(self, refused: Sequence[str], letters: int, pages: int) -> None:
-        """Who gets a letter for an address that was ``refused``, and that the letters are not all of one length."""
+    def say_letters(self, refused: Sequence[str], letters: int, pages: int, longer: Sequence[str]) -> None:
+        """Who gets a letter for an address that was ``refused``, and whose is ``longer`` where they differ."""
         said = ngettext("{count} refused address: on paper", "{count} refused addresses: on paper", len(refused))
-        self.refused.say("warn", said, ", ".join(refused[:3]) + ("…" if len(refused) > 3 else ""))
+        self.refused.say("warn", said, _some(refused))
         set_shown(self.refused, bool(refused))
-        self.longer.say("warn", _("Some letters have more pages"), _("See the proof before folding them."))
+        whose = _some(longer) or _("See the proof before folding them.")
+        self.longer.say("warn", _("Some letters have more pages"), whose)
         set_shown(self.longer, bool(letters and pages % letters))
 
     def set_read_only(self, is_read_only: bool) -> None:
@@ -162,3 +164,7 @@ class DeskOptions(QFrame):
                 set_shown(each, not is_read_only)
         for box in (self.kinds, self.senders, self.signers, self.ways, *self._boxes.values()):
             box.setEnabled(not is_read_only)
+
+
+def _some(names: Sequence[str]) -> str:
+    return ", ".join(names[:_NAMED]) + ("…" if len(names) > _NAMED else "")

@@ -60,7 +60,14 @@ class WordingList(Panel):
         self.add((framed(self.table), 1))
         set_shown(self.new, not is_read_only)
         self._offer()
-        self._live = Live(self, context, self._read, self.model.replace)
+        self._live = Live(self, context, self._read, self._show)
+
+    def _show(self, rows: tuple[WordingRow, ...]) -> None:
+        """A model that was just made is the chosen one."""
+        known = {each.name for each in self.model.rows}
+        self.model.replace(rows)
+        if known and (new := next((each for each in rows if each.name not in known), None)):
+            self.table.select_id(new.id)
 
     def _open(self, *, is_copy: bool = False) -> None:
         """The text that is chosen, or the first one."""

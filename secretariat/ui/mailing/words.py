@@ -7,6 +7,7 @@ from datetime import date, datetime, timedelta
 
 from secretariat.base import formats
 from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.events.phrases import THANKS
 from secretariat.mailing.phrases import return_text
 from secretariat.mailing.rows import MailingRow, MessageRow
 from secretariat.mailing.rules import ON_THE_WAY, REACHED, TO_REDO, MessageState, Moot, Trouble
@@ -78,6 +79,8 @@ def readers(row: MailingRow) -> str:
     """« À 179 adhérents », « À Dédale Ingénierie »."""
     if row.reader_count == 1:
         return _("To {name}", name=row.reader)
+    if row.kind == THANKS.name:
+        return ngettext("To {count} who came", "To the {count} who came", row.reader_count)
     if row.about_table == "event":
         return ngettext("To {count} guest", "To {count} guests", row.reader_count)
     if row.about_table:
@@ -146,7 +149,7 @@ def what_became(message: MessageRow, local: Local, today: date) -> str:
             again = _("New attempt {at}", at=at_hour(local(message.next_at), today))
             return f"{again} · {_(message.trouble.label)}" if message.trouble is Trouble.FULL else again
         case MessageState.POSTED if message.channel is Channel.REGISTERED:
-            return " · ".join(filter(None, (_("Registered letter posted on {day}", day=day), message.reply)))
+            return " · ".join((_("Registered letter posted on {day}", day=day), message.reply or _("number to note")))
         case MessageState.POSTED:
             return _("Letter posted on {day}", day=day)
         case MessageState.HANDED:
@@ -171,7 +174,7 @@ def why(message: MessageRow) -> str:
         return _("Letter returned: {reason}", reason=return_text(message.return_reason))
     if message.state is MessageState.UNCERTAIN:
         return _("The line was cut while it left") if message.attempts else _("May have left since the backup")
-    said = _(message.trouble.label) if message.trouble is not None else _("Refused")
+    said = _(message.trouble.label) if message.trouble is not None else _(MessageState.REFUSED.label)
     if message.attempts > 1:
         return ngettext("{said}, {count} attempt", "{said}, {count} attempts", message.attempts, said=said)
     return said
