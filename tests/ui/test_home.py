@@ -34,7 +34,7 @@ from secretariat.ui.home.safer_place import place_warning
 from secretariat.ui.home.search import SearchPopup
 from secretariat.ui.home.today import TodayRow
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.pages import tab_of
+from secretariat.ui.pages import FRAMED, TABS, tab_of
 from secretariat.ui.settings.backups import BackupsSection
 from secretariat.ui.settings.dialog import SettingsDialog
 from tests.ui.looking import assert_accessible, assert_no_cut_text
@@ -287,6 +287,10 @@ def test_french_help_has_french_spaces(page: str) -> None:
     wrong = [text[max(0, at - 20) : at + 2] for at, sign in enumerate(text) if sign in ";!?»" and text[at - 1] == " "]
     wrong += [text[at - 20 : at + 2] for at in range(1, len(text) - 1) if text[at - 1 : at + 2] == " : "]
     assert wrong == []
+
+
+def test_no_page_is_without_its_help() -> None:
+    assert {tab.key for tab in (*TABS, *FRAMED)} <= {key for key, _title, _icon in PAGES}
 
 
 def test_f1_opens_the_page_of_the_screen(opened: MainWindow) -> None:

@@ -31,6 +31,8 @@ PAGES = (
     ("meetings", N_("Meetings and minutes"), "meeting"),
     ("sitting", N_("Holding a sitting"), "vote"),
     ("register", N_("Minutes and decisions"), "sign"),
+    ("writing", N_("Write"), "edit"),
+    ("mail", N_("Mail"), "mail"),
     ("settings", N_("Settings and statutes"), "settings"),
     ("backups", N_("Backups"), "download"),
     ("keys", N_("Keys"), "key"),
