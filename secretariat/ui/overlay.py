@@ -69,6 +69,7 @@ class Overlay(QObject):
         self.notice = NoticeBar(host)
         self.jobs = JobCard(runner, host)
         self._stands: dict[QWidget, QWidget] = {self.notice: host, self.jobs: host}
+        self._placed: dict[QWidget, list[QRect]] = {}  # what was in the way when each was last looked at
         host.installEventFilter(self)
         self.notice.installEventFilter(self)
         self.jobs.installEventFilter(self)
@@ -117,7 +118,7 @@ class Overlay(QObject):
         host.installEventFilter(self)
 
     def place(self) -> None:
-        """Put the bars over the page that has come to the front; one that stands well stays where it is."""
+        """Put the bars over the page that has come to the front; one below the pointer stays where it is."""
         shown = [bar for bar, host in self._stands.items() if bar.isVisibleTo(host)]
         if not shown:
             self._look.stop()
@@ -129,11 +130,14 @@ class Overlay(QObject):
 
     def _place_over(self, host: QWidget, shown: Sequence[QWidget]) -> None:
         taken, room = self._needed(host), host.rect()
-        width = min(room.width() - 2 * MARGIN, WIDEST)
+        widest = min(room.width() - 2 * MARGIN, WIDEST)
         for bar in shown:
+            width = min(widest, self.notice.whole_width()) if bar is self.notice else widest
             size = QSize(width, max(bar.minimumHeight(), bar.heightForWidth(width)))
             now = bar.geometry()
-            if now.size() != size or not room.contains(now) or any(map(now.intersects, taken)):
+            is_kept = self._placed.get(bar) == taken or bar.underMouse()
+            self._placed[bar] = list(taken)
+            if not is_kept or now.size() != size or not room.contains(now) or any(map(now.intersects, taken)):
                 now = free_place(room, size, taken)
                 bar.setGeometry(now)
             bar.raise_()

@@ -30,6 +30,7 @@ from secretariat.ui.widgets.basics import (
 from secretariat.ui.widgets.plain import PlainMenu
 
 NOTICE_MS = 10_000
+_STEP = 40  # pixels
 _SIGNS = {"ok": "checkcircle", "warn": "alert", "bad": "errorc", "info": "info", "neutral": "info"}
 
 
@@ -61,7 +62,7 @@ class NoticeBar(QFrame):
         self._cap = KeyCap("Ctrl+Z", inverse=True)
         self._close = icon_button("x", _("Close the notice"), on=self.dismiss, kind="inverse", compact=True)
         self.setLayout(row(self._sign, (self.text, 1), self.action, self.folder, self._cap, 8, self._close, spacing=10,
-                           margins=(16, 0, 8, 0)))
+                           margins=(16, 6, 8, 6)))
         self._clock = pause(self, NOTICE_MS, self._leave)
         self._seconds, self._text_at = 0, str
         self._newer: Any = None
@@ -86,6 +87,11 @@ class NoticeBar(QFrame):
             self._cap.show()
             self._seconds, self._text_at = notice.seconds, notice.text_at
             self._second.start()
+
+    def whole_width(self) -> int:
+        """How wide it is with its sentence on one line, in steps: it does not shrink at each second counted."""
+        wanted = self.minimumSizeHint().width() + self.text.fontMetrics().horizontalAdvance(self.text.text())
+        return (wanted // _STEP + 2) * _STEP
 
     def hold_back(self) -> bool:
         """Do what a notice that counts down offers; false when there is none, or something was done since."""
