@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QEvent, Qt, QTimer
-from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent
-from PySide6.QtWidgets import QMainWindow, QStackedWidget, QVBoxLayout, QWidget
+from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent, QKeySequence
+from PySide6.QtWidgets import QMainWindow, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
 
 from secretariat.base.i18n import _, set_language
 from secretariat.base.settings import Settings
@@ -17,6 +17,7 @@ from secretariat.ui.page import Page
 from secretariat.ui.scans import TakesScans, watch_scans
 from secretariat.ui.waiting import WaitingPage
 from secretariat.ui.widgets.basics import fill
+from secretariat.ui.widgets.plain import opening_line
 from secretariat.ui.widgets.tabbing import TabKey, tab_on
 from secretariat.ui.window_changes import WindowChanges
 from secretariat.ui.window_dialogs import WindowDialogs
@@ -295,6 +296,9 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         # Sent before every key that is pressed, wherever the cursor is, and before what the key means is done.
         if event.type() == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
             self._is_alt_alone = event.key() == Qt.Key.Key_Alt
+            if event.matches(QKeySequence.StandardKey.Italic) and isinstance(self.focusWidget(), QTextEdit):
+                event.accept()  # who writes means italics by it, not an import
+                return True
         elif event.type() == QEvent.Type.Show:
             self.windowHandle().installEventFilter(self._tab_key)
         return super().event(event)
@@ -329,6 +333,9 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
                 self.overlay.notice.dismiss()
             else:
                 self.current_page().step_back()
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and (line := opening_line(self.focusWidget())):
+            if not event.isAutoRepeat():
+                line.click()
         else:
             super().keyPressEvent(event)
 

@@ -148,7 +148,11 @@ class WindowPages:
             self.find_everywhere()
 
     def find_everywhere(self) -> None:
-        self.header.open_search()
+        """Ctrl+K; a page without the header has only its own search."""
+        if self.header.isVisible():
+            self.header.open_search()
+        elif (field := self.current_page().search_field()) is not None:
+            field.take_focus()
 
     def next_area(self) -> None:
         self._go_area(1)

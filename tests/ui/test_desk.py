@@ -85,8 +85,6 @@ def test_enter_goes_through_the_ways_that_lead_to_somebody(desk: WritingPage, ha
 
 def test_nobody_ticked_reaches_nobody(desk: WritingPage, hands: Hands) -> None:
     hands.press("Ctrl+A")
-    desk.list.table.clearSelection()
-    hands.wait()
     assert not names(desk)
     assert not desk.foot.send.isEnabled()
     assert desk.message.nobody.isVisible()

@@ -187,3 +187,19 @@ def test_letters_begun_for_the_same_reader_are_told_apart_by_their_words(office:
     office.go(Mail())
     lines = [each.text() for each in office.window.current_page().begun.button.menu().actions()]
     assert [each.rpartition(" · ")[2] for each in lines[:2]] == ["Le devis du traiteur", "La salle de jeudi"]
+
+
+def test_who_leaves_a_letter_is_told_where_it_waits_and_can_take_it_up(office: Office) -> None:
+    office.write("Premier")
+    office.desk.leave()
+    office.hands.wait(300)
+    office.hands.click(office.window.overlay.notice.action)
+    office.hands.wait(300)
+    office.assert_whole("Premier")
+
+
+def test_ctrl_k_on_the_desk_types_into_a_field_that_is_seen(office: Office) -> None:
+    office.write("Premier")
+    office.hands.press("Ctrl+K")
+    assert office.desk.list.search.hasFocus()
+    assert office.desk.list.search.isVisible()

@@ -271,6 +271,21 @@ def test_enter_presses_the_button_that_one_went_to_by_tab_and_no_other(opened: M
     assert pressed == ["Convoquer"]
 
 
+def test_enter_presses_the_button_that_one_was_led_to_unless_it_is_a_key_struck_twice(
+    opened: MainWindow, hands: Hands
+) -> None:
+    pressed: list[str] = []
+    led_to = button("Renvoyer", on=partial(pressed.append, "Renvoyer"))
+    led_to.setParent(opened)
+    led_to.show()
+    led_to.setFocus()
+    hands.press("Return")
+    assert not pressed
+    hands.wait(1000)
+    hands.press("Return")
+    assert pressed == ["Renvoyer"]
+
+
 def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_filled_again(opened: MainWindow) -> None:
     choice = ComboField([(1, "Rappel"), (2, longest := "La cotisation et ce qui reste dû")], parent=opened)
     choice.setFixedWidth(80)

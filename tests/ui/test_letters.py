@@ -351,3 +351,23 @@ def test_a_letter_that_is_pasted_keeps_its_paragraphs(sheet: LetterSheet, hands:
     QGuiApplication.clipboard().setText("Un.\r\n\r\nDeux.\r\nTrois.")
     hands.press("Ctrl+V")
     assert "Un.\n\nDeux.\n\nTrois. Vous êtes" in sheet.template()
+
+
+def test_return_twice_at_the_end_of_a_paragraph_opens_one_new_one(sheet: LetterSheet, hands: Hands) -> None:
+    sheet.set_template("Un.\n\nTrois.")
+    _at(sheet, "Un.", after=True)
+    hands.press("Return", "Return")
+    hands.type("Deux.")
+    assert sheet.template() == "Un.\n\nDeux.\n\nTrois."
+
+
+def test_what_was_pasted_is_taken_back_and_brought_back_in_one_step(sheet: LetterSheet, hands: Hands) -> None:
+    sheet.set_template("Un.")
+    _at(sheet, "Un.", after=True)
+    QGuiApplication.clipboard().setText("Deux.\nTrois.\nQuatre.")
+    hands.press("Ctrl+V")
+    pasted = sheet.template()
+    hands.press("Ctrl+Z")
+    assert sheet.template() == "Un."
+    hands.press("Ctrl+Y")
+    assert sheet.template() == pasted != "Un."

@@ -9,6 +9,7 @@ from secretariat.application.specimens import specimen
 from secretariat.application.wordings import WORDINGS
 from secretariat.association.commands import SetWording
 from secretariat.directory.places import Mail
+from secretariat.ui.letters.cases import CasesPopup
 from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.mailing.desk_text import TextEditor
 from secretariat.ui.mailing.page import MailPage
@@ -172,3 +173,25 @@ def test_tab_leads_from_the_subject_into_the_text_and_what_is_given_up_can_be_ta
     hands.wait(600)
     hands.click(next(each for each in opened.overlay.notice.findChildren(QPushButton) if each.text() == "Reprendre"))
     assert "Bonne annee" in desk_of(opened).rewriting.editor.texts()[1]
+
+
+def test_words_typed_for_one_way_only_are_told_and_both_are_shown(opened: MainWindow, hands: Hands) -> None:
+    """She added words to the letter, and 153 e-mails left without them."""
+    editor = editor_of(opened, hands, "invitation")
+    text = next(each for each in editor.sheet.editors() if "répondez" in each.toPlainText())
+    text.setFocus()
+    hands.type("Oh ! ")
+    assert not editor.one_way.isVisible()
+    text.setTextCursor(text.document().find("simplement"))
+    hands.type("vite")
+    hands.click(editor.one_way.findChild(QPushButton))
+    cases = [field.toPlainText() for _path, _before, field in opened.findChild(CasesPopup).fields]
+    assert ["vite" in each for each in cases] == [True, False, False, False]
+
+
+def test_the_keys_of_a_text_lead_through_the_letter_and_open_no_import(opened: MainWindow, hands: Hands) -> None:
+    editors = editor_of(opened, hands, "reminder").sheet.editors()
+    hands.press("Ctrl+I", "Ctrl+End")
+    assert editors[-1].hasFocus()
+    hands.press("Ctrl+Home")
+    assert editors[0].hasFocus()

@@ -11,6 +11,7 @@ from secretariat.ui.home.search import KNOWN
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.pages import tab_of
 from tests.ui.hands import Hands
+from tests.ui.screens import an_app, assembly
 from tests.ui.windows import settle
 
 ASKED = (
@@ -85,3 +86,10 @@ def test_the_search_gives_the_keys_back(opened: MainWindow, hands: Hands, typed:
     hands.wait(300)
     hands.press(key)
     assert (opened.current_page(), opened.header.search.hasFocus()) == (opened.page(tab), False)
+
+
+def test_a_meeting_is_convened_by_its_name(opened: MainWindow) -> None:
+    opened.find_everywhere()
+    opened._search("convoquer assemblee")
+    settle(opened)
+    assert opened._search_popup.current().place == OneMeeting(assembly(an_app(opened)), MeetingStep.CONVENE)

@@ -60,3 +60,12 @@ def test_a_long_message_is_read_with_the_arrows(opened: MainWindow, hands: Hands
     before = desk.message.mail.verticalScrollBar().value()
     hands.press("Down", "Down")
     assert desk.message.mail.verticalScrollBar().value() > before
+
+
+def test_enter_opens_what_is_attached(opened: MainWindow, hands: Hands) -> None:
+    desk = show(opened, "desk")
+    assert isinstance(desk, WritingPage)
+    hands.wait(300)
+    desk.message.mail.files()[0].setFocus()
+    hands.press("Return")
+    assert desk.message.pages.isVisible()

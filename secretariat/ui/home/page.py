@@ -77,7 +77,7 @@ class Gathering:
 
     def _read_meetings(self) -> None:
         meetings = self._app.meetings.meetings()
-        drafts = _to_convene(meetings, self._today)
+        drafts = to_convene(meetings, self._today)
         self._facts |= {
             "meetings": meetings,
             "drafts": tuple(self._app.meetings.sheet(meeting.id) for meeting in drafts),
@@ -105,7 +105,8 @@ class Gathering:
         )
 
 
-def _to_convene(meetings: tuple[MeetingRow, ...], today: date) -> list[MeetingRow]:
+def to_convene(meetings: tuple[MeetingRow, ...], today: date) -> list[MeetingRow]:
+    """The next meetings to which somebody is still to be convened."""
     waiting = [
         each
         for each in meetings

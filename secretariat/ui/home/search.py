@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer, Signal
 from PySide6.QtGui import QAction, QKeyEvent
 from PySide6.QtWidgets import QFrame, QLineEdit, QWidget
 
+from secretariat.application import Application
 from secretariat.base.i18n import N_, _
 from secretariat.base.text import search_words, text_key
 from secretariat.directory.places import (
@@ -41,6 +43,7 @@ from secretariat.directory.rows import Found, SearchRow
 from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.home.page import to_convene
 from secretariat.ui.pages import tab_of
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import Picture, clear, column, label, row, spaced
@@ -113,6 +116,7 @@ _TEXTS = (
 )
 _PER_GROUP = 5
 _ACTIONS = 4
+_TELLING = 4  # letters
 _WIDTH = 460
 
 
@@ -157,8 +161,12 @@ class SearchPopup(QFrame):
         if not self._text or app is None:
             self.hide()
             return
-        wanted = self._text
-        act(self._context, lambda _progress: (wanted, app.directory.search(wanted)), on_done=self._read, owner=self)
+        wanted, today = self._text, self._context.today()
+
+        def read(_progress: object) -> tuple[str, Sequence[SearchRow], list[Hit]]:
+            return wanted, app.directory.search(wanted), _convening_hits(app, wanted, today)
+
+        act(self._context, read, on_done=self._read, owner=self)
 
     def enter(self) -> None:
         """Open the chosen line; while an answer is on its way, its first line."""
@@ -175,11 +183,11 @@ class SearchPopup(QFrame):
         """The line that Entrée opens."""
         return self._hits[self._at] if self._hits else None
 
-    def _read(self, answer: tuple[str, Sequence[SearchRow]]) -> None:
-        wanted, found = answer
+    def _read(self, answer: tuple[str, Sequence[SearchRow], list[Hit]]) -> None:
+        wanted, found, convening = answer
         if wanted != self._text:
             return
-        actions = self._action_hits(wanted)
+        actions = [*convening, *self._action_hits(wanted)]
         hits = self._in_order(found, actions, _PER_GROUP)
         for per_group in range(_PER_GROUP - 1, 0, -1):
             if self._height_of(hits) <= self._room():
@@ -330,6 +338,17 @@ class HitRow(QFrame):
 def _answer(text: str, words: Sequence[str]) -> bool:
     """Whether every word typed begins one of a text."""
     return all(f" {word}" in text_key(text) for word in words)
+
+
+def _convening_hits(app: Application, text: str, today: date) -> list[Hit]:
+    """« convoquer assemblée »: the meetings that wait for it, each by its name."""
+    words = search_words(text)
+    if not any(len(word) >= _TELLING and _answer(_("Convene"), [word]) for word in words):
+        return []
+    titles = {each.id: _("Convene: {title}", title=each.title)
+              for each in to_convene(app.meetings.meetings(), today)}
+    return [Hit(group=_("Actions"), icon="send", title=title, place=OneMeeting(meeting_id, MeetingStep.CONVENE))
+            for meeting_id, title in titles.items() if _answer(title, words)]
 
 
 def _found_hits(

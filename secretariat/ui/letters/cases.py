@@ -14,7 +14,7 @@ from secretariat.mailing.phrases.passages import Case, Choice, Node, condition_t
 from secretariat.meetings.phrases import capitalised
 from secretariat.ui.letters.paragraph_text import ParagraphText
 from secretariat.ui.letters.popup import Popup
-from secretariat.ui.widgets.basics import Pill, label, row
+from secretariat.ui.widgets.basics import KeyCap, Pill, button, label, row
 
 _STEPS = {Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1, Qt.Key.Key_Return: 0, Qt.Key.Key_Enter: 0}
 
@@ -41,6 +41,8 @@ class CasesPopup(Popup):
             field.installEventFilter(self)
             self.content.addWidget(field)
             self.fields.append((f"{before}.{at}", field.source(), field))
+        done = button(_("Keep"), "primary", compact=True, on=self.close)
+        self.content.addLayout(row((label(_("Esc leaves it as it was"), "small"), 1), done, KeyCap("Return")))
         self.first = self.fields[max(0, shown)][2]
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
@@ -89,6 +91,13 @@ def _choice_at(nodes: Sequence[Node], path: str) -> Choice:
         found, nodes = passage, passage.cases[at].body
     assert found is not None
     return found
+
+
+def by_channel(nodes: Sequence[Node], path: str) -> str:
+    """The path of the passage around a place that is another by e-mail than on paper; empty where there is none."""
+    steps = path.split("/")
+    around = ("/".join(steps[:count]) for count in range(2, len(steps) + 1))
+    return next((each for each in around if "by_email" in _choice_at(nodes, each).cases[0].condition), "")
 
 
 def with_case(nodes: Sequence[Node], path: str, body: Sequence[Node]) -> tuple[Node, ...]:

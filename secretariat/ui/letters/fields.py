@@ -184,6 +184,9 @@ class _Tiles(QStyledItemDelegate):
     ) -> None:
         name, text, rect = index.data(_NAME), str(index.data()), QRectF(option.rect)
         is_current = bool(option.state & QStyle.StateFlag.State_Selected)
+        if is_current:
+            painter.fillRect(rect, theme.current().color("selected"))
+            painter.fillRect(QRectF(rect.left(), rect.top(), 3, rect.height()), theme.current().color("accent"))
         if index.data(_PARAGRAPH) is not None:
             self._draw_paragraph(painter, rect, text, strong=is_current)
             return

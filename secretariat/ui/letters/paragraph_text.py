@@ -281,7 +281,9 @@ class ParagraphText(QTextEdit):
         return any(code in around[max(0, place - 1) : place] + text + around[place : place + 1] for code in _CODE)
 
     def _part(self) -> None:
-        """Cut the paragraph at the cursor; inside a passage that adapts there is nothing to cut."""
+        """Cut the paragraph at the cursor; there is nothing to cut in an empty one, nor in a passage that adapts."""
+        if self.is_hint() or not self.toPlainText().strip():
+            return
         cursor = self.textCursor()
         cursor.removeSelectedText()
         home = str(cursor.charFormat().property(HOME) or _ROOT)

@@ -7,12 +7,12 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from PySide6.QtCore import QCoreApplication, QEvent, QMimeData, QObject, Qt, Signal
-from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence
+from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QTextCursor
 from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.mailing.phrases.passages import Paragraph, paragraphs, parse, source
 from secretariat.mailing.phrases.wordings import BOX, BOX_END, WordingKind
-from secretariat.ui.letters.cases import CasesPopup, with_case
+from secretariat.ui.letters.cases import CasesPopup, by_channel, with_case
 from secretariat.ui.letters.fields import FieldList, FieldMenu
 from secretariat.ui.letters.origin import OriginPopup
 from secretariat.ui.letters.paragraph_text import ParagraphText
@@ -27,6 +27,12 @@ _STILL_EMPTY = re.compile(rf"{_GAP}{_EMPTY}(?={_GAP}|\Z)")
 _MOST_PASTED = 60  # paragraphs: the sheet is written anew for each
 _HISTORY = 200
 _END = 10**6  # of any paragraph
+_REDO = QKeySequence("Ctrl+Y")[0]  # as in the menus, on every system
+_KEYS = QKeySequence.StandardKey
+_CROSSING = {
+    _KEYS.MoveToStartOfDocument: -_END, _KEYS.MoveToPreviousPage: -3, _KEYS.MoveToNextPage: 3,
+    _KEYS.MoveToEndOfDocument: _END,
+}  # fmt: skip
 
 
 class LetterSheet(ScrollColumn):
@@ -37,6 +43,7 @@ class LetterSheet(ScrollColumn):
 
     changed = Signal()
     origin_asked = Signal(str)
+    one_way_typed = Signal()  # in words that only the e-mail has, or only the paper
 
     def __init__(self, parent: QWidget | None = None, *, is_small: bool = False) -> None:
         """A small one is as high as its text, to stand in a field."""
@@ -54,6 +61,7 @@ class LetterSheet(ScrollColumn):
         self._last = ""
         self._typing_in: LetterRow | None = None
         self._current = 0
+        self._one_way = 0, 0
         self._hints: tuple[str, ...] = (_EMPTY,)
         self.tells_origins = False
         self.menu = FieldMenu(self)
@@ -201,6 +209,16 @@ class LetterSheet(ScrollColumn):
         self._typing_in = held
         self._last = text
         self.changed.emit()
+        place = max(0, held.text.textCursor().position() - 1) if held.text is not None else 0
+        if held.text is not None and by_channel(held.nodes(), held.text.path_at(place)):
+            self._one_way = self._held.index(held), place
+            self.one_way_typed.emit()
+
+    def open_ways(self) -> None:
+        """Show what the e-mail and the paper say where one last typed for one of them."""
+        rank, place = self._one_way
+        if rank < len(self._held) and self._held[rank].text is not None:
+            self._open_cases(self._held[rank], place, is_of_ways=True)
 
     def _remember(self) -> None:
         self._past.append((self._last, self._current))
@@ -234,12 +252,12 @@ class LetterSheet(ScrollColumn):
             self.setFixedHeight(self.paper.sizeHint().height())
         if isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
             is_undo = event.matches(QKeySequence.StandardKey.Undo)
-            if is_undo or event.matches(QKeySequence.StandardKey.Redo):
+            if is_undo or event.matches(QKeySequence.StandardKey.Redo) or event.keyCombination() == _REDO:
                 event.accept()
                 if event.type() == QEvent.Type.KeyPress:
                     (self.take_back if is_undo else self.bring_back)()
                 return True
-            takers = (self.menu.take_key, self._leave_popup, self._paste_paragraphs)
+            takers = (self.menu.take_key, self._leave_popup, self._paste_paragraphs, self._cross)
             if event.type() == QEvent.Type.KeyPress and any(takes(event) for takes in takers):
                 return True
         return super().eventFilter(watched, event)
@@ -250,6 +268,7 @@ class LetterSheet(ScrollColumn):
         lines = [line for line in pasted.splitlines() if line.strip()]
         if not 1 < len(lines) <= _MOST_PASTED:
             return False
+        past = [*self._past, (self._last, self._current)]
         for at, line in enumerate(lines, start=1):
             text, data = self._held[self._current].text, QMimeData()
             assert text is not None
@@ -257,7 +276,19 @@ class LetterSheet(ScrollColumn):
             text.insertFromMimeData(data)
             if at < len(lines):
                 text.keyPressEvent(QKeyEvent(QEvent.Type.KeyPress, Qt.Key.Key_Return, Qt.KeyboardModifier.NoModifier))
+        self._past = past[-_HISTORY:]  # one gesture, one step back
         return True
+
+    def _cross(self, event: QKeyEvent) -> bool:
+        """The keys that lead through a whole text lead through the letter, not through its paragraph."""
+        editors, now = self.editors(), self._held[self._current].text
+        step = next((step for keys, step in _CROSSING.items() if event.matches(keys)), 0)
+        if step and now is not None:
+            text = editors[min(max(0, editors.index(now) + step), len(editors) - 1)]
+            text.moveCursor(QTextCursor.MoveOperation.End if step > 0 else QTextCursor.MoveOperation.Start)
+            text.setFocus()
+            self._keep_in_sight(text)
+        return bool(step)
 
     def _leave_popup(self, event: QKeyEvent) -> bool:
         """Échap leaves what is told of a tile before it leaves the letter."""
@@ -317,13 +348,16 @@ class LetterSheet(ScrollColumn):
             elif name := text.tile_at(place) or text.tile_at(place - 1):
                 self._open_origin(text, name)
 
-    def _open_cases(self, held: LetterRow, place: int) -> None:
+    def _open_cases(self, held: LetterRow, place: int, *, is_of_ways: bool = False) -> None:
         """The cases of a passage, each a field; the text is read anew first, so that the path leads to it."""
         rank = self._held.index(held)
         self._show(self._whole(), rank, place)
         fresh = self._held[rank]
         assert fresh.text is not None
+        if not fresh.text.adapts_at(place):
+            return
         path = fresh.text.path_at(place)
+        path = (is_of_ways and by_channel(fresh.nodes(), path)) or path
         popup = CasesPopup(fresh.nodes(), path, self._values, self)
         popup.changed.connect(lambda where, text: self._set_case(rank, where, text))
         popup.left.connect(lambda: self._show(self._whole(), rank, place))

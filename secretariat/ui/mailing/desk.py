@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
 from uuid import uuid4
 
@@ -19,7 +18,6 @@ from secretariat.mailing.printing import Correspondence
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.mailing import desk_drafts
-from secretariat.ui.mailing.desk_aside import reason_text
 from secretariat.ui.mailing.desk_check import Checked
 from secretariat.ui.mailing.desk_choices import Choices
 from secretariat.ui.mailing.desk_compose import Wanted
@@ -32,7 +30,7 @@ from secretariat.ui.mailing.desk_origins import Opened, Read, is_for_one, may_ad
 from secretariat.ui.mailing.desk_readers import LeftOut, Reader
 from secretariat.ui.mailing.desk_rewriting import PREVIEW_WIDTH, Rewriting
 from secretariat.ui.mailing.letters_page import NARROW, LettersPage
-from secretariat.ui.widgets.basics import button, column, line, row
+from secretariat.ui.widgets.basics import column, line, row
 from secretariat.ui.widgets.fields import SearchField
 
 _NO_LIMIT = 16_777_215  # Qt's own: as wide as there is room for
@@ -68,7 +66,7 @@ class WritingPage(LettersPage):
         self.list.table.current_changed.connect(lambda _row: self.follow())
         self.list.changed.connect(self.chosen_changed)
         self.list.remedy_asked.connect(self._correct)
-        self.message.options.toggled.connect(self.show_parts)
+        self.message.options.toggled.connect(self._toggle_options)
         self.message.text_asked.connect(self.rewriting.open)
         self.options.text_asked.connect(self.rewriting.open)
         self.options.enclosed.connect(self.chosen_changed)
@@ -132,6 +130,8 @@ class WritingPage(LettersPage):
             self.rewriting.leave()
             return
         self.keep_draft()
+        if may_add(self.place) and self.text is not None and not self.sending.is_under_way:
+            desk_drafts.say_kept(self.context, self.draft_name())
         if (may_add(self.place) or self.is_of_model) and not self.sending.is_under_way:
             self.place = None  # its draft tells it whole, and may be discarded meanwhile
         self.context.go_to(PageBefore())
@@ -312,18 +312,7 @@ class WritingPage(LettersPage):
         return printed or readers
 
     def say_nobody(self, _reader: Reader | None) -> None:
-        everybody = list(self.readers.all.values())
-        left_out = self.readers.left_out(everybody[0]) if len(everybody) == 1 else None
-        if not self.readers.all:
-            find = button(_("Add"), icon="plus", on=self.list.find_by_name)
-            everyone = button(_("All active members"), icon="people", on=self.choices.add_everybody)
-            said = _("Find by name whom you write to. For a group: tick it among the members, then “Write”.")
-            self.message.say_nobody(_("Nobody is chosen"), said, find, *([everyone] if may_add(self.place) else []))
-        elif left_out is None:
-            self.message.say_nobody(_("Nobody is chosen"), _("Tick at least one person in the list."))
-        else:
-            remedy = button(_(left_out.remedy.label), on=partial(self.list.remedy, left_out))
-            self.message.say_nobody(left_out.reader.addressee.name, reason_text(left_out), remedy)
+        self.choices.offer_somebody()
 
     def _correct(self, left_out: LeftOut) -> None:
         """Go to the record of somebody whom the text cannot reach; the desk stays as it is."""
@@ -371,6 +360,10 @@ class WritingPage(LettersPage):
             self.header.show_texts(_("Write to {name}", name=name), self.text.title)
         elif self.text is not None:
             self.header.show_texts(self.text.title, self.text.subtitle)
+
+    def _toggle_options(self, is_shown: bool) -> None:
+        self.show_parts()
+        (self.options.kinds if is_shown else self.message.options).setFocus()
 
     def _lay_over(self, is_narrow: bool) -> None:
         """Put the options over the page, below the button that shows them, or beside it where there is room."""

@@ -16,10 +16,12 @@ from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rows import File
 from secretariat.members.rules import State
 from secretariat.ui.act import act
+from secretariat.ui.mailing.desk_aside import reason_text
 from secretariat.ui.mailing.desk_compose import enclosures, read_file
 from secretariat.ui.mailing.desk_drafts import has_words
 from secretariat.ui.mailing.desk_origins import may_add, reading
 from secretariat.ui.mailing.desk_readers import Ways
+from secretariat.ui.widgets.basics import button
 
 if TYPE_CHECKING:
     from secretariat.ui.mailing.desk import WritingPage
@@ -88,12 +90,32 @@ class Choices(QObject):
         known = desk.readers.all.get(party_id)
         if known is not None:
             desk.list.include(known)
+            if may_add(desk.place) and person and known.addressee.person not in ("", person):
+                said = _("One reader for each member: {new} takes the place of {old}.", new=person,
+                         old=known.addressee.person)  # fmt: skip
+                desk.context.notify(said, kind="warning")
         if may_add(desk.place) and (known is None or person):
             desk.added = {**desk.added, party_id: person}
             desk.ask()
             desk.reading.when_shown(lambda: desk.list.read(party_id))
         elif known is None:
             desk.context.notify(_("This text is not for this member."), kind="refused")
+
+    def offer_somebody(self) -> None:
+        """Where there is no message to show, say why and what can be done."""
+        desk = self._desk
+        everybody = list(desk.readers.all.values())
+        left_out = desk.readers.left_out(everybody[0]) if len(everybody) == 1 else None
+        if not desk.readers.all:
+            find = button(_("Add"), icon="plus", on=desk.list.find_by_name)
+            everyone = button(_("All active members"), icon="people", on=self.add_everybody)
+            said = _("Find by name whom you write to. For a group: tick it among the members, then “Write”.")
+            desk.message.say_nobody(_("Nobody is chosen"), said, find, *([everyone] if may_add(desk.place) else []))
+        elif left_out is None:
+            desk.message.say_nobody(_("Nobody is chosen"), _("Tick at least one person in the list."))
+        else:
+            remedy = button(_(left_out.remedy.label), on=partial(desk.list.remedy, left_out))
+            desk.message.say_nobody(left_out.reader.addressee.name, reason_text(left_out), remedy)
 
     def add_everybody(self) -> None:
         """Write to all active members."""

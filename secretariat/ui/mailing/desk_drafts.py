@@ -60,6 +60,17 @@ def keep(drafts: Drafts, name: str, draft: Draft) -> None:
         drafts.keep(name, draft)
 
 
+def say_kept(context: UiContext, name: str) -> None:
+    """Who leaves a letter with words in it is told where it waits."""
+    if has_words(context.drafts, name) and (draft := context.drafts.get(name)) and "members" in draft:
+        context.notify(_("The letter is kept in Mail, among those that are begun."), action=_("Take it up again"),
+                       on_action=partial(context.go_to, _place_of(draft)))  # fmt: skip
+
+
+def _place_of(draft: Draft) -> Place:
+    return WritingToMembers(tuple(draft["members"]), draft["kind"], draft["draft"])
+
+
 def set_aside(drafts: Drafts, name: str, mailing_id: int) -> None:
     """A draft became a mailing. The last ones with words of their own are kept: a mailing may yet be held back."""
     draft, sent = drafts.get(name) or {}, f"{_SENT}{mailing_id}"
@@ -105,8 +116,7 @@ class BegunLetters:
         self._menu.clear()
         titles = {name: self._title(name, draft, begun.values()) for name, draft in begun.items()}
         for name, draft in begun.items():
-            place = WritingToMembers(tuple(draft["members"]), draft["kind"], draft["draft"])
-            self._menu.addAction(titles[name], partial(self._context.go_to, place))
+            self._menu.addAction(titles[name], partial(self._context.go_to, _place_of(draft)))
         self._menu.addSeparator()
         for name, title in titles.items():
             self._menu.addAction(_("Discard “{title}”", title=title), partial(self._discard, name))

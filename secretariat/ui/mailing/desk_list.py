@@ -17,7 +17,7 @@ from secretariat.ui.widgets.chips import ChipBar
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.fields import SearchField
 
-WIDTH, WIDTH_WITH_DETAIL, NARROW_WIDTH = 392, 408, 300
+_WIDTHS, _WIDTHS_WITH_DETAIL = (300, 392), (392, 408)  # on a small window, and on others
 _SEARCH, _NEWCOMER, _LEFT_OUT = 1, 2, 3
 
 
@@ -86,7 +86,8 @@ class ReadersColumn(QFrame):
         self._head.setVisible(not is_narrow or is_picked)
         self._look.setVisible(not is_narrow)
         self.aside.set_low(is_narrow)
-        self.setFixedWidth(NARROW_WIDTH if is_narrow else WIDTH_WITH_DETAIL if self._has_detail else WIDTH)
+        narrow, wide = _WIDTHS_WITH_DETAIL if self._has_detail else _WIDTHS
+        self.setFixedWidth(narrow if is_narrow else wide)
 
     def say_counts(self) -> None:
         """Say how many get the text, which way, and who does not."""

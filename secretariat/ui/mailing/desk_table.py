@@ -75,8 +75,8 @@ class ReadersTable(RowsView):
         return bool(shown) and all(map(self._readers.is_chosen, shown))
 
     def selectAll(self) -> None:
-        """Ctrl+A and the box of the header tick everybody who is shown."""
-        self._tick(self.shown_rows(), True)
+        """Ctrl+A and the box of the header tick everybody who is shown; once all are, nobody."""
+        self._tick(self.shown_rows(), not self.is_all_selected())
 
     def clearSelection(self) -> None:
         self._tick(self.shown_rows(), False)

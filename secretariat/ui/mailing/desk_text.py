@@ -76,6 +76,10 @@ class TextEditor(QFrame):
         self.sheet.take_from(self.fields)
         self.sheet.tells_origins = True
         self.fault = ResultStrip("bad", "")
+        self.one_way = ResultStrip("warn", "")
+        self.one_way.add_action(button(_("See both"), "link", on=self._see_both))
+        said_apart = _("The e-mail and the letter differ here: you have changed only one of them.")
+        self.sheet.one_way_typed.connect(lambda: self.one_way.set_result("warn", said_apart))
         self.changed = ChangedStrip(self.newer_asked.emit)
         self.original = button(_("Back to the original text"), "quiet", icon="undo", on=self.original_asked.emit)
         self.cancel = button(_("Cancel"), on=self.given_up.emit)
@@ -98,7 +102,7 @@ class TextEditor(QFrame):
         around = Panel("window", margins=(24, 16, 24, 0), spacing=0)
         around.add((letter, 1))
         both = row(self.offered, line(vertical=True), (around, 1), line(vertical=True), spacing=0)
-        self.setLayout(column(self.fault, self.changed, (both, 1), spacing=0))
+        self.setLayout(column(self.fault, self.changed, (both, 1), self.one_way, spacing=0))
         self._values: Mapping[str, Any] = {}
         self._wait = pause(self, _PAUSE_MS, self.typed)
         self.sheet.changed.connect(self._wait.start)
@@ -118,6 +122,7 @@ class TextEditor(QFrame):
         """Begin with a text as it reads for somebody; ``people`` are the merge fields of all readers."""
         self.show_fault("")
         self.changed.forget()
+        self.one_way.hide()
         self._head.setVisible(kind is not PROXY)  # it goes with another letter
         self.fields.offer(kind)
         self.fields.tell({
@@ -156,6 +161,10 @@ class TextEditor(QFrame):
         """Put another text in the place of this one; Ctrl+Z brings it back."""
         self.subject.show_nodes(parse(subject), self._values)
         self.sheet.rewrite(body)
+
+    def _see_both(self) -> None:
+        self.one_way.hide()
+        self.sheet.open_ways()
 
     def _insert_found(self) -> None:
         """Entrée in the search puts the first field that it found where one types."""

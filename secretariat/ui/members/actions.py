@@ -10,8 +10,9 @@ from PySide6.QtWidgets import QMenu
 
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.paths import safe_file_name
-from secretariat.directory.places import NewPayment, WritingToMembers
+from secretariat.directory.places import NewPayment, Reminding, WritingToMembers
 from secretariat.directory.rows import MemberRow
+from secretariat.dues.rules import Standing
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import ENDED, PartyKind, State
 from secretariat.ui.act import act
@@ -85,6 +86,8 @@ class MemberActions(QObject):
     def _offer_one(self, offer: Callable[[str, str, Call], None], menu: QMenu, row: MemberRow) -> None:
         offer(_("Edit"), "edit", self.page.edit_record)
         offer(pgettext("mail", "Write"), "mail", lambda: self.write_to((row,)))
+        if row.standing is Standing.LATE:
+            offer(pgettext("dues", "Remind"), "send", lambda: self.page.context.go_to(Reminding((row.id,))))
         if not self.page.context.opened.store.is_read_only:
             offer(_("Record a payment"), "euro", self.record_payment)
         menu.addSeparator()

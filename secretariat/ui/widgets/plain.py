@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, cast
 
-from PySide6.QtCore import Qt
-from PySide6.QtGui import QFocusEvent, QKeyEvent
-from PySide6.QtWidgets import QDialog, QMenu, QPushButton
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtGui import QFocusEvent, QGuiApplication, QKeyEvent
+from PySide6.QtWidgets import QAbstractButton, QDialog, QMenu, QPushButton, QWidget
 
 _KEYPAD = Qt.KeyboardModifier.KeypadModifier
+_ON_PURPOSE = (Qt.FocusReason.OtherFocusReason, Qt.FocusReason.ShortcutFocusReason)
 
 
 class PlainButton(QPushButton):
@@ -17,6 +18,7 @@ class PlainButton(QPushButton):
     def __init__(self, text: str = "") -> None:
         super().__init__(_shown(text))
         self._is_aimed_at = False
+        self._wait: QTimer | None = None
 
     def setText(self, text: str) -> None:
         super().setText(_shown(text))
@@ -29,19 +31,39 @@ class PlainButton(QPushButton):
         self._is_aimed_at |= event.key() in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
         super().keyReleaseEvent(event)
 
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """Given the keyboard on purpose, it is meant once a key struck twice is over."""
+        if event.reason() in _ON_PURPOSE:
+            if self._wait is None:
+                self._wait = QTimer(self, singleShot=True)
+                self._wait.timeout.connect(self._aim)
+            self._wait.start(QGuiApplication.styleHints().mouseDoubleClickInterval())
+        super().focusInEvent(event)
+
+    def _aim(self) -> None:
+        self._is_aimed_at = True
+
     def focusOutEvent(self, event: QFocusEvent) -> None:
         self._is_aimed_at = False
+        if self._wait is not None:
+            self._wait.stop()
         super().focusOutEvent(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Entrée presses the button that one went to by Tab, not one that was clicked a while ago. On « Annuler » it
-        cancels: in a dialog, Qt would press the main button instead."""
+        """Entrée presses the button that one went or was led to, not one that was clicked a while ago. On « Annuler »
+        it cancels: in a dialog, Qt would press the main button instead."""
         is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.isAutoRepeat()
         is_meant = self._is_aimed_at or isinstance(self.window(), QDialog)
         if is_enter and is_meant and not event.modifiers() & ~_KEYPAD:
             self.click()
         else:
             super().keyPressEvent(event)
+
+
+def opening_line(widget: QWidget | None) -> QAbstractButton | None:
+    """The widget, if it is a line, a tile or a card: these only open something, and Entrée may do so at once."""
+    is_line = isinstance(widget, QAbstractButton) and not isinstance(widget, PlainButton) and not widget.isCheckable()
+    return cast("QAbstractButton", widget) if is_line else None
 
 
 class PlainMenu(QMenu):
