@@ -446,10 +446,14 @@ def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_
     contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
     app.members.add_contact(AddContact(organisation_id=firm.id, contact=contact))
     hands.wait(200)
+    desk.list.added.emit(firm.id, "")
+    hands.wait(200)
+    usual = desk.readers.all[firm.id].addressee.person
     hands.click(desk.list.add)
     hands.type("wyzynski")
     hands.press("Return")
     hands.wait(200)
+    assert opened.overlay.notice.text.text().endswith(f"Zoé Wyzynski remplace {usual}.")
     assert desk.text is not None
     (reader,) = [each for each in desk.text.addressees if each.party_id == firm.id]
     assert (reader.person, reader.email) == ("Zoé Wyzynski", "zw@example.org")

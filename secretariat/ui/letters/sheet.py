@@ -27,7 +27,7 @@ _STILL_EMPTY = re.compile(rf"{_GAP}{_EMPTY}(?={_GAP}|\Z)")
 _MOST_PASTED = 60  # paragraphs: the sheet is written anew for each
 _HISTORY = 200
 _END = 10**6  # of any paragraph
-_REDO = QKeySequence("Ctrl+Y")[0]  # as in the menus, on every system
+_REDO = QKeySequence("Ctrl+Y")  # as in the menus, on every system
 _KEYS = QKeySequence.StandardKey
 _CROSSING = {
     _KEYS.MoveToStartOfDocument: -_END, _KEYS.MoveToPreviousPage: -3, _KEYS.MoveToNextPage: 3,
@@ -252,7 +252,7 @@ class LetterSheet(ScrollColumn):
             self.setFixedHeight(self.paper.sizeHint().height())
         if isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
             is_undo = event.matches(QKeySequence.StandardKey.Undo)
-            if is_undo or event.matches(QKeySequence.StandardKey.Redo) or event.keyCombination() == _REDO:
+            if is_undo or event.matches(QKeySequence.StandardKey.Redo) or QKeySequence(event.keyCombination()) == _REDO:
                 event.accept()
                 if event.type() == QEvent.Type.KeyPress:
                     (self.take_back if is_undo else self.bring_back)()
