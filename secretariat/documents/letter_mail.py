@@ -13,7 +13,6 @@ from secretariat.base.i18n import _, language
 from secretariat.base.paths import content_id
 from secretariat.documents.ink import web_address
 from secretariat.documents.letter_parts import (
-    Coupon,
     Image,
     Letter,
     Link,
@@ -54,19 +53,13 @@ _PAGE = """<!DOCTYPE html>
 
 def plain_text(letter: Letter) -> str:
     """The letter in lines that flow again where a reader is narrow (``format=flowed``); a link has its own line."""
-    body, coupons = _apart(letter)
+    body, coupons = letter.apart()
     blocks = [block for part in body for block in _text_blocks(part)]
     blocks += ["\n".join(filter(None, (each.name, each.role))) for each in letter.signatories]
     blocks += [block for part in coupons for block in _text_blocks(part)]
     # What follows this line is the signature, for programs that know one.
     foot = "\n".join(("-- ", *letter.sender_lines)) if letter.sender_lines else ""
     return "\n\n".join(filter(None, (*blocks, foot))) + "\n"
-
-
-def _apart(letter: Letter) -> tuple[list[Part], list[Coupon]]:
-    """What stands above the signatures, and what the reader returns, below them."""
-    coupons = [part for part in letter.parts if isinstance(part, Coupon)]
-    return [part for part in letter.parts if part not in coupons], coupons
 
 
 def _text_blocks(part: Part) -> Iterator[str]:
@@ -150,7 +143,7 @@ def _bare(text: str) -> str:
 
 def web_page(letter: Letter) -> str:
     """The letter as a page: simple tables, styles on the spot, no colour that a dark theme would hide, no picture."""
-    above, coupons = _apart(letter)
+    above, coupons = letter.apart()
     body = [_web_part(part) for part in above]
     body += [
         _line("<br>".join(filter(None, (f"<b>{escape(each.name)}</b>", escape(each.role)))))

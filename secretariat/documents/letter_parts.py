@@ -130,3 +130,8 @@ class Letter:
     address_lines: tuple[str, ...] = ()
     reference_lines: tuple[str, ...] = ()
     sender_lines: tuple[str, ...] = ()
+
+    def apart(self) -> tuple[list[Part], list[Coupon]]:
+        """What stands above the signatures, and what the reader returns, below them."""
+        coupons = [part for part in self.parts if isinstance(part, Coupon)]
+        return [part for part in self.parts if part not in coupons], coupons

@@ -146,7 +146,7 @@ def posted_letters(session: Session, search: str, numbers: Sequence[str], on: da
 
 def _rows(session: Session, query: Select[Any], on: date) -> tuple[MessageRow, ...]:
     found = session.execute(query).all()
-    wanted = [(message, kind) for message, _title, kind in found if message.state in TO_REDO]
+    wanted = [(message, kind) for message, _title, kind in found if message.state in (*TO_REDO, MessageState.PRINTED)]
     addresses = present_addresses(session, wanted, on)
     return tuple(_row(message, title, kind, addresses.get(message.id, "")) for message, title, kind in found)
 
@@ -155,7 +155,7 @@ def _row(message: Message, title: str, kind: str, address: str) -> MessageRow:
     is_refused = message.channel is Channel.EMAIL and message.state in (MessageState.REFUSED, MessageState.LATER)
     trouble = trouble_of(message.reply) if is_refused else None
     may_help = address != message.address or trouble in _PASSING
-    may_leave = message.state is not MessageState.UNCERTAIN and trouble is not Trouble.HEAVY
+    may_leave = message.state not in (MessageState.UNCERTAIN, MessageState.PRINTED) and trouble is not Trouble.HEAVY
     return made_from(
         MessageRow,
         message,

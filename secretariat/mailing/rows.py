@@ -180,8 +180,8 @@ class MailingRow:
 class MessageRow:
     """What one reader was written, and what became of it.
 
-    Of what did not reach him: ``present_address`` is where he is written to today, and ``is_ready`` tells that sending
-    again may help, the address being another one or the reason a passing one.
+    Of what did not reach him, or is still to be posted: ``present_address`` is where he is written to today, and
+    ``is_ready`` tells that sending again may help, the address being another one or the reason a passing one.
     """
 
     id: int

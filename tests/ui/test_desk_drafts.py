@@ -203,3 +203,10 @@ def test_ctrl_k_on_the_desk_types_into_a_field_that_is_seen(office: Office) -> N
     office.hands.press("Ctrl+K")
     assert office.desk.list.search.hasFocus()
     assert office.desk.list.search.isVisible()
+
+
+def test_a_click_into_a_message_that_is_still_to_be_written_opens_it(office: Office) -> None:
+    office.go(WritingToMembers((office.one,)))
+    office.hands.click(office.desk.message.mail.text.viewport())
+    office.hands.wait(300)
+    assert office.desk.rewriting.is_open

@@ -17,6 +17,7 @@ from secretariat.documents.page import Paper
 from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.rows import File, OutgoingMessage
 from secretariat.mailing.rules import MessageState, Moot, ReturnReason
+from secretariat.members.commands import EditMember
 from secretariat.members.rules import Channel
 from secretariat.ui.mailing import words
 from secretariat.ui.mailing.left import LeftDialog
@@ -154,6 +155,13 @@ def test_a_refused_address_is_corrected_in_its_place_and_only_that_reader_is_wri
     desk.hands.type("rien")
     desk.hands.press("Return")
     assert line.form.fields["email"].state == "error"
+    desk.hands.press("Ctrl+A")
+    desk.hands.type("contact@mal-tape.example")
+    desk.hands.press("Return")
+    (line,) = page.panel.redo.findChildren(RedoLine)
+    desk.hands.click(line.mend)
+    assert line.form is not None
+    assert line.form.value("email") == "contact@mal-tape.example"
     desk.hands.press("Ctrl+A")
     desk.hands.type("contact@nouveau.example")
     desk.hands.press("Return")
@@ -467,3 +475,16 @@ def test_a_full_mailbox_is_named_at_the_top_and_its_attempts_can_be_ended(desk: 
     assert (line.mend.isVisible(), line.mend.text()) == (True, "Corriger")
     with pytest.raises(Refusal):
         desk.app.outbox.stop_trying(message.id)
+
+
+def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(desk: Desk, tmp_path: Path) -> None:
+    app = desk.app
+    text = app.member_letters.to([party_id for party_id, _name, _email in members(app, 2)]).with_body("Bonjour.")
+    ways = {each.party_id: (Channel.PAPER,) for each in text.addressees}
+    page = desk.open(OneMailing(app.write_out(text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")))
+    assert not page.panel.moved.isVisible()
+    member = app.members.member(text.addressees[1].party_id)
+    app.members.edit_member(EditMember(party_id=member.id, version=member.version, street="1 rue Neuve"))
+    desk.hands.wait(300)
+    assert page.panel.moved.isVisible()
+    assert page.panel.moved.text() == f"L’adresse a changé depuis\xa0: {member.name}. Corrigez l’enveloppe."

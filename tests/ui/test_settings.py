@@ -241,6 +241,7 @@ def test_a_signatory_and_a_logo_are_kept(opened: MainWindow, settings: SettingsD
     section.list.cards[-1].save()
     settle(opened)
     assert len(app.association.signatories()) == before + 1
+    assert sum(each.is_default for each in app.association.signatories()) == 1, "who signed goes on signing alone"
 
 
 def test_recording_a_signatory_leaves_alone_what_is_typed_in_another(

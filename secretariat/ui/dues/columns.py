@@ -58,7 +58,9 @@ def follow_up(row: DueRow, today: date) -> str:
         return _("Reminder · {day}", day=day_month(row.reminded_on, today))
     if row.last_paid_on is not None:
         return _("Received · {day}", day=day_month(row.last_paid_on, today))
-    return _("Call · {day}", day=day_month(row.last_sent_on or row.called_on, today))
+    if row.last_sent_on is None:
+        return _("Worked out · {day}", day=day_month(row.called_on, today))
+    return _("Call · {day}", day=day_month(row.last_sent_on, today))
 
 
 def amount_or_nothing(amount: Decimal, currency: str) -> str:

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QPainter
+from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.association.phrases import ready_paragraphs
@@ -37,12 +37,22 @@ class FieldList(QListWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
+        self._is_second = False
         self.setProperty("plain", True)
         self.setAccessibleName(_("Insert into the letter"))
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setItemDelegate(_Tiles(self))
         self.itemActivated.connect(self._choose)
         self.itemClicked.connect(self._choose)
+
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Its first click has inserted it."""
+        self._is_second = True
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        is_second, self._is_second = self._is_second, False
+        if not is_second:
+            super().mouseReleaseEvent(event)
 
     def offer(self, kind: WordingKind) -> None:
         """Show what a kind of letter may say."""

@@ -216,7 +216,7 @@ class ParagraphText(QTextEdit):
             if self.textCursor().position() == before:
                 self.left.emit(-1 if key == Qt.Key.Key_Up else 1)
         elif key in (Qt.Key.Key_B, Qt.Key.Key_G) and event.modifiers() == Qt.KeyboardModifier.ControlModifier:
-            self._embolden()  # « gras », in the French Word
+            self.embolden()  # « gras », in the French Word
         elif event.text() and event.text().isprintable() and self._would_be_code(event.text()):
             return
         else:
@@ -297,7 +297,7 @@ class ParagraphText(QTextEdit):
         before, _mark, after = whole.partition(_PARTED)
         self.parted.emit(before.rstrip(), after.lstrip())
 
-    def _embolden(self) -> None:
+    def embolden(self) -> None:
         """What is selected, else what is typed next."""
         cursor = self.textCursor()
         strong = not bool(cursor.charFormat().property(STRONG))

@@ -114,6 +114,12 @@ class LetterSheet(ScrollColumn):
             held.text.insert_field(name)
             held.text.setFocus()
 
+    def embolden(self) -> None:
+        """Ctrl+B where one types."""
+        if (text := self._held[self._current].text) is not None:
+            text.embolden()
+            text.setFocus()
+
     def insert_paragraph(self, text: str) -> None:
         """Put a paragraph below the one that one types in, or in the place of one that still waits for its words; from
         the salutation it goes above the last words."""

@@ -117,11 +117,11 @@ def _send_again(app: Application, messages: Collection[MessageRow]) -> tuple[int
 
 
 def correcting(message: MessageRow, detail: MemberDetail, typed: dict[str, str]) -> EditMember | EditContact:
-    """The change of the record, or of the contact there, whose address a message went to. Raises ``Invalid``."""
+    """The change of the record, or of the contact there, to whose address a message goes again. Raises ``Invalid``."""
     if message.channel is not Channel.EMAIL:
         return EditMember(party_id=detail.id, version=detail.version, **typed)
     for contact in detail.contacts:
-        if contact.email == message.address:
+        if contact.email == (message.present_address or message.address):
             return EditContact(contact_id=contact.id, version=contact.version, **typed)
     return EditMember(party_id=detail.id, version=detail.version, **typed)
 

@@ -143,6 +143,7 @@ class LeavingCard(Card):
             rest.append(_("from the computer of {name}", name=leaving.created_by))
         elif waiting and not leaving.is_paused and self._postman.halt is None:
             rest.append(words.minutes_left(waiting * self._postman.pace_s))
+            rest.append(_("leave the program open"))
         self.rest.setText(" · ".join(rest))
         printed = leaving.letters.get(MessageState.PRINTED, 0)
         self.printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 from math import ceil
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import (
     QImage,
     QKeyEvent,
+    QMouseEvent,
     QResizeEvent,
     QTextBlockFormat,
     QTextCharFormat,
@@ -33,7 +34,9 @@ _NARROW, _FEW = 420, 3  # pixels, and the columns that fit into them
 
 
 class LetterText(QTextBrowser):
-    """As high as its text; it can be selected and copied."""
+    """As high as its text; it can be selected and copied. ``clicked`` where nothing was selected by it."""
+
+    clicked = Signal()
 
     def __init__(self) -> None:
         super().__init__()
@@ -53,6 +56,11 @@ class LetterText(QTextBrowser):
         """Show another text."""
         self._letter = letter
         self._write()
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        super().mouseReleaseEvent(event)
+        if event.button() == Qt.MouseButton.LeftButton and not self.textCursor().hasSelection():
+            self.clicked.emit()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """The arrows are for what it is scrolled in."""
@@ -76,11 +84,14 @@ class LetterText(QTextBrowser):
             return
         self.clear()
         cursor = QTextCursor(self.document())
-        for part in self._letter.parts:
+        above, coupons = self._letter.apart()
+        for part in above:
             self._add(cursor, part)
         for signatory in self._letter.signatories:
             self._line(cursor, signatory.name, strong=True, gap=0)
             self._line(cursor, signatory.role)
+        for coupon in coupons:
+            self._add(cursor, coupon)
         self._grow()
 
     def _add(self, cursor: QTextCursor, part: Part) -> None:

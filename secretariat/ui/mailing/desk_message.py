@@ -133,6 +133,12 @@ class MessagePane(QFrame):
         self._fit = pause(self, PAUSE_MS, self._size_pages)
         self.mail.file_asked.connect(self._show_file)
         self.mail.text_asked.connect(self.text_asked)
+        self.mail.text.clicked.connect(self._write_there)
+
+    def _write_there(self) -> None:
+        """A click into a message that is still to be written means to write it."""
+        if self.change.isVisible():
+            self.text_asked.emit()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

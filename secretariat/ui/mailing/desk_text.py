@@ -95,7 +95,9 @@ class TextEditor(QFrame):
         foot.setFixedHeight(FOOT_HEIGHT)
         self.foot = Panel("surface", margins=(0,), spacing=0)  # below the message beside, too
         self.foot.add(line(), foot)
-        head = row(label(_("Subject"), "small"), (self.subject, 1), spacing=12, margins=(44, 14, 24, 12))
+        self.bold = button(_("Bold"), "quiet", compact=True, on=self.sheet.embolden, tip=_("Bold (Ctrl+B)"))
+        self.bold.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # the words stay selected
+        head = row(label(_("Subject"), "small"), (self.subject, 1), self.bold, spacing=12, margins=(44, 10, 16, 8))
         self._head = boxed(column(head, row(line(), margins=(20, 0)), spacing=0))
         letter = Card(margins=(1, 1, 1, 0), spacing=0)
         letter.add(self._head, (self.sheet, 1))
@@ -145,7 +147,7 @@ class TextEditor(QFrame):
 
     def set_read_only(self, is_read_only: bool) -> None:
         """The same sheet, without a cursor."""
-        for part in (self.sheet.paper, self.subject, self.offered):
+        for part in (self.sheet.paper, self.subject, self.offered, self.bold):
             part.setEnabled(not is_read_only)
         for verb in (self.original, self.keep):
             verb.setVisible(not is_read_only)

@@ -94,6 +94,7 @@ class MailingPanel(SidePanel):
         self._printed, self._drafted = label("", "medium"), label("", "medium")
         self.posted_all, self.sent_all = SaidLeft(_("They are posted")), SaidLeft(_("Everything has left"))
         self.print_all = button(_("Print…"), "link", on=self._print_letters, compact=True)
+        self.moved = label("", "small", tone="warn", wrap=True)
         parts = []
         for said, more, left, state in ((self._printed, (self.print_all,), self.posted_all, MessageState.PRINTED),
                                         (self._drafted, (), self.sent_all, MessageState.DRAFTED)):
@@ -101,6 +102,8 @@ class MailingPanel(SidePanel):
             left.some_asked.connect(self._choose_left)
             section = Section()
             section.add(row(said, None, *more, left))
+            if state is MessageState.PRINTED:
+                section.add(self.moved)
             parts.append(self._add_part(section))
         self._to_post, self._to_send = parts
 
@@ -160,6 +163,9 @@ class MailingPanel(SidePanel):
         printed, drafted = mailing.letters.get(MessageState.PRINTED, 0), mailing.emails.get(MessageState.DRAFTED, 0)
         self._printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))
         self._drafted.setText(ngettext("{count} draft to send", "{count} drafts to send", drafted))
+        moved = [each.name for each in self._messages if words.has_moved(each)]
+        self.moved.setText(_("The address has changed since: {names}. Correct the envelope.", names=", ".join(moved)))
+        self.moved.setVisible(bool(moved))
         self._to_post.setVisible(bool(printed))
         self._to_send.setVisible(bool(drafted))
 
@@ -173,7 +179,7 @@ class MailingPanel(SidePanel):
         self._redo.setVisible(bool(to_redo) or has_letters)
         found = [each for each in self._messages if self.search and is_found(self.search, found_by(each))]
         others = [each for each in self._messages if each not in to_redo]
-        others.sort(key=lambda each: each.state is not MessageState.LATER)  # who holds it up comes first
+        others.sort(key=lambda each: (each.state is not MessageState.LATER, not words.has_moved(each)))
         self._listed = tuple((found or others or self._messages)[:_SHOWN])
         self.readers.set_entries([self._entry(each) for each in self._listed])
         for at, reader in enumerate(self.readers.lines()):

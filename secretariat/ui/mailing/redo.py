@@ -56,7 +56,7 @@ class RedoLine(QWidget):
         self.mend = button("", "link", on=self._mend, compact=True)
         self.mend.setAccessibleDescription(message.name)
         self.ready = Pill(_("Ready") if message.is_ready else "", "ok", "done", small=True)
-        set_shown(self.mend, not words.mended(message) and message.party_id > 0)
+        set_shown(self.mend, message.party_id > 0)
         verbs = {MessageState.UNCERTAIN: _("Decide"), MessageState.LATER: _("Stop trying")}
         self.mend.setText(verbs.get(message.state, _("Correct")))
         sign = Picture(words.icon(message), "warn" if is_put_off else "bad")
@@ -92,7 +92,8 @@ class RedoLine(QWidget):
             return
         form = self.form = Form()
         if self.message.channel is Channel.EMAIL:
-            form.add("email", _("E-mail"), QLineEdit(self.message.address), required=True, check=judged(check_email))
+            address = self.message.present_address or self.message.address
+            form.add("email", _("E-mail"), QLineEdit(address), required=True, check=judged(check_email))
         else:
             form.add("building", _("Building, floor"), QLineEdit(detail.building))
             form.add("street", _("Street"), QLineEdit(detail.street), required=True)

@@ -154,6 +154,8 @@ def what_became(message: MessageRow, local: Local, today: date) -> str:
             return _("Letter posted on {day}", day=day)
         case MessageState.HANDED:
             return _("Handed over on {day}", day=day)
+        case MessageState.PRINTED if has_moved(message):
+            return _("Letter to post, to an address that has changed: {address}", address=_street(message))
         case MessageState.PRINTED:
             return _("Registered letter to post") if message.channel is Channel.REGISTERED else _("Letter to post")
         case MessageState.WITHDRAWN:
@@ -165,7 +167,17 @@ def mended(message: MessageRow) -> str:
     """The new address of somebody whom a message did not reach, once there is one."""
     if not message.is_ready or message.present_address in ("", message.address):
         return ""
-    return _("New address: {address}", address=", ".join(message.present_address.splitlines()[-2:]))
+    return _("New address: {address}", address=_street(message))
+
+
+def has_moved(message: MessageRow) -> bool:
+    """Whether a letter that is still here bears another street or town than its reader's of today."""
+    is_here = message.state is MessageState.PRINTED and message.channel.is_posted and bool(message.present_address)
+    return is_here and message.present_address.splitlines()[-2:] != message.address.splitlines()[-2:]
+
+
+def _street(message: MessageRow) -> str:
+    return ", ".join(message.present_address.splitlines()[-2:])
 
 
 def why(message: MessageRow) -> str:

@@ -120,6 +120,7 @@ class SignatoriesSection(Section):
     def __init__(self, context: UiContext, window: Any) -> None:
         said = _("They are printed on letters, cards and minutes.")
         super().__init__(context, window, _("Logo and signatures"), said)
+        self.has_default = False  # then a new signatory does not sign every letter too
         self.logo = ImageField(context, _("Logo"), QSize(220, 110))
         self.logo.chosen.connect(lambda image: self.change(lambda app: app.association.set_logo(image)))
         self.logo.refused.connect(lambda text: self.refuse(Refusal(text)))
@@ -150,6 +151,7 @@ class SignatoriesSection(Section):
             _("The logo has only {wide} × {high} pixels: it will look blurred on paper.", wide=size.width(),
               high=size.height())
         )  # fmt: skip
+        self.has_default = any(each.is_default for each in rows)
         self.list.show_rows(rows)
 
 
@@ -166,7 +168,7 @@ class SignatoryCard(RowCard):
         remove = icon_button("trash", _("Remove this signatory"), on=self.remove)
         save = button(_("Save"), "primary" if shown is None else "secondary", on=self.save, compact=True)
         self.default = QCheckBox(_("Signs letters unless another is chosen"))
-        self.default.setChecked(shown is None or shown.is_default)
+        self.default.setChecked(shown.is_default if shown is not None else not section.has_default)
         if shown is not None:
             self.form.set_values({"name": shown.name, "title": shown.title})
         self.draft = DraftPill(section.context.drafts, draft, self.form, {"is_default": self.default})
