@@ -299,6 +299,21 @@ class FollowDue:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class NoteExchange:
+    """Keep one line of what was said with a member who owes; a day promised holds for all that is late."""
+
+    party_id: int
+    text: str
+    promised_on: date | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldCheck(self)
+        check.squeeze("text")
+        check.require("text")
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class CloseCampaign:
     """Close a year: nobody is called any more; what is unpaid stays owed and can still be paid."""
 

@@ -74,7 +74,8 @@ class Due(Record):
     """What one member owes for one campaign, with the basis it was computed from.
 
     ``amount`` is what was called; what changed it since are its lines. The first of them may be the reduction that a
-    rule of the scale gave, of ``reduction_percent``.
+    rule of the scale gave, of ``reduction_percent``. ``exchanges`` are what was said with the member while it was the
+    oldest debt: the day, the words, and the day promised or nothing.
     """
 
     __tablename__ = "due"
@@ -98,6 +99,7 @@ class Due(Record):
     cancelled_on: Mapped[date | None] = mapped_column(default=None)
     is_disputed: Mapped[bool] = mapped_column(default=False)
     promised_on: Mapped[date | None] = mapped_column(default=None)
+    exchanges: Mapped[list[list[str]] | None] = mapped_column(Json, default=None)
 
 
 class DueLine(Record):

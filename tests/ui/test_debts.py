@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
 from secretariat.application import Application
 from secretariat.base.errors import Refusal
@@ -14,6 +15,7 @@ from secretariat.directory.places import LateDues
 from secretariat.dues.commands import CallDues, CancelDue, FollowDue, RecordPayment
 from secretariat.dues.rows.debts import Course
 from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules.reminders import Held, Hold
 from secretariat.mailing.rules import MessageState
 from secretariat.members.rules import Channel
 from secretariat.ui.dues.debts import DebtsView
@@ -106,6 +108,22 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
     assert (now.owed, now.late, len(now.dues[0].instalments), now.course) == (row.owed, 0, 4, Course.TO_COME)
     choose("Mettre fin à l’échéancier")
     assert next(each.late for each in view.list.model.rows if each.id == row.id) == row.owed
+
+
+def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_back(
+    opened: MainWindow, hands: Hands, view: DebtsView
+) -> None:
+    row, day = view.list.table.current_row(), an_app(opened).today + timedelta(days=9)
+    hands.click(next(each for each in view.sheet.findChildren(QPushButton) if each.text() == "Noter un échange"))
+    hands.type("Le comptable revient lundi")
+    hands.press("Tab")
+    hands.type(f"{day:%d/%m/%Y}")
+    hands.press_twice("Ctrl+Return")
+    hands.wait(200)
+    assert [each.text for each in an_app(opened).dues.exchanges_with(row.id)] == ["Le comptable revient lundi"]
+    assert view.list.table.current_row().held == Held(Hold.PROMISED, day)
+    assert "Le comptable revient lundi, Promis le" in view.sheet.history._paint.accessibleName()
+    assert view.list.table.hasFocus()
 
 
 def test_when_nobody_owes_it_says_so(opened: MainWindow, hands: Hands, view: DebtsView) -> None:

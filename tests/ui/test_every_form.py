@@ -129,6 +129,12 @@ def instalments(window: MainWindow) -> None:
     next(each for each in menu.actions() if each.text() == "Échéancier…").trigger()
 
 
+def an_exchange(window: MainWindow) -> None:
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    page.debts.sheet.exchange_asked.emit()
+
+
 def an_invoice(window: MainWindow) -> None:
     window.go_to(Dues())
     settle(window)
@@ -267,6 +273,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("dues/side.py", in_campaign(lambda page: page.edit_record())),
     ],
     "dues, instalments": [("dues/side.py", instalments)],
+    "dues, exchange": [("dues/side.py", an_exchange)],
     "dues, invoice": [("dues/invoices.py", an_invoice)],
     "dues, call": [("dues/calling.py", lambda window: window.go_to(DuesCall()))],
     "dues, headcounts": [("dues/headcounts_entry.py", in_headcounts)],

@@ -6,29 +6,48 @@ from collections.abc import Container
 from dataclasses import replace
 from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.text import search_key
 from secretariat.dues.reads.campaigns import campaign_rows
 from secretariat.dues.reads.debtors import AtBank, debtors
 from secretariat.dues.reads.debts import debts
+from secretariat.dues.reads.ledger import stands
 from secretariat.dues.reads.payments import payments_rows
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment
 from secretariat.dues.rows import Debtor, PaymentRow
-from secretariat.dues.rows.debts import DebtRow, DebtsSheet
+from secretariat.dues.rows.debts import DebtRow, DebtsSheet, Exchange
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import Held, Hold, Level, next_level, reminders_of
 from secretariat.mailing.reads import refused_addresses
+from secretariat.members.rules.facts import SAID_FACTS
+
+_PHONE = SAID_FACTS.index("phone")
 
 
 def debts_sheet(session: Session, on: date, at_bank: AtBank | None = None) -> DebtsSheet:
     """Who owes what on a day, in a constant number of statements."""
     found, refused = debtors(session, on, debts(session, on), at_bank), refused_addresses(session)
     rows = sorted((_row(each, on, refused) for each in found), key=lambda row: row.since)
-    label = next((each.label for each in campaign_rows(session)), "")
-    return DebtsSheet(rows=tuple(rows), label=label, currency=currency_of(session).code, on=on)
+    latest = next(iter(campaign_rows(session)), None)
+    settled = select(func.count(Due.id)).where(Due.campaign_id == latest.id, stands(on)) if latest else None
+    return DebtsSheet(
+        rows=tuple(rows), label=latest.label if latest else "", currency=currency_of(session).code, on=on,
+        settled_count=0 if rows or settled is None else session.scalar(settled) or 0,
+    )  # fmt: skip
+
+
+def exchanges_with(session: Session, party_id: int) -> tuple[Exchange, ...]:
+    """What was said with a member about its dues, paid since or not, the latest first."""
+    kept = session.scalars(select(Due.exchanges).where(Due.party_id == party_id).order_by(Due.due_on, Due.id))
+    found = [
+        Exchange(date.fromisoformat(day), text, date.fromisoformat(promised) if promised else None)
+        for lines in kept
+        for day, text, promised in lines or ()
+    ]
+    return tuple(sorted(found, key=lambda each: each.noted_on)[::-1])
 
 
 def payments_for(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
@@ -53,5 +72,5 @@ def _row(debtor: Debtor, on: date, refused: Container[str]) -> DebtRow:
         search_key="\n".join((*(due.search_key for due in debtor.dues), search_key(reader.representative))),
         person=reader.representative, email=reader.email, dues=debtor.dues, owed=debtor.owed,
         late=sum((due.overdue for due in late.dues), ZERO), since=since, level=level, held=held, reminded=reminded,
-        next_on=next_on,
+        next_on=next_on, phone=reader.facts[_PHONE],
     )  # fmt: skip

@@ -20,6 +20,15 @@ class Course(enum.StrEnum):
     TO_COME = "to_come"
 
 
+@dataclass(frozen=True, slots=True)
+class Exchange:
+    """What was said with a member about what it owes."""
+
+    noted_on: date
+    text: str
+    promised_on: date | None
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DebtRow:
     """A member who owes, under the id of its party; its ``dues`` are the oldest first.
@@ -44,6 +53,7 @@ class DebtRow:
     held: Held | None
     reminded: tuple[date, ...]
     next_on: date | None = None
+    phone: str = ""  # of the member
 
     @property
     def course(self) -> Course:
@@ -52,12 +62,16 @@ class DebtRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DebtsSheet:
-    """All who owe on a day, the oldest debt first; ``label`` is that of the latest campaign, if there is one."""
+    """All who owe on a day, the oldest debt first; ``label`` is that of the latest campaign, if there is one.
+
+    When nobody owes, ``settled_count`` is the number of its dues.
+    """
 
     rows: tuple[DebtRow, ...]
     label: str
     currency: str
     on: date
+    settled_count: int = 0
 
     def to_write(self, *, is_notice: bool) -> tuple[DebtRow, ...]:
         """Who gets a reminder today, or a formal notice: those whom the desk then writes to."""

@@ -8,12 +8,13 @@ from datetime import date
 from PySide6.QtCore import Signal
 
 from secretariat.application import Application
-from secretariat.base.formats import date_text, day_month, money, short_date
+from secretariat.base.formats import date_text, day_month, money, phone, short_date
 from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.directory.places import BankLines
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import DueRow, PaymentRow
-from secretariat.dues.rows.debts import DebtRow
-from secretariat.dues.rules.reminders import Level
+from secretariat.dues.rows.debts import DebtRow, Exchange
+from secretariat.dues.rules.reminders import Hold, Level
 from secretariat.mailing.rows import MessageRow
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -27,13 +28,15 @@ from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Inspector, Panel, Section
 from secretariat.ui.widgets.steps import Happening, Timeline
 
+_History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[Exchange]]
+
 
 class DebtorSheet(Inspector):
     """Shows one row, and asks the view for what may be done about it."""
 
     pay_asked = Signal()
     remind_asked = Signal()
-    follow_asked = Signal()
+    exchange_asked = Signal()
     more_asked = Signal()
 
     def __init__(self, context: UiContext, setting: Setting) -> None:
@@ -51,7 +54,8 @@ class DebtorSheet(Inspector):
                 row(self.pay, KeyCap("Return"), None, self.remind, self.more, spacing=6))  # fmt: skip
         self._dues, self._facts, self.history = column(spacing=6), column(spacing=6), Timeline()
         self.panel.add_section(top, rule=False)
-        follow = Section(_("Follow-up"), link=_("Promise or dispute"), on_link=self.follow_asked.emit, icon="plus")
+        link = "" if context.opened.store.is_read_only else _("Note an exchange")
+        follow = Section(_("Follow-up"), link=link, on_link=self.exchange_asked.emit, icon="plus")
         for section, content in (
             (Section(_("Dues owed")), self._dues), (follow, self._facts),
             (Section(_("Payments and letters")), self.history),
@@ -83,14 +87,23 @@ class DebtorSheet(Inspector):
         for icon, text in _facts(debt, self._setting.today):
             picture = Picture(icon, "warn_fill" if icon == "alert" else "text2")
             self._facts.addWidget(boxed(row(picture, (label(text, wrap=True), 1), spacing=8)))
+        if debt.held is not None and debt.held.hold is Hold.AT_BANK:
+            see = button(_("See the lines of the bank"), "link", on=lambda: self._context.go_to(BankLines()))
+            self._facts.addWidget(boxed(row(see, None)))
         if debt.id != self.party_id:
             self.party_id = debt.id
             self.history.set_items(())
             self._live.ask(lambda app: _history(app, debt.id), self._show_history)
 
-    def _show_history(self, found: tuple[Sequence[PaymentRow], Sequence[MessageRow]]) -> None:
+    def _show_history(self, found: _History) -> None:
         today, code, local = self._setting.today, self._setting.currency, self._context.local
         lines = [
+            (each.noted_on, each.text,
+             _("Promised for {day}", day=day_month(each.promised_on, today)) if each.promised_on else _("Exchange"),
+             "warn")
+            for each in found[2]
+        ]  # fmt: skip
+        lines += [
             (each.paid_on, f"{_(METHODS[each.method])} · {money(each.amount, code)}",
              _("Cancelled on {day}: {reason}", day=short_date(each.cancelled_on), reason=each.cancel_reason)
              if each.cancelled_on else " · ".join(filter(None, (each.number, each.allocated_to))),
@@ -105,10 +118,12 @@ class DebtorSheet(Inspector):
             Happening(when=day_month(day, today), title=title, detail=detail, tone=tone)
             for day, title, detail, tone in sorted(lines, key=lambda line: line[0], reverse=True)
         ])  # fmt: skip
+        self.history.setToolTip("\n".join(f"{short_date(each.noted_on)} · {each.text}" for each in found[2]))
 
 
-def _history(app: Application, party_id: int) -> tuple[Sequence[PaymentRow], Sequence[MessageRow]]:
-    return app.dues.payments_for(party_id), [each for each in app.outbox.to_party(party_id) if each.is_about_money]
+def _history(app: Application, party_id: int) -> _History:
+    letters = [each for each in app.outbox.to_party(party_id) if each.is_about_money]
+    return app.dues.payments_for(party_id), letters, app.dues.exchanges_with(party_id)
 
 
 def _due_detail(due: DueRow, code: str) -> str:
@@ -132,6 +147,6 @@ def _facts(debt: DebtRow, today: date) -> list[tuple[str, str]]:
         said = _("{letter}: {count} days after the last reminder")
         said = said if debt.reminded else _("{letter}: {count} days late")
         facts.append(("send", said.format(letter=level_text(debt.level), count=days)))
-    if whom := " · ".join(filter(None, (debt.person, debt.email))):
+    if whom := " · ".join(filter(None, (debt.person, debt.email, debt.phone and phone(debt.phone)))):
         facts.append(("user", whom))
     return facts

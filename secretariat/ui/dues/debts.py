@@ -22,7 +22,7 @@ from secretariat.ui.dues.due_menu import carry_out, due_offers
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.paying import Paying
 from secretariat.ui.dues.payment import WIDTH
-from secretariat.ui.dues.side import LOW, ListWithSide, SideForm, follow_form
+from secretariat.ui.dues.side import LOW, ListWithSide, SideForm, exchange_form, follow_form
 from secretariat.ui.live import Live
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import add_page, button, column, stacked
@@ -82,7 +82,7 @@ class DebtsView(QWidget):
         sheet.closed.connect(self.step_back)
         sheet.pay_asked.connect(self.collect)
         sheet.remind_asked.connect(self._remind)
-        sheet.follow_asked.connect(self.edit_record)
+        sheet.exchange_asked.connect(self._note_exchange)
         sheet.more_asked.connect(self._show_more)
 
     @cached_property
@@ -126,8 +126,13 @@ class DebtsView(QWidget):
     def _say_empty(self, sheet: DebtsSheet) -> None:
         go = self._context.go_to
         if sheet.label:
-            self._empty.set_texts(_("Everything is paid"), _("Nobody owes dues, of whichever year."))
-            self._empty.set_actions([button(_("See the campaign"), on=lambda: go(Dues()))])
+            said = ngettext("{count} due of {count} for {year}, and nothing is owed of another year.",
+                            "{count} dues of {count} for {year}, and nothing is owed of another year.",
+                            sheet.settled_count, year=sheet.label)  # fmt: skip
+            self._empty.set_texts(_("Everything is paid"), said)
+            typing = button(_("Type payments"), icon="euro", on=self.new_record)
+            typing.setEnabled(self.sheet.pay.isEnabled())
+            self._empty.set_actions([button(_("See the campaign"), on=lambda: go(Dues())), typing])
         else:
             self._empty.set_texts(_("No dues called yet"))
             self._empty.set_actions([button(_("Call the dues"), "primary", icon="send", on=lambda: go(DuesCall()))])
@@ -195,11 +200,8 @@ class DebtsView(QWidget):
             self.paying.begin(row.id)
 
     def new_record(self) -> None:
-        """Ctrl+N: a payment, of the chosen member if there is one."""
-        if self.list.table.current_row() is None:
-            self._context.go_to(NewPayment())
-        else:
-            self.collect()
+        """Ctrl+N: payments in a row."""
+        self._context.go_to(NewPayment())
 
     def edit_record(self) -> None:
         """Note a promise or a dispute: on the due that has one, else on the oldest of those that are late."""
@@ -207,6 +209,10 @@ class DebtsView(QWidget):
             dues = [each for each in row.dues if each.overdue] or row.dues
             due = next((each for each in dues if each.is_disputed or each.promised_on), dues[0])
             self._open(follow_form(due, self.setting.today, self._context.drafts))
+
+    def _note_exchange(self) -> None:
+        if (row := self.list.table.row_in_hand()) is not None:
+            self._open(exchange_form(row, self.setting.today, self._context.drafts))
 
     def _remind(self) -> None:
         if (row := self.list.table.row_in_hand()) is not None:
@@ -220,6 +226,7 @@ class DebtsView(QWidget):
         """What may be done about a member; with several dues, each has its own verbs."""
         menu = PlainMenu(self)
         menu.addAction(_("Record a payment"), self.collect).setEnabled(self.sheet.pay.isEnabled())
+        menu.addAction(_("Note an exchange"), self._note_exchange).setEnabled(self.sheet.pay.isEnabled())
         if row.late:
             menu.addAction(_("Give notice") if row.level is Level.NOTICE else pgettext("dues", "Remind"), self._remind)
         for due in reversed(row.dues):

@@ -65,6 +65,8 @@ class DebtsCard(Card):
             if course is Course.TO_COME:  # some of those who are late have dues to come too
                 dues = sum(due.balance > due.overdue for row in rows for due in row.dues)
                 count = ngettext("{count} due", "{count} dues", dues)
+            elif course is Course.TO_REMIND and notices and reminders:
+                count = _("{reminders} to remind, {notices} to give notice to", reminders=reminders, notices=notices)
             tone = "bad" if course is Course.TO_REMIND and figure.count else ""
             self.figures[course].say(money(figure.amount, code), count, tone=tone)
         parts = [BarPart(value=float(figure.amount), token=self._parts[course].token, text=self._parts[course].text)

@@ -9,7 +9,15 @@ from typing import Any
 
 from secretariat.base.i18n import _
 from secretariat.directory.places import Invoicing
-from secretariat.dues.commands import AdjustDue, AgreeInstalments, CancelDue, CreditInvoice, FollowDue, IssueInvoices
+from secretariat.dues.commands import (
+    AdjustDue,
+    AgreeInstalments,
+    CancelDue,
+    CreditInvoice,
+    FollowDue,
+    IssueInvoices,
+    NoteExchange,
+)
 from secretariat.dues.rows import DueRow
 from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
@@ -40,7 +48,7 @@ def carry_out(context: UiContext, form: SideForm, command: object) -> None:
     dues = context.opened.dues
     works: dict[type, Callable[[Any], tuple[int, ...] | None]] = {
         AdjustDue: dues.adjust_due, CancelDue: dues.cancel_due, FollowDue: dues.follow_due,
-        AgreeInstalments: dues.agree_instalments, IssueInvoices: dues.issue_invoices,
+        AgreeInstalments: dues.agree_instalments, IssueInvoices: dues.issue_invoices, NoteExchange: dues.note_exchange,
         CreditInvoice: lambda asked: (dues.credit_invoice(asked),),
     }  # fmt: skip
 

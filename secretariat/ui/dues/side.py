@@ -15,8 +15,9 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import money
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.base.money import currency
-from secretariat.dues.commands import AdjustDue, AgreeInstalments, CancelDue, CancelPayment, FollowDue
+from secretariat.dues.commands import AdjustDue, AgreeInstalments, CancelDue, CancelPayment, FollowDue, NoteExchange
 from secretariat.dues.rows import DueRow, PaymentRow
+from secretariat.dues.rows.debts import DebtRow
 from secretariat.dues.rules.instalments import monthly
 from secretariat.ui.drafts import Drafts
 from secretariat.ui.dues.payment import WIDTH
@@ -133,6 +134,16 @@ def follow_form(due: DueRow, today: date, drafts: Drafts) -> SideForm:
 
     return SideForm(_("Follow the due"), sentence, form, make, verb=_("Note the follow-up"), drafts=drafts,
                     draft_name=f"due-followed:{due.id}")
+
+
+def exchange_form(debt: DebtRow, today: date, drafts: Drafts) -> SideForm:
+    """A call, a word at a meeting."""
+    form = Form()
+    form.add("text", _("What was said"), QLineEdit(), required=True)
+    form.add("promised_on", _("Promised for"), DateEdit(Tense.COMING, None, today=lambda: today), 8,
+             help=_("If a day was promised: no reminder is written until it has passed."))
+    return SideForm(_("Note an exchange"), debt.name, form, lambda values: NoteExchange(party_id=debt.id, **values),
+                    verb=_("Note the exchange"), drafts=drafts, draft_name=f"debtor-heard:{debt.id}")
 
 
 def instalments_form(due: DueRow, code: str, today: date, drafts: Drafts) -> SideForm:

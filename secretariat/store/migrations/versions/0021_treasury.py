@@ -16,6 +16,7 @@ def upgrade() -> None:
     _matches()
     _scales()
     _books()
+    op.add_column("due", sa.Column("exchanges", sa.Text(), nullable=True))
 
 
 def _slips() -> None:
