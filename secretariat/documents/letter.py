@@ -48,6 +48,7 @@ def write_letters(
     progress: Progress | None = None,
     invariant: bool = False,
     pages_of: Callable[[T, int, int], None] | None = None,
+    factur_x: bytes = b"",
 ) -> tuple[int, ...]:
     """Write the letter of each reader into one PDF of that title, as :func:`write_series` does."""
 
@@ -57,7 +58,7 @@ def write_letters(
 
     return write_series(
         target, readers, begin, title=title, author=head.name, on_recto=on_recto, progress=progress,
-        invariant=invariant, pages_of=pages_of,
+        invariant=invariant, pages_of=pages_of, factur_x=factur_x,
     )  # fmt: skip
 
 
@@ -94,6 +95,7 @@ def write_series(
     progress: Progress | None,
     invariant: bool,
     pages_of: Callable[[T, int, int], None] | None,
+    factur_x: bytes = b"",
 ) -> tuple[int, ...]:
     """Write what ``begin`` gives for each reader into one PDF; returns how many pages each has, in their order.
 
@@ -103,7 +105,7 @@ def write_series(
     """
     total = len(readers) if isinstance(readers, Sized) else 0
     counts: list[int] = []
-    with new_paper(target, title=title, author=author, invariant=invariant) as paper:
+    with new_paper(target, title=title, author=author, invariant=invariant, factur_x=factur_x) as paper:
         write = begin(paper)
         for reader in readers:
             if len(counts) == TOLD_IN_FULL:

@@ -24,19 +24,28 @@ xmlns:pdf="http://ns.adobe.com/pdf/1.3/" xmlns:pdfuaid="http://www.aiim.org/pdfu
 {archive}</rdf:Description></rdf:RDF></x:xmpmeta>
 <?xpacket end="r"?>"""
 
-# An archive is told what the mark of PDF/UA means, which its own norm does not know.
-_ARCHIVE = """<pdfaid:part xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">2</pdfaid:part>\
+FACTUR_X = "factur-x.xml"
+"""The name under which an invoice holds its data."""
+
+# An archive is told what the marks of PDF/UA and of Factur-X mean, which its own norm does not know.
+_ARCHIVE = """<pdfaid:part xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">{part}</pdfaid:part>\
 <pdfaid:conformance xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">A</pdfaid:conformance>
 <pdfaExtension:schemas xmlns:pdfaExtension="http://www.aiim.org/pdfa/ns/extension/" \
 xmlns:pdfaSchema="http://www.aiim.org/pdfa/ns/schema#" xmlns:pdfaProperty="http://www.aiim.org/pdfa/ns/property#">\
-<rdf:Bag><rdf:li rdf:parseType="Resource"><pdfaSchema:schema>PDF/UA identification schema</pdfaSchema:schema>\
-<pdfaSchema:namespaceURI>http://www.aiim.org/pdfua/ns/id/</pdfaSchema:namespaceURI>\
-<pdfaSchema:prefix>pdfuaid</pdfaSchema:prefix><pdfaSchema:property><rdf:Seq><rdf:li rdf:parseType="Resource">\
-<pdfaProperty:name>part</pdfaProperty:name><pdfaProperty:valueType>Integer</pdfaProperty:valueType>\
-<pdfaProperty:category>internal</pdfaProperty:category>\
-<pdfaProperty:description>Part of PDF/UA</pdfaProperty:description>\
-</rdf:li></rdf:Seq></pdfaSchema:property></rdf:li></rdf:Bag></pdfaExtension:schemas>
+<rdf:Bag>{schemas}</rdf:Bag></pdfaExtension:schemas>
 """
+_SCHEMA = """<rdf:li rdf:parseType="Resource"><pdfaSchema:schema>{}</pdfaSchema:schema>\
+<pdfaSchema:namespaceURI>{}</pdfaSchema:namespaceURI>\
+<pdfaSchema:prefix>{}</pdfaSchema:prefix><pdfaSchema:property><rdf:Seq>{}</rdf:Seq></pdfaSchema:property></rdf:li>"""
+_PROPERTY = """<rdf:li rdf:parseType="Resource">\
+<pdfaProperty:name>{}</pdfaProperty:name><pdfaProperty:valueType>{}</pdfaProperty:valueType>\
+<pdfaProperty:category>{}</pdfaProperty:category><pdfaProperty:description>{}</pdfaProperty:description></rdf:li>"""
+_READ_ALOUD = _SCHEMA.format(
+    "PDF/UA identification schema", "http://www.aiim.org/pdfua/ns/id/", "pdfuaid",
+    _PROPERTY.format("part", "Integer", "internal", "Part of PDF/UA"),
+)  # fmt: skip
+_FX = "urn:factur-x:pdfa:CrossIndustryDocument:invoice:1p0#"
+_INVOICE = {"DocumentType": "INVOICE", "DocumentFileName": FACTUR_X, "Version": "1.0", "ConformanceLevel": "EN 16931"}
 
 
 def colours() -> bytes:
@@ -44,10 +53,10 @@ def colours() -> bytes:
     return resource("colours", "srgb.icc").read_bytes()
 
 
-def xmp(info: PDFInfo, made: TimeStamp, *, is_archived: bool) -> bytes:
+def xmp(info: PDFInfo, made: TimeStamp, *, is_archived: bool, is_invoice: bool = False) -> bytes:
     """The packet that says the same as the information of the document, and that it can be read aloud (PDF/UA-1).
 
-    ``is_archived`` adds that it can be kept (PDF/A-2a).
+    ``is_archived`` adds that it can be kept (PDF/A-2a), and ``is_invoice`` then that it holds Factur-X (PDF/A-3a).
     """
     year, month, day, hour, minute, second = made.YMDhms
     date = f"{year:04d}-{month:02d}-{day:02d}T{hour:02d}:{minute:02d}:{second:02d}{made.dhh:+03d}:{made.dmm:02d}"
@@ -56,4 +65,14 @@ def xmp(info: PDFInfo, made: TimeStamp, *, is_archived: bool) -> bytes:
         "producer": info.producer,
     }  # fmt: skip
     told = {name: escape(text, quote=False) for name, text in texts.items()}
-    return _PACKET.format(**told, date=date, archive=_ARCHIVE * is_archived).encode()
+    return _PACKET.format(**told, date=date, archive=_archive(is_invoice) * is_archived).encode()
+
+
+def _archive(is_invoice: bool) -> str:
+    if not is_invoice:
+        return _ARCHIVE.format(part=2, schemas=_READ_ALOUD)
+    known = "".join(_PROPERTY.format(name, "Text", "external", f"{name} of Factur-X") for name in _INVOICE)
+    schemas = _READ_ALOUD + _SCHEMA.format("Factur-X PDFA Extension Schema", _FX, "fx", known)
+    marks = "".join(f"<fx:{name}>{value}</fx:{name}>" for name, value in _INVOICE.items())
+    own = f'</rdf:Description>\n<rdf:Description rdf:about="" xmlns:fx="{_FX}">{marks}'
+    return _ARCHIVE.format(part=3, schemas=schemas) + own

@@ -36,6 +36,7 @@ class Paper:
     """One PDF document of A4 pages, upright or ``is_landscape``; nothing reaches the file before :meth:`save`.
 
     ``is_archived`` makes a file that can be kept for good (PDF/A), ``invariant`` the same bytes in two runs (tests).
+    ``factur_x`` is the XML of the one invoice that it shows, which it then holds.
     Of a paper that ``is_cut`` each section is a file of its own, given by :meth:`files`.
     Once ``is_brief`` is set, what is drawn anew tells only titles, pictures and links apart: that is faster.
     """
@@ -51,13 +52,14 @@ class Paper:
         is_landscape: bool = False,
         is_archived: bool = False,
         is_cut: bool = False,
+        factur_x: bytes = b"",
     ) -> None:
         from reportlab.pdfbase import pdfdoc
 
         from secretariat.documents.ready_objects import PagesDocument
 
         self._file = file
-        self._is_archived = is_archived
+        self._is_archived, self._factur_x = is_archived or bool(factur_x), factur_x
         self._width, self._height = (PAGE_HEIGHT, PAGE_WIDTH) if is_landscape else (PAGE_WIDTH, PAGE_HEIGHT)
         self._pdfdoc = pdfdoc
         self._document = PagesDocument(lang="fr-FR" if language() == "fr" else "en-GB", invariant=invariant)
@@ -169,6 +171,7 @@ class Paper:
             "height": self._height * MM,
             "resources": resources,
             "is_archived": self._is_archived,
+            "factur_x": self._factur_x,
         }
 
     def __enter__(self) -> Paper:

@@ -11,7 +11,7 @@ from typing import Any
 from reportlab import rl_config
 from reportlab.pdfbase.pdfdoc import PDFArray, PDFDocument, PDFObject, PDFTrueTypeFont, format
 
-from secretariat.documents.metadata import colours, xmp
+from secretariat.documents.metadata import FACTUR_X, colours, xmp
 from secretariat.documents.structure import DOCUMENT, MOST_PACKED, PAGES, STRUCTURE, Stamp, Whole, filled
 
 # Fonts and images stay the bytes that they are: a fifth shorter than as text, and there is nothing to turn.
@@ -128,7 +128,7 @@ class PagesDocument(PDFDocument):
             yield self.finish(**about)
             self.objectcounter = self.objectcounter if is_first else first
 
-    def finish(self, *, width: float, height: float, resources: PDFObject, is_archived: bool) -> bytes:
+    def finish(self, *, width: float, height: float, resources: PDFObject, is_archived: bool, factur_x: bytes) -> bytes:
         """The file, its pages of this size in points."""
         self._flush()
         if not self._common:
@@ -145,7 +145,7 @@ class PagesDocument(PDFDocument):
         # The digest tells two files apart.
         self.info.digest(self.signature)
         info, about = self.Reference(self.info).format(self), self.number()
-        metadata = xmp(self.info, self._timeStamp, is_archived=is_archived)
+        metadata = xmp(self.info, self._timeStamp, is_archived=is_archived, is_invoice=bool(factur_x))
         self.write(about, b"<</Type/Metadata/Subtype/XML/Length %d>>stream\n%b\nendstream" % (len(metadata), metadata))
         self.write(
             STRUCTURE,
@@ -160,6 +160,7 @@ class PagesDocument(PDFDocument):
                 b"/OutputIntents[<</Type/OutputIntent/S/GTS_PDFA1/OutputConditionIdentifier(sRGB)/Info(sRGB)"
                 b"/DestOutputProfile %d 0 R>>]" % profile
             )
+        intent += self._embedded(factur_x) if factur_x else b""
         root = self.number()
         self.write(
             root,
@@ -174,6 +175,20 @@ class PagesDocument(PDFDocument):
         for number, data in self._common:
             self.write(number, data)
         return self._closed(b"/Root %d 0 R/Info %b" % (root, info))
+
+    def _embedded(self, data: bytes) -> bytes:
+        """Write the data of an invoice; what the catalogue says of them."""
+        stream, file, name = self.number(), self.number(), FACTUR_X.encode()
+        made = self._timeStamp
+        day = b"D:%04d%02d%02d%02d%02d%02d%+03d'%02d'" % (*made.YMDhms, made.dhh, made.dmm)
+        about = b"/Type/EmbeddedFile/Subtype/text#2Fxml/Params<</Size %d/ModDate(%b)>>" % (len(data), day)
+        self.write_stream(stream, data, about)
+        self.write(
+            file,
+            b"<</Type/Filespec/F(%b)/UF(%b)/Desc(Factur-X)/AFRelationship/Alternative/EF<</F %d 0 R/UF %d 0 R>>>>"
+            % (name, name, stream, stream),
+        )
+        return b"/AF[%d 0 R]/Names<</EmbeddedFiles<</Names[(%b) %d 0 R]>>>>" % (file, name, file)
 
     def _closed(self, entries: bytes) -> bytes:
         """The file with the table of where its objects lie; each line of it is written less the one above."""

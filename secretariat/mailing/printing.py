@@ -179,6 +179,10 @@ class WrittenLetters(Correspondence):
         """What stands at a place of the text for one reader, if anything does."""
         return None
 
+    def factur_x(self, addressee: Addressee) -> bytes:
+        """The data of an invoice that his letter holds when it is a file of its own, if it has any."""
+        return b""
+
     def subtitle_of(self, addressee: Addressee) -> str:
         """What is printed below the subject."""
         return ""
@@ -262,7 +266,7 @@ class WrittenLetters(Correspondence):
         write_letters(
             target, self.head, addressees, lambda each: self.letter(each, by_email=False),
             title=_(self.wording.label), on_recto=self.stationery.association.letters_on_recto, progress=progress,
-            pages_of=pages_of,
+            pages_of=pages_of, factur_x=self.factur_x(addressees[0]) if len(addressees) == 1 else b"",
         )  # fmt: skip
 
     def _parts(self, addressee: Addressee, values: Mapping[str, Any]) -> tuple[Part, ...]:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import io
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Any
@@ -14,8 +15,9 @@ from secretariat.dues.phrases.wordings import INVOICED, PARTIES, SETTLING
 from secretariat.dues.printing import settling
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rows.invoices import InvoiceRow
+from secretariat.interchange.facturx import Bill, Trader, bill_xml
 from secretariat.mailing.phrases.wordings import Place
-from secretariat.mailing.printing import WrittenLetters
+from secretariat.mailing.printing import LETTER, WrittenLetters
 from secretariat.mailing.rows import Addressee
 
 
@@ -59,6 +61,30 @@ class InvoiceLetters(WrittenLetters):
     @property
     def signers(self) -> tuple[()]:
         return ()
+
+    def factur_x(self, addressee: Addressee) -> bytes:
+        """Where VAT is charged, and as long as it stands: what was received follows the payments, as on the page."""
+        invoice, due = self.invoices[addressee.party_id], self.dues[addressee.party_id]
+        if not (invoice.taxation.is_vat and invoice.traders) or invoice.cancelled_by:
+            return b""
+        (seller, buyer), day = (Trader(**each) for each in invoice.traders), invoice.cancelled_issue_on
+        bill = Bill(
+            number=invoice.number, issued_on=invoice.issued_on, due_on=invoice.due_on, seller=seller, buyer=buyer,
+            period=(due.starts_on, due.ends_on), lines=invoice.lines, rate=invoice.taxation.rate, tax=invoice.tax,
+            order_reference=invoice.order_reference,
+        )  # fmt: skip
+        if day is not None:
+            return bill_xml(replace(bill, cancels=(invoice.cancels, day)))
+        return bill_xml(replace(bill, paid=due.paid, paid_on=due.last_paid_on, iban=self.stationery.association.iban))
+
+    def make_ahead(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """What holds its own data shares nothing with the others."""
+        alone = {each.party_id for each in addressees if LETTER in keys and self.factur_x(each)}
+        if others := [each for each in addressees if each.party_id not in alone]:
+            super().make_ahead(others, keys)
+        for each in (each for each in addressees if each.party_id in alone):
+            self._write(file := io.BytesIO(), (each,))
+            self._ahead[each.party_id] = file.getvalue()
 
     def part_at(self, place: Place, addressee: Addressee) -> Part | None:
         invoice = self.invoices[addressee.party_id]

@@ -39,6 +39,7 @@ def invoice_rows(
             InvoiceRow, each, name=each.particulars["name"], parties=tuple(map(tuple, each.particulars["parties"])),
             lines=tuple((text, Decimal(amount)) for text, amount in each.particulars["lines"]),
             cancels=cancels or "", cancelled_issue_on=day, cancelled_by=credited or "",
+            traders=tuple(each.particulars.get("traders", ())),
         )
         for each, cancels, day, credited in session.execute(query)
     )  # fmt: skip

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
 from secretariat.association.rules import Territory
 from secretariat.dues.rules.invoices import Taxation
@@ -31,6 +33,7 @@ class InvoiceRow:
     cancels: str
     cancelled_issue_on: date | None  # the day of the invoice that it cancels
     cancelled_by: str
+    traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
 
     @property
     def total(self) -> Decimal:

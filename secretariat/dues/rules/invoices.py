@@ -34,6 +34,22 @@ class Taxation(Labelled):
         return Decimal(self.partition("-")[2]) if self.startswith(("vat-", "tgc-")) else ZERO
 
     @property
+    def is_vat(self) -> bool:
+        """VAT is charged: the invoice holds its data as Factur-X."""
+        return self.startswith("vat-")
+
+    @property
+    def reform(self) -> str:
+        """The message that says whether such dues are concerned by electronic invoicing, and from when (EINV-2)."""
+        if self.territory is Territory.CALEDONIE:
+            return N_("Electronic invoicing does not concern an association of New Caledonia.")
+        if self.is_vat or self is Taxation.FRANCHISE:
+            return N_("Electronic invoicing concerns the association: through an approved platform, it must be able to "
+                      "receive invoices from 1 September 2026, and send its own from 1 September 2027, which this "
+                      "program does not do.")  # fmt: skip
+        return N_("Electronic invoicing does not concern dues that are outside VAT or exempt: this invoice is enough.")
+
+    @property
     def territory(self) -> Territory:
         return Territory.CALEDONIE if "tgc" in self else Territory.METROPOLE
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from datetime import date
 from typing import Any
 
@@ -13,7 +14,9 @@ from secretariat.association.printing import seat_line
 from secretariat.association.reads import association_sheet
 from secretariat.association.rows import AssociationSheet
 from secretariat.base import formats
+from secretariat.base.addresses import PostalAddress, country_of
 from secretariat.base.errors import Invalid, Refusal
+from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_, _
 from secretariat.base.money import currency
 from secretariat.dues import reads
@@ -23,9 +26,11 @@ from secretariat.dues.records import Due, Invoice
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import ZERO, LineKind
 from secretariat.dues.rules.invoices import OtherTax, Taxation, net_amounts
+from secretariat.interchange.facturx import Trader
 from secretariat.members.reads.readers import DUES_TO, readers
 from secretariat.members.records import Party
 from secretariat.members.rows import Reader
+from secretariat.members.rules import PartyKind
 from secretariat.store.journal import Image
 from secretariat.store.undo import NothingToUndo
 from secretariat.store.units import WriteUnit
@@ -135,9 +140,11 @@ def _issue(
         nets = net_amounts(amounts, due.called - sum(amounts), command.taxation, currency(association.currency))
     except OtherTax as refusal:
         raise Invalid({"taxation": refusal}) from refusal
+    party = unit.get(Party, due.party_id)
     particulars = {
         "name": due.name,
-        "parties": _parties(association, command.taxation, unit.get(Party, due.party_id)),
+        "parties": _parties(association, command.taxation, party),
+        "traders": _traders(association, party) if command.taxation.is_vat else [],
         "lines": [[text, str(net)] for text, net in zip(texts, nets, strict=True)],
     }
     unit.touch(unit.get(Due, due.id))  # what changed it before is no longer undone
@@ -173,6 +180,18 @@ def _parties(association: AssociationSheet, taxation: Taxation, party: Party) ->
         [_("Issued by"), " · ".join((f"{association.name}, {seat_line(association)}", *seller))],
         [_("Issued to"), " · ".join((", ".join(place), *buyer))],
     ]
+
+
+def _traders(association: AssociationSheet, party: Party) -> list[dict[str, Any]]:
+    """The same two, field by field, for Factur-X; nobody where the association has no VAT number or no euros."""
+    from stdnum.fr.siret import to_tva
+
+    if not association.siret or association.currency != "EUR":
+        return []
+    vat_number, home = f"FR{to_tva(association.siret)}", country_of(association.address)
+    seller = made_from(Trader, association, country=home, vat_number=vat_number, is_person=False)
+    country = country_of(made_from(PostalAddress, party))
+    return [asdict(seller), asdict(made_from(Trader, party, country=country, is_person=party.kind is PartyKind.PERSON))]
 
 
 def _numbers(siret: str, ridet: str, vat: str) -> list[str]:

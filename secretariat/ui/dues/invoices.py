@@ -20,6 +20,7 @@ from secretariat.dues.rules.invoices import Taxation
 from secretariat.ui.context import UiContext
 from secretariat.ui.drafts import Drafts
 from secretariat.ui.dues.side import SideForm
+from secretariat.ui.widgets.basics import label
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.form import Form
 
@@ -59,6 +60,13 @@ def issue_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: Drafts) -> Sid
              help=_("Your accountant knows which. The amount that is owed stays the same: it holds the tax."))
     if len(dues) == 1:
         form.add("order_reference", _("Member’s order number"), QLineEdit(), help=_("If the member gave you one."))
+    form.add_widget(reform := label("", "small", wrap=True))
+
+    def say_reform() -> None:
+        reform.setText(_(Taxation(taxes.currentData()).reform) if taxes.currentIndex() >= 0 else "")
+
+    taxes.currentIndexChanged.connect(lambda _index: say_reform())
+    say_reform()
     total = money(sum((due.called for due in dues), ZERO), book.currency)
     sentence = ngettext(
         "{name}, {total}. The invoice gets its number now, and is never changed: only a credit note cancels it.",

@@ -1,0 +1,103 @@
+"""An invoice with VAT holds what it says as data."""
+
+from __future__ import annotations
+
+import io
+from decimal import Decimal
+from xml.etree.ElementTree import Element, fromstring
+
+import pypdfium2
+import pytest
+
+from secretariat.application import Application
+from secretariat.base.i18n import _
+from secretariat.dues.commands import AdjustDue, CreditInvoice
+from secretariat.dues.rules.invoices import Taxation
+from secretariat.mailing.printing import LETTER
+from secretariat.members.records import Party
+from tests.services.dues_letters_sample import owing, pay
+from tests.services.test_invoices import SIRET, due_of, issue, settle
+
+pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+BUYER = "73282932000074"
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    made = owing(app)
+    settle(app, siret=SIRET)
+    with app.store.write("Sample") as unit:
+        party = unit.load(Party, made["Écume"])
+        party.siret, party.name = BUYER, "Écume & <Fils>"
+    return made
+
+
+def files(app: Application, *invoice_ids: int) -> list[bytes]:
+    """What goes with the e-mails."""
+    letters = app.dues_letters.invoices(invoice_ids)
+    letters.make_ahead(letters.addressees, (LETTER,))
+    return [letters.enclosed(each, (LETTER,))[0].content for each in letters.addressees]
+
+
+def held(pdf: bytes) -> Element | None:
+    with pypdfium2.PdfDocument(pdf) as document:
+        if not document.count_attachments():
+            return None
+        file = document.get_attachment(0)
+        assert file.get_name() == "factur-x.xml"
+        return fromstring(bytes(file.get_data()))
+
+
+def said(pdf: bytes, *paths: str) -> list[str]:
+    data = held(pdf)
+    assert data is not None
+    return [each.text or "" for path in paths for each in data.findall(".//{*}" + path.replace("/", "/{*}"))]
+
+
+def test_the_data_are_the_figures_and_the_names_of_the_day_of_issue(app: Application, members: dict[str, int]) -> None:
+    due = due_of(app, members["Écume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(500), reason="jeune entreprise"))
+    pay(app, members["Écume"], "200")
+    ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
+    with app.store.write("Sample") as unit:
+        unit.load(Party, members["Écume"]).name = "Autre"
+    (pdf,) = files(app, *ids)
+    totals = ("TaxBasisTotalAmount", "TaxTotalAmount", "GrandTotalAmount", "TotalPrepaidAmount", "DuePayableAmount")
+    assert said(pdf, *totals) == ["416.67", "83.33", "500.00", "200.00", "300.00"]
+    assert said(pdf, "BilledQuantity", "ChargeAmount") == ["1", "-1", "500.00", "83.33"]
+    assert said(pdf, "BuyerTradeParty/Name", "URIID") == ["Écume & <Fils>", SIRET[:9], BUYER[:9]]
+    assert said(pdf, "ExchangedDocument/ID", "IssuerAssignedID") == ["FAC-2027-0001", "BC 4471"]
+    about = fromstring(pdf[pdf.index(b"<x:xmpmeta") : pdf.index(b"<?xpacket end")])
+    assert [each.text for name in ("part", "ConformanceLevel") for each in about.findall(f".//{{*}}{name}")] == [
+        "1", "3", "EN 16931",
+    ]  # fmt: skip
+    assert b"/AFRelationship/Alternative" in pdf
+    assert b"/OutputIntents" in pdf
+
+
+def test_a_paid_invoice_asks_for_nothing_and_its_credit_note_names_it(
+    app: Application, members: dict[str, int]
+) -> None:
+    (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
+    pay(app, members["Écume"], "600")
+    process = "BusinessProcessSpecifiedDocumentContextParameter/ID"
+    assert said(files(app, invoice)[0], process, "DuePayableAmount") == ["S2", "0.00"]
+    (note,) = files(app, app.dues.credit_invoice(CreditInvoice(id=invoice, reason="Erreur")))
+    told = said(note, "ExchangedDocument/TypeCode", "InvoiceReferencedDocument/IssuerAssignedID", "GrandTotalAmount")
+    assert told == ["381", "FAC-2027-0001", "600.00"]
+    assert held(files(app, invoice)[0]) is None
+
+
+def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, members: dict[str, int]) -> None:
+    ids = (*issue(app, members["Awa"]), *issue(app, members["Écume"], taxation=Taxation.VAT))
+    assert sorted(held(each) is None for each in files(app, *ids)) == [False, True]
+    for some, has_data in ((ids, False), (ids[1:], True)):
+        letters = app.dues_letters.invoices(some)
+        letters.write_pages(printed := io.BytesIO(), letters.addressees, ())
+        assert (held(printed.getvalue()) is not None) == has_data
+
+
+def test_who_is_concerned_by_electronic_invoicing_is_told_from_when(app: Application) -> None:
+    """EINV-2."""
+    concerned = {each for each in Taxation if "2027" in _(each.reform)}
+    assert concerned == {Taxation.VAT, Taxation.VAT_OVERSEAS, Taxation.FRANCHISE}
