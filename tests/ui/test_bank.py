@@ -209,3 +209,15 @@ def test_a_narrow_window_has_one_column_and_the_same_keys(opened: MainWindow, ha
     press(hands, "Return", "Down", "Return")
     assert view.line.title.text() == "Ligne 2 sur 4"
     assert_no_cut_text(view, allow_elided=True)
+
+
+def test_the_keys_that_are_shown_work_after_a_click_on_the_name_of_the_part(
+    opened: MainWindow, hands: Hands, view: BankView
+) -> None:
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    for part in ("payments", "bank"):
+        hands.click(page.tabs._tabs[part])
+        hands.wait(READ_MS)
+    press(hands, "Return")
+    assert len(an_app(opened).bank.waiting()) == 5

@@ -59,6 +59,7 @@ class DuesPage(Page):
         self._owing = 0
         self._within = ""  # what stands in the place of the chosen part: the pile, the headcounts
         self.tabs.chosen.connect(lambda _key: self._show_part())
+        self.tabs.pointed.connect(self.activate)  # arrows go on from tab to tab; after a click, one is in the part
         self._stack.setCurrentWidget(self._current())
 
     @cached_property

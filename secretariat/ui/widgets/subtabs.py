@@ -4,16 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QPushButton, QWidget
 
 from secretariat.ui.widgets.basics import column, fill, line, row
 
 
+class _Tab(QPushButton):
+    pointed = Signal()
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        super().mouseReleaseEvent(event)
+        if event.button() == Qt.MouseButton.LeftButton and self.isChecked():
+            self.pointed.emit()
+
+
 class SubTabs(QFrame):
-    """One part of the screen is always chosen; ``chosen`` gives its key."""
+    """One part of the screen is always chosen; ``chosen`` gives its key, and ``pointed`` follows a click on it."""
 
     chosen = Signal(str)
+    pointed = Signal()
 
     def __init__(
         self, options: Sequence[tuple[str, str]], *beside: QWidget, parent: QWidget | None = None
@@ -25,7 +36,8 @@ class SubTabs(QFrame):
         self._tabs: dict[str, QPushButton] = {}
         bar = row(spacing=28, margins=(16, 0, 16, 0))
         for key, text in options:
-            tab = QPushButton(text.replace("&", "&&"))
+            tab = _Tab(text.replace("&", "&&"))
+            tab.pointed.connect(self.pointed)
             tab.setProperty("kind", "subtab")
             tab.setCheckable(True)
             tab.setAutoDefault(False)
