@@ -117,6 +117,7 @@ class CampaignView(QWidget):
 
     def _ask(self, year: int | None) -> None:
         """Show the campaign of a year, of the latest one unless told."""
+        self._year = year
         self.live.ask(lambda app: app.dues.campaign_sheet(year), self._show)
 
     def _after_payment(self, changes: Changes) -> Callable[[Application], CampaignSheet] | None:
@@ -178,10 +179,11 @@ class CampaignView(QWidget):
             go = button(_("Call the dues"), "primary", icon="send", on=self.year.call_year)
         self._empty.set_actions([go])
 
-    def show_year(self, year: int) -> None:
-        """Show the campaign of another year."""
-        self._sheet = self.year.sheet = None
-        self._ask(year)
+    def show_year(self, year: int | None) -> None:
+        """Show the campaign of another year; without one, the latest."""
+        if year != self._year:
+            self._sheet = self.year.sheet = None
+            self._ask(year)
 
     def show_late(self, year: int | None = None) -> None:
         """What is late of a year; of the latest one that has something late, unless told."""

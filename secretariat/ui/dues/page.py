@@ -13,6 +13,7 @@ from secretariat.base.i18n import _, pgettext
 from secretariat.directory.places import (
     Accountant,
     BankLines,
+    Dues,
     DuesCall,
     DuesOf,
     Headcounts,
@@ -242,7 +243,10 @@ class DuesPage(Page):
             case DuesCall():
                 self.campaign.year.call_year()
             case MissingCall():
+                self.campaign.show_year(None)
                 self.campaign.live.when_shown(self.campaign.year.call_missing)
+            case Dues() if place == Dues():
+                self.campaign.show_year(None)
 
     def _part_of(self, place: Place) -> str:
         match place:
