@@ -72,6 +72,11 @@ class MemberRow:
         return self.state in ENDED
 
     @property
+    def owes_other_years(self) -> bool:
+        """Whether its balance is more than what is left of the year that runs."""
+        return self.balance > self.called - self.paid
+
+    @property
     def is_undated(self) -> bool:
         """Whether it is an organisation whose founding day is not known."""
         return self.kind is PartyKind.ORGANISATION and not self.others[OTHER_FACTS.index("founded_on")]

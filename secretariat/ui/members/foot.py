@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 
 from secretariat.base import formats
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.progress import Progress
 from secretariat.directory.rows import MemberRow
 from secretariat.members.rules import State
@@ -61,7 +61,8 @@ def totals(rows: Sequence[MemberRow], code: str, *, with_dues: bool = True) -> t
         owed = sum((row.balance for row in rows), Decimal(0))
         parts.append(_("{amount} called", amount=formats.money(called, code)))
         if owed:
-            parts.append(_("{amount} owed", amount=formats.money(owed, code)))
+            said = N_("{amount} owed in all") if any(row.owes_other_years for row in rows) else N_("{amount} owed")
+            parts.append(_(said, amount=formats.money(owed, code)))
     return tuple(parts)
 
 

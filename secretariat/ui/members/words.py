@@ -67,8 +67,11 @@ def dues_look(row: MemberRow) -> tuple[str, str, str]:
 
 
 def dues_text(row: MemberRow, currency: str) -> str:
-    """The words with the amount that is left, or that was called once nothing is."""
-    words = dues_look(row)[0]
+    """The words with the amount that is left, or that was called once nothing is.
+
+    The column bears the name of one year: an amount that holds others says so (DUES-04).
+    """
+    words = N_("{amount} in all") if row.owes_other_years and row.status is not Status.DUE else dues_look(row)[0]
     return _(words, amount=formats.money(row.called if words == _PAID[0] else row.balance, currency)) if words else ""
 
 
