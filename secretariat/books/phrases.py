@@ -34,9 +34,11 @@ def term_words(accounts: Accounts, total: Total) -> tuple[str, str, str]:
             return "", _("Still owed on {date}", date=date_text(span.first_on)), members
         case Term.CALLED:
             name = _("Called in {year}", year=year) if year else _("Called in the period")
+            name = name if total.amount >= 0 else _("Cancelled or reduced, beyond what was called")
             return plus, name, ngettext("{count} call for dues", "{count} calls for dues", count) if count else ""
         case Term.RECEIVED:
             name = _("Received in {year}", year=year) if year else _("Received in the period")
+            name = name if total.amount >= 0 else _("Unpaid or given back, beyond what was received")
             return minus, name, ngettext("{count} payment", "{count} payments", count) if count else ""
         case Term.ADVANCES:
             return plus, _("Received in advance") if total.amount >= 0 else _("Paid by earlier advances"), ""

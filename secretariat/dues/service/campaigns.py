@@ -129,7 +129,8 @@ class CampaignActions(Actions):
             campaign = _open_campaign(unit, command.campaign_id)
             plan = reads.plan_calls(unit.session, called_again(campaign, command))
             unit.label(
-                N_("Dues {year} called from {count} more members"),
+                N_("Dues {year} called from one more member") if len(plan.dues) == 1
+                else N_("Dues {year} called from {count} more members"),
                 year=campaign.label or str(campaign.year),
                 count=len(plan.dues),
             )

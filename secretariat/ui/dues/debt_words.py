@@ -68,7 +68,7 @@ def debt_columns(setting: Setting) -> tuple[Column, ...]:
         Column(key="name", title=lambda: _("Member"), sort=lambda row: row.sort_key, kind="strong", width=200,
                min_width=150, stretch=1),
         Column(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
-        Column(key="years", title=lambda: _("Dues"), width=130, kind="muted",
+        Column(key="years", title=lambda: _("Dues"), width=148, kind="muted",
                text=lambda row: ", ".join(dict.fromkeys(due.label for due in row.dues))),
         Column(key="owed", title=lambda: pgettext("debts", "Owed"), width=96, kind="amount", value=lambda row: row.owed,
                text=lambda row: short_money(row.owed, setting.currency)),
