@@ -43,6 +43,11 @@ def waiting(session: Session, today: date | None = None, tickets: Tickets | None
     return tuple(replace(row, proposals=found.get(row.id, ())) for row in rows)
 
 
+def waiting_days(session: Session) -> tuple[date, ...]:
+    """The day of each line to decide, the oldest first; nothing is proposed for them."""
+    return tuple(session.scalars(select(BankLine.booked_on).where(waits(), _is_open(session)).order_by("booked_on")))
+
+
 def proposals_for(session: Session, today: date, line_id: int, party_id: int) -> tuple[Proposal, ...]:
     """What a line may be once the user has said whose it is."""
     rows = _rows(session, BankLine.id == line_id)

@@ -9,6 +9,7 @@ from pathlib import Path
 from secretariat.association.actions import reading
 from secretariat.bank import reads
 from secretariat.bank.phrases import QUESTIONS
+from secretariat.bank.reads.matching import waiting_days
 from secretariat.bank.records import BankStatement
 from secretariat.bank.rows import AccountFinding, TakenFile
 from secretariat.bank.service.matches import MatchActions
@@ -38,6 +39,7 @@ class BankService(MatchActions):
     accounts = reading(reads.accounts)
     statements = reading(reads.statements)
     lines = reading(reads.lines)
+    waiting_days = reading(waiting_days)
 
     def missing(self) -> tuple[AccountFinding, ...]:
         """The days and the money that no file told."""

@@ -130,6 +130,7 @@ class Facts:
     debts: DebtsSheet | None = None
     headcounts: HeadcountTally = field(default_factory=HeadcountTally)
     cheques: Waiting | None = None
+    bank_days: tuple[date, ...] = ()  # of each line that is still to be decided, the oldest first
     events: tuple[EventRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None

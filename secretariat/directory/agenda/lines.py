@@ -17,6 +17,7 @@ from secretariat.directory.agenda.mailings import mailing_lines
 from secretariat.directory.agenda.preparation import preparation_lines
 from secretariat.directory.places import (
     Backups,
+    BankLines,
     CallingDues,
     Candidates,
     DuesCall,
@@ -53,6 +54,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *preparation_lines(facts),
         *debt_lines(facts),
         *_dues_lines(facts),
+        *_bank_lines(facts),
         *_cheque_lines(facts),
         *headcount_lines(facts),
         *mailing_lines(facts),
@@ -143,6 +145,16 @@ def _minutes_lines(facts: Facts) -> Iterable[TodayLine]:
             verb=verb,
             place=OneMeeting(meeting.id, MeetingStep.MINUTES),
         )
+
+
+def _bank_lines(facts: Facts) -> Iterable[TodayLine]:
+    if days := facts.bank_days:
+        yield TodayLine(
+            key="bank", urgency=Urgency.TODAY, desk=Desk.TREASURER, icon="bank", tone="warn",
+            title=ngettext("{count} bank line not explained", "{count} bank lines not explained", len(days)),
+            detail=_("Until then, what is owed may be wrong"), verb=_("Explain"), place=BankLines(),
+            when=_("since {day}", day=formats.day_month(days[0], facts.today)),
+        )  # fmt: skip
 
 
 def _cheque_lines(facts: Facts) -> Iterable[TodayLine]:

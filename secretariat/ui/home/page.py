@@ -97,6 +97,7 @@ class Gathering:
         self._facts["debts"] = self._app.dues.debts_sheet(self._today)
         self._facts["headcounts"] = self._app.dues.headcount_tally()
         self._facts["cheques"] = self._app.dues.waiting_cheques()
+        self._facts["bank_days"] = self._app.bank.waiting_days()
 
     def _read_events(self) -> None:
         today, events = self._today, self._app.events
