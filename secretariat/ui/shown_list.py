@@ -90,7 +90,7 @@ def write_table_of(target: Path, shown: ShownList, progress: Progress) -> int:
     from secretariat.interchange.writers import write_table
 
     columns: dict[str, Column] = {}
-    for each in (each for column in shown.columns for each in column.written or (column,)):
+    for each in (each for column in shown.columns for each in column.in_file()):
         if each.title():  # a sign without a title says what another column writes
             columns.setdefault(each.key, each)
     values = [column.value or column.text for column in columns.values()]

@@ -66,7 +66,7 @@ def _read(cell: str) -> str:
 
 def _written(columns: Sequence[Column]) -> list[Column]:
     found: dict[str, Column] = {}
-    for each in (each for column in columns for each in column.written or (column,)):
+    for each in (each for column in columns for each in column.in_file()):
         found.setdefault(each.key, each)
     return [each for each in found.values() if each.title()]
 
@@ -91,6 +91,8 @@ def test_every_list_is_written_as_it_is_shown(
             if not rows:
                 continue
             table = read_table(target)
+            for each in (each for each in columns if each.second is not None and not each.written):
+                assert _said(each.second(rows[0])) in ("", *map(_said, table.rows[0].cells)), "its second line too"
             assert list(table.headers) == [_said(each.title()) for each in _written(columns)]
             assert [[_read(cell) for cell in row.cells] for row in table.rows] == [
                 [_read(_said((each.value or each.text)(row))) for each in _written(columns)] for row in rows

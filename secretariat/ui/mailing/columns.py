@@ -50,7 +50,7 @@ def reader_columns(local: words.Local, today: Callable[[], date]) -> tuple[Colum
     return (
         _sign(),
         Column(key="name", title=lambda: _("Recipient"), kind="two_lines", width=240, stretch=1,
-               second=partial(_became, local, today)),
+               second=partial(_became, local, today), written=_proof("name", _("Recipient"), local, today)),
     )  # fmt: skip
 
 
@@ -59,10 +59,29 @@ def written_columns(local: words.Local, today: Callable[[], date]) -> tuple[Colu
     return (
         _sign(),
         Column(key="title", title=lambda: _("Mailing"), kind="two_lines", width=240, stretch=1,
-               second=partial(_became, local, today)),
-        Column(key="state_at", title=lambda: pgettext("mailing", "Date"), width=104, kind="muted",
-               text=lambda row: short_date(local(row.state_at).date()), value=lambda row: local(row.state_at).date()),
+               second=partial(_became, local, today), written=_proof("title", _("Mailing"), local, today)),
+        _day(local),
     )  # fmt: skip
+
+
+def _day(local: words.Local) -> Column:
+    def day(row: MessageRow) -> date:
+        return row.sent_on or local(row.state_at).date()
+
+    return Column(key="state_at", title=lambda: pgettext("mailing", "Date"), width=104, kind="muted",
+                  text=lambda row: short_date(day(row)), value=day)  # fmt: skip
+
+
+def _proof(key: str, title: str, local: words.Local, today: Callable[[], date]) -> tuple[Column, ...]:
+    """In a file, which is read on another day, each fact has its column."""
+    return (
+        Column(key=key, title=lambda: title),
+        Column(key="channel", title=lambda: _("Channel"), text=lambda row: _(row.channel.label)),
+        Column(key="address", title=lambda: _("Address"), text=lambda row: ", ".join(row.address.splitlines())),
+        Column(key="state", title=lambda: pgettext("mailing", "State"), text=lambda row: _(row.state.label)),
+        _day(local),
+        Column(key="became", title=lambda: _("Detail"), text=partial(_became, local, today)),
+    )
 
 
 def _became(local: words.Local, today: Callable[[], date], row: MessageRow) -> str:

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.base.dates import Tense
 from secretariat.base.errors import Refusal
-from secretariat.base.formats import short_date, time_text
+from secretariat.base.formats import date_text, short_date, time_text
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.text import search_key
 from secretariat.directory.places import Convening
@@ -29,7 +29,8 @@ from secretariat.ui.live import Live
 from secretariat.ui.mailing.words import CHANNEL_PICTURES
 from secretariat.ui.meetings import words
 from secretariat.ui.meetings.part import MeetingPart
-from secretariat.ui.widgets.basics import boxed, button, fill, label, named, named_line, row, stacked
+from secretariat.ui.shown_list import list_of, print_shown
+from secretariat.ui.widgets.basics import boxed, button, fill, icon_button, label, named, named_line, row, stacked
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.fields import SearchField
@@ -112,12 +113,14 @@ class RegisterView(MeetingPart):
         self.reason = named_line(_("Reason of the return"), most=280)
         self.mark = button(_("Record as returned"), icon="back", on=self._mark_returned)
         self.correct = button(_("Send a corrected one…"), icon="send", on=self.send_corrected)
+        paper = icon_button("printer", _("Print the list"), key="Ctrl+P", kind="secondary",
+                            on=lambda: print_shown(context, self, list_of(self.table)))
         self.waiting = label("", "medium")
         self.sent_on = named(DateEdit(Tense.PAST, today=self._today), _("Sent on"), width=140)
         self.sent = button("", "primary", icon="send", on=lambda: self._note_sent(self._to_note()))
         self._sending = boxed(row(self.waiting, self.sent_on, self.sent))
         fill(self.body, row(self.search, None, self._sending), (card, 1),
-             row(self.reason, self.mark, None, self.correct))
+             row(self.reason, self.mark, None, paper, self.correct))
         self.search.serve(self.table)
         self.search.searched.connect(lambda _text: self._say_waiting())
         self.table.selection_count.connect(lambda _count: self._say_waiting())
@@ -138,6 +141,7 @@ class RegisterView(MeetingPart):
         valid = len({each.party_id for each in rows if each.state is not MessageState.WITHDRAWN})
         said = ngettext("{count} recipient", "{count} recipients", valid)
         self.header.set_texts(_("Register of convocations"), f"{sheet.title} · {said}")
+        self.table.notes = lambda _rows: (_("{title} of {date}", title=sheet.title, date=date_text(sheet.held_on)),)
         if self.sent_on.value() is None:
             self.sent_on.set_value(sheet.today)
         self._say_waiting()

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any, Literal
 
+from secretariat.base.i18n import _
 from secretariat.base.text import fold
 
 Kind = Literal["text", "strong", "muted", "amount", "number", "pill", "tick", "icon_text", "two_lines"]
@@ -57,6 +58,13 @@ class Column:
     def alignment(self) -> Align:
         """Amounts and numbers stand at the right unless said otherwise."""
         return self.align or ("right" if self.kind in ("amount", "number") else "left")
+
+    def in_file(self) -> tuple[Column, ...]:
+        """What stands for it in a file: unless that is ``written`` otherwise, a second line is a second column."""
+        if self.written or self.second is None:
+            return self.written or (self,)
+        return self, Column(key=f"{self.key}_second", title=lambda: _("{title}, detail", title=self.title()),
+                            text=self.second)  # fmt: skip
 
 
 def tick_column(is_ticked: Callable[[Any], bool] | None = None) -> Column:
