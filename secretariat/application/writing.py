@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -33,7 +34,7 @@ from secretariat.mailing.rules import HELD_S, MessageState, Moot
 from secretariat.meetings.service.convocations import convocation_is_moot, convocations_left, convocations_taken
 from secretariat.members.rules import Channel
 from secretariat.newsletter.service import letter_is_refused, letter_taken
-from secretariat.store.units import WriteUnit
+from secretariat.store.units import ReadUnit, WriteUnit
 
 if TYPE_CHECKING:
     from secretariat.application.core import Application
@@ -161,9 +162,9 @@ def is_taken(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
     letter_taken(unit, mailing, stamp)
 
 
-def is_moot(unit: WriteUnit, mailing: Mailing, party_ids: Collection[int]) -> Moot | None:
+def is_moot(unit: ReadUnit, mailing: Mailing, party_ids: Collection[int], at: datetime) -> Moot | None:
     """Ask who made the text whether it is still true for these members."""
-    if convocation_is_moot(unit, mailing):
+    if convocation_is_moot(unit, mailing, at):
         return Moot.MEETING
     if event_is_moot(unit, mailing):
         return Moot.EVENT

@@ -223,6 +223,10 @@ class WeeklyLetter(Mail):
     """The letter of the week."""
 
 
+class Models(Mail):
+    """The texts of all letters."""
+
+
 @dataclass(frozen=True)
 class Sitting(Place):
     """A meeting while it is held."""

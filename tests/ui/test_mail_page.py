@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from decimal import Decimal
 from io import BytesIO
 from pathlib import Path
 
@@ -12,8 +13,12 @@ from PySide6.QtWidgets import QApplication, QMenu, QWidget
 from secretariat.application import Application
 from secretariat.association.rules.codes import card_code
 from secretariat.base.errors import Refusal
+from secretariat.base.progress import Progress
 from secretariat.directory.places import LettersToPost, Mail, MailToRedo, OneMailing, OneMember
 from secretariat.documents.page import Paper
+from secretariat.dues.commands import RecordPayment
+from secretariat.dues.rules import PaymentMethod
+from secretariat.interchange.tables import read_table
 from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.rows import File, OutgoingMessage
 from secretariat.mailing.rules import MessageState, Moot, ReturnReason
@@ -21,12 +26,13 @@ from secretariat.members.commands import EditMember
 from secretariat.members.rules import Channel
 from secretariat.ui.mailing import words
 from secretariat.ui.mailing.left import LeftDialog
-from secretariat.ui.mailing.message import MessageDialog
-from secretariat.ui.mailing.messages import MessagesDialog
+from secretariat.ui.mailing.message import MessageDialog, open_message
+from secretariat.ui.mailing.messages import MessagesDialog, open_readers
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.mailing.redo import RedoLine
 from secretariat.ui.mailing.returned import ReturnedDialog
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.shown_list import list_of, write_table_of
 from tests.services.mail_sample import account_at, states
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
@@ -488,3 +494,39 @@ def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(desk: Desk,
     desk.hands.wait(300)
     assert page.panel.moved.isVisible()
     assert page.panel.moved.text() == f"L’adresse a changé depuis\xa0: {member.name}. Corrigez l’enveloppe."
+
+
+def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(desk: Desk, tmp_path: Path) -> None:
+    app = desk.app
+    text = app.dues_letters.reminders(())
+    paid, other = [each for each in text.addressees if each.address_lines and not each.aside][:2]
+    ways = {each.party_id: (Channel.PAPER,) for each in (paid, other)}
+    mailing = app.write_out(text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")
+    page = desk.open(OneMailing(mailing))
+    assert not page.panel.untrue.isVisible()
+    app.dues.record_payment(RecordPayment(party_id=paid.party_id, amount=Decimal(10), paid_on=app.today,
+                                          method=PaymentMethod.TRANSFER))  # fmt: skip
+    desk.hands.wait(300)
+    assert page.panel.untrue.text() == f"Ce que dit la lettre a changé depuis\xa0: {paid.name}."
+    desk.hands.double_click(page.panel.keep)
+    assert states(app.outbox.messages(mailing)) == {paid.name: "withdrawn", other.name: "printed"}
+
+
+def test_one_letter_is_taken_out_and_the_export_says_so(desk: Desk, tmp_path: Path) -> None:
+    app = desk.app
+    mailing = write_to(app, Channel.PAPER, Channel.PAPER)
+    kept, posted = app.outbox.messages(mailing)
+    page = desk.open(OneMailing(mailing))
+    desk.window.context.ask = lambda *_asked, **_more: True
+    desk.hands.click(open_message(page, desk.window.context, kept).keep)
+    with pytest.raises(Refusal, match="plus à poster"):
+        app.outbox.keep_letters([kept.id])
+    app.outbox.record_left(mailing)
+    dialog = open_readers(page, desk.window.context, app.outbox.mailing(mailing))
+    desk.hands.wait()
+    write_table_of(tmp_path / "a.csv", list_of(dialog.table), Progress())
+    dialog.accept()
+    table = read_table(tmp_path / "a.csv")
+    assert list(table.headers) == ["Destinataire", "Canal", "Adresse", "État", "Date", "Détail"]
+    said = {row.cells[0]: row.cells[-1] for row in table.rows}
+    assert (said[kept.name], said[posted.name][:13]) == ("Non postée\xa0: elle a été retirée", "Lettre postée")

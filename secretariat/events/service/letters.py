@@ -26,7 +26,7 @@ from secretariat.members.reads.reaching import LETTERS_TO
 from secretariat.members.reads.readers import readers
 from secretariat.members.rules import Role
 from secretariat.store.journal import history
-from secretariat.store.units import WriteUnit
+from secretariat.store.units import ReadUnit
 
 _WAITING, _THERE = RegistrationState.WAITING, frozenset({RegistrationState.PRESENT})
 _WRITTEN_TO = {REGISTRATION.name: EXPECTED | {_WAITING}, CHANGE.name: TAKES_A_PLACE | {_WAITING}}
@@ -112,7 +112,7 @@ def _moved_at(session: Session, event_id: int, states: frozenset[EventState] = f
     ), None)  # fmt: skip
 
 
-def event_is_moot(unit: WriteUnit, mailing: Mailing) -> bool:
+def event_is_moot(unit: ReadUnit, mailing: Mailing) -> bool:
     """Whether a mailing announces an event at an hour or a place that were changed since, or one that is off."""
     if mailing.about_table != Event.__tablename__ or mailing.about_id is None or mailing.kind == THANKS.name:
         return False

@@ -68,6 +68,7 @@ class Moot(Labelled):
     MEETING = "meeting", N_("Not sent: the meeting has changed since, or is off")
     EVENT = "event", N_("Not sent: the event has changed since, or is off")
     GIVEN_UP = "given_up", N_("Not sent: the rest of the mailing was given up")
+    KEPT = "kept", N_("Not posted: it was taken out")
 
 
 class Trouble(Labelled):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import bindparam, select
@@ -15,20 +16,20 @@ from secretariat.mailing.rows import OutgoingMessage
 from secretariat.mailing.rules import BY_A_PERSON, ON_THE_WAY, MessageState, Moot
 from secretariat.members.rules import Channel
 from secretariat.store.store import Store
-from secretariat.store.units import WriteUnit
+from secretariat.store.units import ReadUnit, WriteUnit
 
 # The last ones leave last: whatever still waits is found at once. What was given up has not left either.
 _TO_LEAVE = (
     select(Message.id)
     .where(Message.mailing_id == bindparam("mailing"))
-    .where(Message.state.in_(ON_THE_WAY | BY_A_PERSON) | (Message.reply == Moot.GIVEN_UP.value))
+    .where(Message.state.in_(ON_THE_WAY | BY_A_PERSON) | Message.reply.in_((Moot.GIVEN_UP.value, Moot.KEPT.value)))
     .order_by(Message.id.desc())
     .limit(1)
 )
 
 WhenTaken = Callable[[WriteUnit, Mailing, str], None]
 WhenLeft = Callable[[WriteUnit, Mailing], None]
-WhenDue = Callable[[WriteUnit, Mailing, Collection[int]], Moot | None]
+WhenDue = Callable[[ReadUnit, Mailing, Collection[int], datetime], Moot | None]
 
 
 class OutboxPart(Actions):
@@ -43,7 +44,7 @@ class OutboxPart(Actions):
         store: Store,
         *,
         when_taken: WhenTaken = lambda _unit, _mailing, _stamp: None,
-        when_due: WhenDue = lambda _unit, _mailing, _party_ids: None,
+        when_due: WhenDue = lambda _unit, _mailing, _party_ids, _at: None,
         when_left: WhenLeft = lambda _unit, _mailing: None,
     ) -> None:
         super().__init__(store)

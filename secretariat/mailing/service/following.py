@@ -19,12 +19,13 @@ from secretariat.interchange.reports import read_report
 from secretariat.mailing import reads
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.mailing.rows import MailingRow, MessageRow, OutgoingMessage
-from secretariat.mailing.rules import BY_A_PERSON, HELD_S, REACHED, TO_REDO, MessageState
+from secretariat.mailing.rules import BY_A_PERSON, HELD_S, REACHED, TO_REDO, MessageState, Moot
 from secretariat.mailing.rules.replies import TOO_HEAVY
 from secretariat.mailing.service.base import OutboxPart, names_of, row_of
 from secretariat.members.rules import Channel
 from secretariat.store.units import WriteUnit
 
+_MOST_LOOKED_AT = 200
 _LEFT = {
     Channel.EMAIL: MessageState.ACCEPTED,
     Channel.PAPER: MessageState.POSTED,
@@ -121,6 +122,28 @@ class FollowingActions(OutboxPart):
                 message.state, message.state_at, message.sent_on = _LEFT[message.channel], unit.now, day
             self._tell_if_left(unit, mailing_id)
             return len(found)
+
+    def untrue_letters(self, mailing_id: int) -> tuple[int, ...]:
+        """The ids of the letters to be posted that say what is no longer so; of some hundreds, nothing is said."""
+        with self._store.read() as unit:
+            mailing = unit.get(Mailing, mailing_id)
+            query = select(Message.id, Message.party_id).where(Message.mailing_id == mailing_id)
+            found = unit.session.execute(query.where(Message.state == MessageState.PRINTED)).all()
+            asked, now = found if len(found) <= _MOST_LOOKED_AT else (), self._store.clock.now()
+            return tuple(id_ for id_, party_id in asked if self._when_due(unit, mailing, [party_id or 0], now))
+
+    def keep_letters(self, message_ids: Collection[int]) -> None:
+        """« Ne pas poster »: these letters stay here for good. Raises ``NothingToSay``."""
+        with self._store.write(N_("Mail sent")) as unit:
+            query = select(Message).where(Message.id.in_(message_ids), Message.state == MessageState.PRINTED)
+            if not (found := unit.session.scalars(query.with_for_update()).all()):
+                raise NothingToSay(N_("This letter is not waiting to be posted any more."))
+            unit.label(N_("The letter to {name} will not be posted"), name=names_of(found))
+            for message in found:
+                moot = self._when_due(unit, unit.get(Mailing, message.mailing_id), [message.party_id or 0], unit.now)
+                message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, moot or Moot.KEPT
+            unit.is_undoable = False  # its reader may be written to anew: he would get two
+            self._tell_if_left(unit, found[0].mailing_id)
 
     def record_return(self, message_id: int, reason: str, on: date | None = None) -> None:
         """« Lettre revenue »: note that a letter came back, or an e-mail, with a ``ReturnReason`` or in other words."""
@@ -223,7 +246,7 @@ class FollowingActions(OutboxPart):
             return len(left)
 
     def _refuse_untrue(self, unit: WriteUnit, message: Message, mailing: Mailing) -> None:
-        if moot := self._when_due(unit, mailing, [message.party_id or 0]):
+        if moot := self._when_due(unit, mailing, [message.party_id or 0], unit.now):
             raise NothingToSay(moot.label)
         if reads.is_followed(unit.session, message, mailing):
             raise NothingToSay(N_("{name} was written to again since: this one is not sent."), name=message.name)

@@ -62,7 +62,7 @@ class PostActions(OutboxPart):
                 if before is not None and before != mailing.id:
                     self._tell_if_left(unit, before)
                 before, number = mailing.id, message.number
-                if not (moot := self._when_due(unit, mailing, [each.party_id for each in claimed])):
+                if not (moot := self._when_due(unit, mailing, [each.party_id for each in claimed], unit.now)):
                     content = reads.content(unit.session, message, others)
                     return DueMessage(number=number, kind=mailing.kind, content=content)
                 _become(unit, number, {MessageState.SENDING}, MessageState.WITHDRAWN, more=-1, reply=moot)

@@ -177,7 +177,7 @@ _MEETING = Meeting.__table__.c
 _COURSE = select(_MEETING.state, _MEETING.held_on).where(_MEETING.id == bindparam("id"))
 
 
-def convocation_is_moot(unit: WriteUnit, mailing: Mailing) -> bool:
+def convocation_is_moot(unit: ReadUnit, mailing: Mailing, at: datetime) -> bool:
     """Whether a mailing convenes to a meeting that is over, or says of one that takes place that it is off."""
     is_off = mailing.kind == CANCELLATION.name
     if not (is_off or mailing.kind == CONVOCATION):
@@ -186,7 +186,7 @@ def convocation_is_moot(unit: WriteUnit, mailing: Mailing) -> bool:
         return False
     if is_off:
         return meeting.state is not MeetingState.CANCELLED
-    return meeting.state in ENDINGS or meeting.held_on < unit.now.date()
+    return meeting.state in ENDINGS or meeting.held_on < at.date()
 
 
 def hold_convocations(unit: WriteUnit, meeting: Meeting, states: Collection[MessageState]) -> None:

@@ -221,7 +221,7 @@ def refuse_sent(unit: WriteUnit, issue: Issue) -> None:
         raise IssueSent(said, week=issue.week.isocalendar().week)
 
 
-def letter_is_refused(unit: WriteUnit, mailing: Mailing, party_ids: Collection[int]) -> bool:
+def letter_is_refused(unit: ReadUnit, mailing: Mailing, party_ids: Collection[int]) -> bool:
     """Whether these readers asked for no more letters while theirs was waiting."""
     if mailing.kind != NEWSLETTER.name:
         return False

@@ -26,9 +26,11 @@ from secretariat.directory.places import (
     Headcounts,
     LabelsToPrint,
     LateDues,
+    Mail,
     MeetingStep,
     MessageToMembers,
     MinutesRegister,
+    Models,
     NewEvent,
     NewMeeting,
     NewMember,
@@ -38,6 +40,7 @@ from secretariat.directory.places import (
     Place,
     Reminding,
     Scales,
+    WeeklyLetter,
 )
 from secretariat.directory.rows import Found, SearchRow
 from secretariat.ui import theme
@@ -65,6 +68,9 @@ KNOWN = (
     Known(title=N_("Address labels"), words=N_("label envelopes mailing post"), icon="tag", place=LabelsToPrint()),
     Known(title=N_("Write to the members"), words=N_("emails mails messages circular newsletter"), icon="mail",
           place=MessageToMembers()),
+    Known(title=N_("The letter"), words=N_("weekly newsletter"), icon="mail", place=WeeklyLetter()),
+    Known(title=N_("Models"), words=N_("model templates texts wording"), icon="edit", place=Models()),
+    Known(title=N_("Mailings"), words=N_("outbox sent drafts begun letters"), icon="send", place=Mail()),
     Known(title=N_("New member"), words=N_("add join application membership"), icon="plus", place=NewMember()),
     Known(title=N_("Candidates"), words=N_("admission applications applicants"), icon="usercheck",
           place=Candidates()),

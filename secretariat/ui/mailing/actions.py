@@ -61,6 +61,10 @@ class MailingActions(QObject):
         """What a full mailbox puts off is not tried again."""
         self._ask(lambda app: app.outbox.stop_trying(message_id))
 
+    def keep_letters(self, message_ids: Collection[int]) -> None:
+        """« Ne pas poster »."""
+        self._ask(lambda app: app.outbox.keep_letters(message_ids))
+
     def take_back(self, mailing_id: int) -> None:
         """What has not left stays here."""
         self._ask(lambda app: app.outbox.take_back(mailing_id))

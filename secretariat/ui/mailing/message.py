@@ -56,6 +56,8 @@ class MessageDialog(SheetDialog):
         self.again.setToolTip(_("The very same e-mail, to the address of today"))
         has_left = message.channel is Channel.EMAIL and message.state is MessageState.ACCEPTED
         self.again.setVisible(has_left and bool(context.postman.senders()) and not context.opened.store.is_read_only)
+        self.keep = self.add_button(_("Do not post it"), icon="x", on=partial(self._keep, message))
+        self.keep.setVisible(message.state is MessageState.PRINTED and not context.opened.store.is_read_only)
         self.tracking = named(QLineEdit(maxLength=40), _("Number of the registered letter"))
         if message.channel is Channel.REGISTERED and message.state is not MessageState.WITHDRAWN:
             self._ask_tracking(message)
@@ -119,6 +121,13 @@ class MessageDialog(SheetDialog):
         sender = app.accounts()[0].address
         act(self._context, lambda _progress: app.outbox.send_copy(message_id, sender),
             on_done=lambda _mailing_id: self.accept(), owner=self)  # fmt: skip
+
+    def _keep(self, message: MessageRow) -> None:
+        context, title = self._context, _("Do not post the letter to {name}?", name=message.name)
+        if context.ask(self, title, _("It is noted as never sent. Another can be written."), verb=_("Do not post it")):
+            app = context.opened
+            act(context, lambda _progress: app.outbox.keep_letters([message.id]), on_done=lambda _none: self.accept(),
+                owner=self)  # fmt: skip
 
     def _save(self) -> None:
         if self._paper is not None:

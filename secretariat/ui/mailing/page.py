@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import LettersToPost, MailToRedo, OneMailing, Place, WeeklyLetter, Writing
+from secretariat.directory.places import LettersToPost, MailToRedo, Models, OneMailing, Place, WeeklyLetter, Writing
 from secretariat.mailing.rows import MailingRow
 from secretariat.mailing.rules import TO_REDO, MessageState
 from secretariat.ui.context import UiContext
@@ -173,6 +173,8 @@ class MailPage(Page):
         match place:
             case WeeklyLetter():
                 self.tabs.choose("letter")
+            case Models():
+                self.tabs.choose("wordings")
             case OneMailing(mailing_id):
                 self.search.clear()
                 self._wanted = mailing_id

@@ -34,7 +34,7 @@ from secretariat.ui.widgets.plain import PlainMenu
 
 WIDTH = 392
 _SHOWN = 8
-Shown = tuple[MailingRow, tuple[MessageRow, ...]]
+Shown = tuple[MailingRow, tuple[MessageRow, ...], tuple[int, ...]]  # and the letters that are no longer true
 
 
 class Figure(QWidget):
@@ -61,6 +61,7 @@ class MailingPanel(SidePanel):
         self._row: MailingRow | None = None
         self._messages: tuple[MessageRow, ...] = ()
         self._listed: tuple[MessageRow, ...] = ()
+        self._untrue: tuple[int, ...] = ()
         self.search = ""
         self.family, self.state = Pill(), Pill()
         self.more = icon_button("more", _("More actions"), on=self._open_more)
@@ -95,6 +96,8 @@ class MailingPanel(SidePanel):
         self.posted_all, self.sent_all = SaidLeft(_("They are posted")), SaidLeft(_("Everything has left"))
         self.print_all = button(_("Print…"), "link", on=self._print_letters, compact=True)
         self.moved = label("", "small", tone="warn", wrap=True)
+        self.untrue = label("", "small", tone="warn", wrap=True)
+        self.keep = button("", "link", compact=True, on=lambda: self._actions.keep_letters(self._untrue))
         parts = []
         for said, more, left, state in ((self._printed, (self.print_all,), self.posted_all, MessageState.PRINTED),
                                         (self._drafted, (), self.sent_all, MessageState.DRAFTED)):
@@ -103,7 +106,7 @@ class MailingPanel(SidePanel):
             section = Section()
             section.add(row(said, None, *more, left))
             if state is MessageState.PRINTED:
-                section.add(self.moved)
+                section.add(self.moved, self.untrue, row(self.keep, None))
             parts.append(self._add_part(section))
         self._to_post, self._to_send = parts
 
@@ -127,12 +130,13 @@ class MailingPanel(SidePanel):
         self.search = search
 
         def read(app: Application) -> Shown:
-            return app.outbox.mailing(mailing_id), app.outbox.messages(mailing_id)
+            outbox = app.outbox
+            return outbox.mailing(mailing_id), outbox.messages(mailing_id), outbox.untrue_letters(mailing_id)
 
         self._live.ask(read, self._show, on_refused=lambda _held_back: self.closed.emit())
 
     def _show(self, shown: Shown) -> None:
-        self._row, self._messages = shown
+        self._row, self._messages, self._untrue = shown
         mailing = self._row
         self.family.set_state(words.family(mailing))
         state = words.standing(mailing)
@@ -166,6 +170,12 @@ class MailingPanel(SidePanel):
         moved = [each.name for each in self._messages if words.has_moved(each)]
         self.moved.setText(_("The address has changed since: {names}. Correct the envelope.", names=", ".join(moved)))
         self.moved.setVisible(bool(moved))
+        untrue = [each.name for each in self._messages if each.id in self._untrue]
+        names = ", ".join(untrue[:_SHOWN]) + ("…" if len(untrue) > _SHOWN else "")
+        self.untrue.setText(_("What the letter says has changed since: {names}.", names=names))
+        self.untrue.setVisible(bool(untrue))
+        self.keep.setText(ngettext("Do not post this letter", "Do not post these {count} letters", len(untrue)))
+        self.keep.setVisible(bool(untrue) and not self._context.opened.store.is_read_only)
         self._to_post.setVisible(bool(printed))
         self._to_send.setVisible(bool(drafted))
 
@@ -230,7 +240,7 @@ class MailingPanel(SidePanel):
 
     def fill_menu(self, menu: QMenu, mailing: MailingRow) -> None:
         """What may be done with a mailing as it stands."""
-        go, about = self._context.go_to, mailing.about_id
+        go, about, acts = self._context.go_to, mailing.about_id, self._actions
         if mailing.about_table == "meeting" and about is not None:
             menu.addAction(_("Open the meeting"), lambda: go(OneMeeting(about)))
         elif mailing.about_table == "event" and about is not None:
@@ -240,6 +250,9 @@ class MailingPanel(SidePanel):
         menu.addAction(_("All recipients…"), lambda: open_readers(self, self._context, mailing))
         if any(each in mailing.letters for each in (MessageState.POSTED, MessageState.RETURNED)):
             menu.addAction(_("A letter came back…"), lambda: open_returned(self, self._context))
-        if mailing.count(words.LEAVING) and not mailing.count(REACHED):
+        if mailing.count(words.LEAVING):  # the card shows one mailing only
             menu.addSeparator()
+            text, call = (_("Resume"), acts.go_on) if mailing.is_paused else (_("Suspend"), acts.pause)
+            menu.addAction(text, lambda: call(mailing.id))
+        if mailing.count(words.LEAVING) and not mailing.count(REACHED):
             menu.addAction(_("Hold it back"), lambda: self._actions.take_back(mailing.id))

@@ -111,7 +111,7 @@ class RedoLine(QWidget):
                     button(_("Cancel"), "quiet", on=give_up, compact=True), None, draft, spacing=4)
         self._whole.addWidget(boxed(column(form, verbs, margins=(26, 0, 0, 6))))
         self.mend.hide()
-        form.focus(next(iter(form.fields)))
+        form.focus("email" if self.message.channel is Channel.EMAIL else "street")
 
     def _record(self, form: Form, detail: MemberDetail) -> None:
         def refused(refusal: Refusal) -> None:
