@@ -62,7 +62,11 @@ def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow
     view.list.table.select_id(paid)
     hands.wait(200)
     assert "VIR ALIZE 2026" in view.sheet.lines.text()
-    assert [each.text(row) for each in view.list.table.shown_columns() if each.key == "reference"] == [row.reference]
+    (column,) = (each for each in view.list.table.shown_columns() if each.title() == "Référence")
+    assert [each.text(row) for each in (column, *column.written)] == ["VIR ALIZE 2026", "", "VIR ALIZE 2026"]
+    opened.resize(1366, 728)
+    hands.wait(200)
+    assert not view.list.table.horizontalScrollBar().maximum()
 
 
 def test_the_panel_of_a_payment_follows_what_is_in_the_file(opened: MainWindow, hands: Hands) -> None:

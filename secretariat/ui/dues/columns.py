@@ -120,6 +120,8 @@ def payment_columns(setting: Setting) -> tuple[Column, ...]:
         return "text3" if row.cancelled_on else "text"
 
     number, name = Column(key="member_number", title=lambda: _("No.")), Column(key="name", title=lambda: _("Member"))
+    cheque = Column(key="cheque_number", title=lambda: _("Cheque n°"))
+    reference = Column(key="reference", title=lambda: _("Reference"))
     received = Column(key="amount", title=lambda: pgettext("payment", "Amount"),
                       value=lambda row: row.amount if row.is_received else ZERO)  # fmt: skip
     return (
@@ -130,11 +132,10 @@ def payment_columns(setting: Setting) -> tuple[Column, ...]:
                min_width=100, stretch=1, tone=tone, written=(number, name)),
         Column(key="method", title=lambda: pgettext("payment", "Means"), text=lambda row: _(METHODS[row.method]),
                width=112, is_brief=True),
-        Column(key="cheque", title=lambda: _("Cheque n°"), text=lambda row: row.cheque_number, width=96,
-               kind="muted"),
+        Column(key="cheque", title=lambda: _("Reference"), text=lambda row: row.cheque_number or row.reference,
+               width=120, min_width=96, stretch=1, kind="muted", written=(cheque, reference)),
         Column(key="bank", title=lambda: _("Bank"), width=120, kind="muted", is_hidden=True),
         Column(key="slip", title=lambda: _("Slip"), width=120, kind="muted", is_hidden=True),
-        Column(key="reference", title=lambda: _("Reference"), width=140, min_width=90, kind="muted"),
         Column(key="allocated", title=lambda: _("Allocated to"), text=lambda row: row.allocated_to, width=150,
                min_width=114, stretch=1, kind="muted", is_brief=True),
         Column(key="amount", title=lambda: pgettext("payment", "Amount"),
