@@ -130,7 +130,7 @@ class DebtsView(QWidget):
                             "{count} dues of {count} for {year}, and nothing is owed of another year.",
                             sheet.settled_count, year=sheet.label)  # fmt: skip
             self._empty.set_texts(_("Everything is paid"), said)
-            typing = button(_("Type payments"), icon="euro", on=self.new_record)
+            typing = button(_("Type payments"), icon="euro", on=lambda: go(NewPayment()))
             typing.setEnabled(self.sheet.pay.isEnabled())
             self._empty.set_actions([button(_("See the campaign"), on=lambda: go(Dues())), typing])
         else:
@@ -200,8 +200,11 @@ class DebtsView(QWidget):
             self.paying.begin(row.id)
 
     def new_record(self) -> None:
-        """Ctrl+N: payments in a row."""
-        self._context.go_to(NewPayment())
+        """Ctrl+N: a payment, of the chosen member if there is one."""
+        if self.list.table.current_row() is None:
+            self._context.go_to(NewPayment())
+        else:
+            self.collect()
 
     def edit_record(self) -> None:
         """Note a promise or a dispute: on the due that has one, else on the oldest of those that are late."""
