@@ -47,6 +47,11 @@ def test_the_number_of_a_call_is_certain_however_it_is_spaced(written: str) -> N
     assert (found.is_certain, proof_text(found), found.shares[0].due_id) == (True, "Référence lue", 11)
 
 
+def test_a_member_that_is_called_by_its_first_word_is_proposed_and_not_certain() -> None:
+    found = first(line("VIR SEPA RECU VIGIE"), members=(Member(1, "Vigie Technologies"),), dues=DUES[:1])
+    assert (found.is_certain, found.shares[0].party_id) == (False, 1)
+
+
 def test_a_mistyped_number_gives_way_to_the_name_and_is_not_certain() -> None:
     found = first(line("VIR ARDOISE CLOUD COT-2027-0002"))
     assert (found.is_certain, found.shares[0].party_id) == (False, 1)

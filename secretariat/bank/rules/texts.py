@@ -129,6 +129,7 @@ def _namings(names: Iterable[_Name], told: tuple[str, ...]) -> Iterator[tuple[in
                 continue
         there = [word for word in name.telling if word in places]
         is_all = len(there) == len(name.telling)
-        if is_all or (name.worth == WHOLE and 2 * sum(map(len, there)) >= sum(map(len, name.telling))):
+        is_much = 2 * sum(map(len, there)) >= sum(map(len, name.telling))
+        if is_all or (name.worth == WHOLE and (is_much or name.telling[0] in places)):  # or called by its first word
             worth = name.worth if is_all else PARTLY
             yield name.party_id, Naming(worth, name.written, frozenset(places[word] for word in there))
