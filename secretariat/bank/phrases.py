@@ -55,7 +55,17 @@ def finding_text(found: AccountFinding) -> str:
 
 
 def taken_text(taken: TakenFile) -> str:
-    """What a file brought, in one sentence."""
+    """What a file brought, and what was taken for known although it is worded otherwise."""
+    count = sum(each.reworded_count for each in taken.statements)
+    doubt = ngettext(
+        "{count} line has the day and amount of a known one, but another text: is it the same account?",
+        "{count} lines have the day and amount of known ones, but other texts: is it the same account?",
+        count,
+    )
+    return f"{_brought(taken)} {doubt}" if count else _brought(taken)
+
+
+def _brought(taken: TakenFile) -> str:
     known = taken.line_count - taken.added_count
     if not taken.added_count:
         return ngettext(

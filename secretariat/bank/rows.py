@@ -79,6 +79,7 @@ class TakenStatement:
     last_on: date | None
     line_count: int
     added_count: int
+    reworded_count: int  # taken for lines of another format by their day and amount alone
     total: Decimal
     opening: Decimal | None
     closing: Decimal | None
@@ -142,6 +143,7 @@ class AccountSheet:
     locked: tuple[MatchRow, ...]
     explained: tuple[MatchRow, ...]
     findings: tuple[AccountFinding, ...]
+    has_two_balances: bool  # one alone proves nothing
     paid_out_on: date | None
 
 

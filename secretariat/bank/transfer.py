@@ -67,7 +67,7 @@ class Arrival:
         for at, section in enumerate(self._file.sections):
             if not section.count and not self._is_known_balance(at):
                 self._statement(at)
-        return tuple(self._taken(at, section) for at, section in enumerate(self._file.sections))
+        return tuple(self._taken(at, section, others[at].reworded) for at, section in enumerate(self._file.sections))
 
     def remember(self, answers: Mapping[str, str]) -> None:
         """Keep what was answered for the next file of the same layout, and whose it is if the file does not say it."""
@@ -163,10 +163,10 @@ class Arrival:
         )  # fmt: skip
         return self._unit.session.scalar(found.limit(1)) is not None
 
-    def _taken(self, at: int, section: Section) -> TakenStatement:
+    def _taken(self, at: int, section: Section, reworded: int) -> TakenStatement:
         return TakenStatement(
             account=self._accounts[at].name, currency=self._accounts[at].currency, first_on=section.first_on,
-            last_on=section.last_on, line_count=section.count, added_count=self._added[at],
+            last_on=section.last_on, line_count=section.count, added_count=self._added[at], reworded_count=reworded,
             total=_amount(section.total), opening=_known(section.opening), closing=_known(section.closing),
             pending_count=section.pending, unread_count=section.unread_count,
             unread=tuple((line, cell) for line, cell in section.unread),
@@ -182,6 +182,7 @@ class _Otherwise:
 
     def __init__(self, periods: Sequence[tuple[date, date]] = (), *, is_online: bool = False) -> None:
         self._periods, self._is_online = periods, is_online
+        self.reworded = 0  # how many were found although no text fits
         self.lines: dict[tuple[date, Decimal], list[str]] = {}
 
     def said(self, line: StatementLine | BankLine) -> str:
@@ -196,7 +197,9 @@ class _Otherwise:
         said = self.said(line)
         is_whole_day = not self._is_online and any(first < line.booked_on < last for first, last in self._periods)
         same = (text for text in texts if (text == said if self._is_online else are_same_words(text, said)))
-        found = next(same, texts[0] if is_whole_day else None)
+        found = next(same, None)
+        if found is None and is_whole_day:
+            found, self.reworded = texts[0], self.reworded + 1
         if found is None:
             return False
         texts.remove(found)

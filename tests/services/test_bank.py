@@ -86,6 +86,19 @@ def test_two_members_who_pay_the_same_on_the_last_day_of_a_file_are_two(bank: Ap
     assert take(bank, other.format("VIREMENT RECU DE ORME")).added_count == 0
 
 
+def test_a_line_that_is_known_by_its_day_and_amount_alone_is_told(bank: Application) -> None:
+    take(bank, "Date;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n17/04/2026;VIR ORME;50,00\n27/04/2026;FRAIS;-3,00\n")
+    taken = take(bank, "Date;Libellé;Débit;Crédit\n17/04/2026;VIR SORBIER;;50,00\n")
+    assert plain(taken_text(taken)).endswith("mais un autre libellé : est-ce bien le même compte ?")
+
+
+def test_one_balance_alone_does_not_say_that_nothing_is_missing(bank: Application) -> None:
+    take(bank, "Solde au 27/04/2026;150,00;\n\nDate;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n17/04/2026;VIR;50,00\n")
+    assert not bank.bank.sheet().accounts[0].has_two_balances
+    take(bank, "Solde au 27/05/2026;148,00;\n\nDate;Libellé;Montant\n02/05/2026;FRAIS;-2,00\n")
+    assert bank.bank.sheet().accounts[0].has_two_balances
+
+
 def test_days_that_no_file_told_are_named_with_the_money(bank: Application) -> None:
     take(bank, MUTUEL)
     taken = take(bank, HEADERS + "20/03/2026;VIR ORME;;100,00;2853,78\n21/03/2026;VIR ORME;;1,00;2854,78\n")

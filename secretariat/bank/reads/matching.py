@@ -104,11 +104,13 @@ def bank_sheet(session: Session, today: date, tickets: Tickets) -> BankSheet:
     for account in accounts(session):
         its = BankLine.account_id == account.id
         recent = select(BankMatch.line_id).join(BankLine).where(its).order_by(BankMatch.id.desc()).limit(_LAST)
-        last = max(statements(session, account.id), key=lambda each: (each.last_on, each.id), default=None)
+        told = statements(session, account.id)
+        balances = sum((each.opening is not None) + (each.closing is not None) for each in told)
+        last = max(told, key=lambda each: (each.last_on, each.id), default=None)
         sheets.append(
             AccountSheet(
                 account=account, currency=account.currency or own, statement=last,
-                waiting_count=counts.get(account.id, 0),
+                waiting_count=counts.get(account.id, 0), has_two_balances=balances > 1,
                 locked=tuple(_rows(session, its, waits(), ~is_open, most=_LAST)),
                 waiting=tuple(row for row in rows if row.account_id == account.id),
                 explained=explained(session, its, ignored | BankLine.id.in_(recent.correlate(None))),

@@ -45,6 +45,8 @@ def verdict(sheet: AccountSheet) -> tuple[bool, str]:
         return False, " ".join(map(finding_text, sheet.findings[-2:]))
     if sheet.statement is None or sheet.statement.closing is None:
         return False, _("The file tells no balance: type it, and what is missing will be told.")
+    if not sheet.has_two_balances:
+        return True, _("The balance is noted: the next statement will tell whether anything is missing.")
     return True, _("Nothing is missing, and the balance is that of the bank.")
 
 
