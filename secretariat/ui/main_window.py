@@ -304,8 +304,7 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         return super().event(event)
 
     def focusNextPrevChild(self, is_forward: bool) -> bool:
-        is_read = self._tab_key.take() and self._is_built and not self.current_page().has_own_tab_order
-        return (is_read and tab_on(self, is_forward)) or super().focusNextPrevChild(is_forward)
+        return (self._tab_key.take() and tab_on(self, is_forward)) or super().focusNextPrevChild(is_forward)
 
     def show_menus(self) -> None:
         """Show the menus, or put them away again."""

@@ -23,7 +23,6 @@ class Page(QWidget):
     """What the window asks of the page that is shown. A page answers what it knows, the rest does nothing."""
 
     has_own_frame = False  # shown without the tabs
-    has_own_tab_order = False  # other than the order of reading
     context: UiContext
 
     def came_from(self, page: str) -> None:

@@ -24,6 +24,7 @@ from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.recording import records
+from secretariat.ui.widgets.tabbing import set_tab_order
 from secretariat.ui.widgets.values import MoneyEdit
 
 
@@ -109,10 +110,7 @@ class SharingCard(Card):
         part.amount.value_changed.connect(lambda _amount: self._say_rest())
         part.remove.clicked.connect(lambda: self._remove(part))
         order = [each for one in self.parts for each in (one.kind, one.member, one.words, one.amount, one.remove)]
-        for before, after in zip(order, (*order[1:], self.more), strict=True):
-            QWidget.setTabOrder(before, after)
-        QWidget.setTabOrder(self.more, self.save)
-        QWidget.setTabOrder(self.save, self._leave)
+        set_tab_order(self, (*order, self.more, self.save, self._leave))
         self._say_rest()
 
     def _add_rest(self) -> None:

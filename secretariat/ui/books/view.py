@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import partial
-from itertools import pairwise
 from pathlib import Path
 
 from PySide6.QtCore import QPoint, Qt
@@ -45,6 +44,7 @@ from secretariat.ui.widgets.basics import Pill, button, column, icon_button, lin
 from secretariat.ui.widgets.panels import EmptyState, PageHeader, Panel, ScrollColumn, centred
 from secretariat.ui.widgets.plain import PlainMenu
 from secretariat.ui.widgets.steps import Step, StepsRail
+from secretariat.ui.widgets.tabbing import set_tab_order
 
 _NARROW = 1100
 
@@ -113,8 +113,7 @@ class AccountsView(Page):
     def _order_keys(self) -> None:
         """Tab follows the steps, whenever a button was made."""
         buttons = [each for card in self.areas()[1:] for each in card.findChildren(QAbstractButton)]
-        for before, after in pairwise((self.period, self.make, self.more, self.steps, *buttons)):
-            QWidget.setTabOrder(before, after)
+        set_tab_order(self, (self.period, self.make, self.more, self.steps, *buttons))
 
     # Reading
 

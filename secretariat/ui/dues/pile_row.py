@@ -28,6 +28,7 @@ from secretariat.ui.widgets.fields import FieldRow
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.recording import records
+from secretariat.ui.widgets.tabbing import set_tab_order
 from secretariat.ui.widgets.values import MoneyEdit, TypedOver
 
 
@@ -298,9 +299,7 @@ class PileRow(Card):
         self.others.append(other)
         self._lines.addWidget(other)
         other.show()
-        for each in (other.name, other.part, other.remove, other.credit):
-            QWidget.setTabOrder(before, each)
-            before = each
+        set_tab_order(self, (before, other.name, other.part, other.remove, other.credit))
         self._watch(other.name)
         self._watch(other.part)
         other.name.taken.connect(lambda: self._begin_other(other))

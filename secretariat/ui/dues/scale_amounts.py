@@ -18,6 +18,7 @@ from secretariat.ui.dues.brackets import BracketRow, CategoryCard
 from secretariat.ui.dues.reductions import ReductionsCard
 from secretariat.ui.sight import keep_in_sight
 from secretariat.ui.widgets.basics import clear, column, show_added
+from secretariat.ui.widgets.tabbing import set_tab_order
 
 Amounts = tuple[tuple[ScaleLineRow, ...], tuple[Reduction, ...]]
 _ON = (Qt.Key.Key_Tab, Qt.Key.Key_Return, Qt.Key.Key_Enter)
@@ -119,8 +120,7 @@ class ScaleAmounts(QWidget):
                 controls += [rule.applied, rule.kind, rule.percent, rule.remove, rule.complete]
         if controls != self._ordered:
             self._ordered = controls
-            for first, second in pairwise(controls):
-                QWidget.setTabOrder(first, second)
+            set_tab_order(self, controls)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent) or event.key() not in _ON:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Container, Sequence
 from dataclasses import replace
-from itertools import pairwise
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QPushButton, QWidget
@@ -32,6 +31,7 @@ from secretariat.ui.sitting.voters import VotersCard
 from secretariat.ui.widgets.basics import KeyCap, Pill, button, clear, column, icon_button, label, line, row, spaced
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card
+from secretariat.ui.widgets.tabbing import set_tab_order
 
 
 class CandidatesCard(Card):
@@ -208,9 +208,7 @@ class ElectionView(QWidget):
         body = _("{seats} in “{body}”.", seats=seats, body=election.body)
         self.said.setText(body)
         if self.candidates.show_candidates(election, round_, preview):
-            order: list[QWidget] = [self.null, *self._fields.values(), self.lot, self.end, self.main]
-            for before, after in pairwise(order):
-                QWidget.setTabOrder(before, after)
+            set_tab_order(self, (self.null, *self._fields.values(), self.lot, self.end, self.main))
         shown = round_ or (election.round_rows[-1] if election.round_rows else None)
         if shown is not None and not is_typing:
             for field, votes in (

@@ -39,7 +39,7 @@ LEFT, NARROW_LEFT = 336, 304
 class SittingPage(Page, TakesScans):
     """The window shows it without its tabs; everything answers the keyboard."""
 
-    has_own_frame = has_own_tab_order = True
+    has_own_frame = True
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from itertools import pairwise
 
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen
@@ -10,7 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLayout, QScrollAre
 
 from secretariat.ui import theme
 
-_RING = 2
+_RING, _OWN = 2, "own_tab_order"
 _KEYS = (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
 
 
@@ -29,10 +30,19 @@ def tab_stops(widget: QWidget) -> Iterator[QWidget]:
             yield from tab_stops(child)
 
 
+def set_tab_order(owner: QWidget, stops: Iterable[QWidget]) -> None:
+    """In ``owner`` Tab does not follow what is read: it takes these stops in turn, and others as they were made."""
+    owner.setProperty(_OWN, True)
+    for before, after in pairwise(stops):
+        QWidget.setTabOrder(before, after)
+
+
 def tab_on(window: QWidget, is_forward: bool) -> bool:
-    """Give the keyboard to the next stop, or to the one before; false when it is at none of them."""
-    stops, now = list(tab_stops(window)), QApplication.focusWidget()
-    if now is None or now not in stops:
+    """Give the keyboard to the next stop, or to the one before; false where that is left to Qt."""
+    now = around = QApplication.focusWidget()
+    while around is not None and not around.property(_OWN):
+        around = around.parentWidget()
+    if now is None or around is not None or now not in (stops := list(tab_stops(window))):
         return False
     stop = stops[(stops.index(now) + (1 if is_forward else -1)) % len(stops)]
     window.setAttribute(Qt.WidgetAttribute.WA_KeyboardFocusChange)
