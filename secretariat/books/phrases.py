@@ -65,6 +65,10 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
         case Lack.CHEQUES:
             said = ngettext("{count} cheque not brought to the bank", "{count} cheques not brought to the bank", count)
             return said, _("{amount}, noted as “to be banked”", amount=amount)
+        case Lack.GONE_BACK:
+            said = ngettext("{count} cancelled payment is still at the bank",
+                            "{count} cancelled payments are still at the bank", count)  # fmt: skip
+            return said, _("{amount} came in, and no line of the bank takes them out again", amount=amount)
         case Lack.BOUNCES:
             said = ngettext("{count} unpaid cheque to see to", "{count} unpaid cheques to see to", count)
             return said, _("{amount}, still counted as received", amount=amount)

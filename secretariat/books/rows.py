@@ -37,6 +37,7 @@ class Lack(enum.StrEnum):
     LATE_LINES = "late_lines"
     CHEQUES = "cheques"
     BOUNCES = "bounces"
+    GONE_BACK = "gone_back"
     LINES = "lines"
     SLIPS = "slips"
     CREDITS = "credits"

@@ -168,6 +168,16 @@ def test_once_all_lines_are_explained_the_bank_account_moves_as_the_statement_an
     }  # fmt: skip
 
 
+def test_a_payment_that_is_cancelled_although_the_bank_has_it_is_told(app: Application) -> None:
+    payment_id = pay(app, called(app)["Brume"], 600)
+    explain(app, statement(app, (JUNE, "VIR BRUME", 600)), MatchKind.PAYMENT, payment_id=payment_id)
+    assert Lack.GONE_BACK not in lacking(app)
+    app.dues.cancel_payment(CancelPayment(id=payment_id, version=app.dues.payments()[0].version, reason="Erreur"))
+    assert lacking(app)[Lack.GONE_BACK] == (1, 600)
+    explain(app, statement(app, (JUNE, "VIR EMIS BRUME", -600)), MatchKind.REFUND, payment_id=payment_id)
+    assert Lack.GONE_BACK not in lacking(app)
+
+
 def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: FixedClock) -> None:
     members = called(app)
     assert lacking(app) == {}, "without any account, no statement is missing"

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
+from typing import Any
 
 from sqlalchemy.orm import Session
 
 from secretariat.bank import reads as bank
+from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.texts import BOUNCED
 from secretariat.base.text import fold
 from secretariat.books.reads.stories import Stories
@@ -39,6 +41,7 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
         Lack.LATE_LINES: [abs(row.amount) for row in stories.late_lines if span.holds(row.booked_on)],
         Lack.CHEQUES: [story.amount_on(LATEST) for story in in_hand],
         Lack.BOUNCES: [-line.amount for line in bounces],
+        Lack.GONE_BACK: [row.amount for row in _gone_back(stories, matched) if span.holds(row.cancelled_on)],
         Lack.LINES: [abs(line.amount) for line in waiting if line not in bounces],
         Lack.SLIPS: [row.total for row in slips if lines and row.deposited_on <= told_until],
         Lack.CREDITS: [
@@ -50,6 +53,16 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
     counted = {lack: [amount for amount in each if amount] for lack, each in amounts.items()}
     others = (Gap(lack=lack, count=len(each), amount=sum(each, ZERO)) for lack, each in counted.items() if each)
     return (*_statements(session, span, today), *others)
+
+
+def _gone_back(stories: Stories, slip_ids: Container[int | None]) -> Iterator[Any]:
+    """Payments that a line of the bank brought, and that were cancelled although no line takes them back."""
+    kinds = {(match.payment_id, match.kind) for matches in stories.matches.values() for match in matches}
+    for id_, row in stories.payment_rows.items():
+        came = (id_, MatchKind.PAYMENT) in kinds or (row.slip_id is not None and row.slip_id in slip_ids)
+        went = (id_, MatchKind.BOUNCE) in kinds or (id_, MatchKind.REFUND) in kinds
+        if row.cancelled_on is not None and came and not went:
+            yield row
 
 
 def _statements(session: Session, span: Span, today: date) -> Iterator[Gap]:

@@ -48,6 +48,7 @@ def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
         Lack.LATE_LINES: ("lock", _("Unlock…"), None),
         Lack.CHEQUES: ("cheque", _("Bring to the bank"), NewSlip()),
         Lack.BOUNCES: ("alert", _("See to it"), BankLines()),
+        Lack.GONE_BACK: ("alert", _("See to it"), BankLines()),
         Lack.LINES: ("link", _("Explain"), BankLines()),
         Lack.SLIPS: ("cheque", pgettext("books", "Match"), BankLines()),
         Lack.CREDITS: ("euro", pgettext("books", "See"), Payments()),
