@@ -16,7 +16,7 @@ from secretariat.bank.rows import MatchRow
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.proposals import Share, classed
 from secretariat.bank.service.explaining import MatchedMeanwhile
-from secretariat.bank.service.matches import CameBack, NotMatched
+from secretariat.bank.service.matches import CameBack, EndedPayment, NotMatched
 from secretariat.base.errors import Invalid, NotFound
 from secretariat.books.rules import Locked
 from secretariat.dues.commands import CancelPayment, RecordPayment
@@ -157,6 +157,10 @@ def test_a_payment_made_twice_is_given_back_and_its_line_then_stays(app: Applica
     assert (app.dues.payment_draft(members["Brume"]).credit, "Atelier Brume" in owed(app)) == (0, False)
     with pytest.raises(CameBack, match="20/05/2027"):
         app.bank.unmatch(twice.id)
+    with pytest.raises(EndedPayment, match="historique"):
+        app.bank.unmatch(max(row.id for row in app.bank.explained()))
+    app.undo()
+    assert not any(each.cancelled_on for each in app.dues.payments())
 
 
 def test_an_ignored_line_stays_and_any_line_can_be_decided_again(app: Application, members: object) -> None:

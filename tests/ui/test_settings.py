@@ -324,7 +324,7 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(opened: MainWindow, way: 
         dialog = open_settings(opened, opened.context, "signatories")
     section = _section(dialog, opened, "signatories")
     card = section.list.cards[-1]
-    assert (card.form.value("name"), card.default.isChecked()) == ("Paul Roux", False)
+    assert (card.form.value("name"), card.default.isChecked()) == ("Paul Roux", True)
     assert not card.draft.isHidden()
     section = _section(dialog, opened, "categories")
     assert section.categories.cards[0].form.value("name").endswith(" bis")

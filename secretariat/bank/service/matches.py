@@ -39,6 +39,10 @@ class CameBack(Refusal):
     """Another line says that the payment of this one came back."""
 
 
+class EndedPayment(Refusal):
+    """The line made a payment come back: only undoing makes that good again."""
+
+
 class MatchActions(Actions):
     """What the lines of the bank are. ``call``, ``record`` and ``end`` are how dues do so for dues and payments."""
 
@@ -92,13 +96,18 @@ class MatchActions(Actions):
             return sum((line.amount for line in work.lines.values()), Decimal(0))
 
     def unmatch(self, line_id: int) -> None:
-        """Let a line wait again. A payment that it recorded is cancelled; one that it ended stays so.
+        """Let a line wait again. A payment that it recorded is cancelled.
 
-        Raises ``NotMatched``, ``CameBack``.
+        Raises ``NotMatched``, ``CameBack``, and ``EndedPayment``: the journal would take that money out twice.
         """
         with self._store.write(N_("Bank line to be decided again")) as unit:
             _wait_for_others(unit)
-            self._take_back(unit, _matches_of(unit, line_id))
+            matches = _matches_of(unit, line_id)
+            for match in matches:
+                if match.is_recorded and match.kind in Explaining.ENDING and match.payment_id is not None:
+                    message = N_("This line cancelled the payment {number}: undo that in the history, and both return.")
+                    raise EndedPayment(message, number=unit.get(Payment, match.payment_id).number)
+            self._take_back(unit, matches)
 
     def forget(self, line_id: int) -> None:
         """No longer propose what a line was for the same payer or text. Raises ``NotMatched``."""
