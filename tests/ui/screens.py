@@ -54,11 +54,14 @@ def _payments(window: MainWindow) -> None:
     page.tabs.choose("payments")
 
 
-def _bank(window: MainWindow) -> None:
-    """With a statement on which all who owe have paid."""
-    app = an_app(window)
+def bring_statement(app: Application) -> None:
+    """A statement on which all who owe have paid, unless there is one."""
     if not app.bank.accounts():
         arrive(app, *(f"{app.today};VIR {due.name} {due.reference};;{due.balance:.0f}" for due in app.dues.debts()))
+
+
+def _bank(window: MainWindow) -> None:
+    bring_statement(an_app(window))
     window.go_to(BankLines())
 
 

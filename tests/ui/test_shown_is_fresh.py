@@ -30,7 +30,7 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.rows_view import RowsView
 from tests.helpers.seats import elsewhere
 from tests.ui.forms import close_dialogs
-from tests.ui.screens import SCREENS, an_app, assembly, show
+from tests.ui.screens import SCREENS, an_app, assembly, bring_statement, show
 from tests.ui.test_mail_page import write_to
 from tests.ui.windows import make_test_window, settle
 
@@ -164,6 +164,7 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
         connection.execute("CREATE DATABASE seats")
     made = bootstrap.new_association(address, settings)
     made.build_demonstration(members=40)
+    bring_statement(made)  # the window writes nothing itself: it would say when it did
     made.store.close()
     window.open_target(address)
     settle(window)
