@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from secretariat.ui.context import Notice
 
 MARGIN = 12
-WIDEST = 720
+WIDEST, _WRAPPED = 720, 560
 _LOOK_MS = 200
 _NEEDED = (QAbstractButton, QLineEdit, QComboBox, QAbstractSpinBox, StatusFooter, BulkBar)
 
@@ -133,12 +133,14 @@ class Overlay(QObject):
         widest = min(room.width() - 2 * MARGIN, WIDEST)
         for bar in shown:
             width = min(widest, self.notice.whole_width()) if bar is self.notice else widest
-            size = QSize(width, max(bar.minimumHeight(), bar.heightForWidth(width)))
+            widths = (width, min(width, _WRAPPED)) if bar is self.notice else (width,)  # on two lines it may fit lower
+            sizes = [QSize(each, max(bar.minimumHeight(), bar.heightForWidth(each))) for each in dict.fromkeys(widths)]
             now = bar.geometry()
             is_kept = self._placed.get(bar) == taken or bar.underMouse()
             self._placed[bar] = list(taken)
-            if not is_kept or now.size() != size or not room.contains(now) or any(map(now.intersects, taken)):
-                now = free_place(room, size, taken)
+            if not is_kept or now.size() not in sizes or not room.contains(now) or any(map(now.intersects, taken)):
+                places = (free_place(room, size, taken) for size in sizes)
+                now = max(places, key=lambda place: (not any(map(place.intersects, taken)), place.bottom()))
                 bar.setGeometry(now)
             bar.raise_()
             taken.append(now.adjusted(0, -8, 0, 8))

@@ -187,6 +187,7 @@ def test_words_typed_for_one_way_only_are_told_and_both_are_shown(opened: MainWi
     hands.click(editor.one_way.findChild(QPushButton))
     cases = [field.toPlainText() for _path, _before, field in opened.findChild(CasesPopup).fields]
     assert ["vite" in each for each in cases] == [True, False, False, False]
+    assert not editor.one_way.isVisible()
 
 
 def test_the_keys_of_a_text_lead_through_the_letter_and_open_no_import(opened: MainWindow, hands: Hands) -> None:

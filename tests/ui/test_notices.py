@@ -22,6 +22,7 @@ from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.widgets.basics import KeyCap
 from tests.ui import test_screens
 from tests.ui.hands import Hands
+from tests.ui.screens import show
 from tests.ui.windows import settle
 
 
@@ -159,3 +160,14 @@ def test_a_notice_takes_the_lowest_place_that_covers_least(taken: list[QRect]) -
     size, lefts = QSize(100, 40), (MARGIN, 200 - MARGIN, 100)
     places = [QRect(QPoint(left, top), size) for top in range(160 - MARGIN, MARGIN, -4) for left in lefts]
     assert free_place(QRect(0, 0, 300, 200), size, taken) == min(places, key=hidden)
+
+
+def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow, hands: Hands) -> None:
+    """It lay across the readers and the message, in the middle of the window."""
+    opened.resize(911, 500)
+    desk = show(opened, "desk")
+    hands.wait(300)
+    opened.context.notify("Ce que vous avez tapé est mis de côté : cela ne part qu’après « Garder ce texte ».")
+    hands.wait(300)
+    assert opened.overlay.notice.geometry().bottom() > desk.foot.y() - 16  # type: ignore[attr-defined]
+    assert covered(opened) == []

@@ -43,7 +43,7 @@ class LetterSheet(ScrollColumn):
 
     changed = Signal()
     origin_asked = Signal(str)
-    one_way_typed = Signal()  # in words that only the e-mail has, or only the paper
+    one_way_typed = Signal(bool)  # in words that only the e-mail has, or the paper; false once both are seen
 
     def __init__(self, parent: QWidget | None = None, *, is_small: bool = False) -> None:
         """A small one is as high as its text, to stand in a field."""
@@ -218,7 +218,7 @@ class LetterSheet(ScrollColumn):
         place = max(0, held.text.textCursor().position() - 1) if held.text is not None else 0
         if held.text is not None and by_channel(held.nodes(), held.text.path_at(place)):
             self._one_way = self._held.index(held), place
-            self.one_way_typed.emit()
+            self.one_way_typed.emit(True)
 
     def open_ways(self) -> None:
         """Show what the e-mail and the paper say where one last typed for one of them."""
@@ -364,6 +364,8 @@ class LetterSheet(ScrollColumn):
             return
         path = fresh.text.path_at(place)
         path = (is_of_ways and by_channel(fresh.nodes(), path)) or path
+        if path == by_channel(fresh.nodes(), path):
+            self.one_way_typed.emit(False)
         popup = CasesPopup(fresh.nodes(), path, self._values, self)
         popup.changed.connect(lambda where, text: self._set_case(rank, where, text))
         popup.left.connect(lambda: self._show(self._whole(), rank, place))

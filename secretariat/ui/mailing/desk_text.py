@@ -77,9 +77,9 @@ class TextEditor(QFrame):
         self.sheet.tells_origins = True
         self.fault = ResultStrip("bad", "")
         self.one_way = ResultStrip("warn", "")
-        self.one_way.add_action(button(_("See both"), "link", on=self._see_both))
+        self.one_way.add_action(button(_("See both"), "link", on=self.sheet.open_ways))
         said_apart = _("The e-mail and the letter differ here: you have changed only one of them.")
-        self.sheet.one_way_typed.connect(lambda: self.one_way.set_result("warn", said_apart))
+        self.sheet.one_way_typed.connect(lambda is_so: self.one_way.set_result("warn", said_apart if is_so else ""))
         self.changed = ChangedStrip(self.newer_asked.emit)
         self.original = button(_("Back to the original text"), "quiet", icon="undo", on=self.original_asked.emit)
         self.cancel = button(_("Cancel"), on=self.given_up.emit)
@@ -97,7 +97,9 @@ class TextEditor(QFrame):
         self.foot.add(line(), foot)
         self.bold = button(_("Bold"), "quiet", compact=True, on=self.sheet.embolden, tip=_("Bold (Ctrl+B)"))
         self.bold.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # the words stay selected
-        head = row(label(_("Subject"), "small"), (self.subject, 1), self.bold, spacing=12, margins=(44, 10, 16, 8))
+        title = label(_("Subject"), "small")
+        title.setContentsMargins(0, 0, 0, 8)  # the room of a paragraph's line is below its words
+        head = row(title, (self.subject, 1), self.bold, spacing=12, margins=(44, 10, 16, 8))
         self._head = boxed(column(head, row(line(), margins=(20, 0)), spacing=0))
         letter = Card(margins=(1, 1, 1, 0), spacing=0)
         letter.add(self._head, (self.sheet, 1))
@@ -163,10 +165,6 @@ class TextEditor(QFrame):
         """Put another text in the place of this one; Ctrl+Z brings it back."""
         self.subject.show_nodes(parse(subject), self._values)
         self.sheet.rewrite(body)
-
-    def _see_both(self) -> None:
-        self.one_way.hide()
-        self.sheet.open_ways()
 
     def _insert_found(self) -> None:
         """Entrée in the search puts the first field that it found where one types."""
