@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -90,7 +91,8 @@ def write_table_of(target: Path, shown: ShownList, progress: Progress) -> int:
     from secretariat.interchange.writers import write_table
 
     columns: dict[str, Column] = {}
-    for each in (each for column in shown.columns for each in column.in_file()):
+    written = (column.written or (column,) for column in shown.columns)
+    for each in chain(*written, *map(Column.details, shown.columns)):
         if each.title():  # a sign without a title says what another column writes
             columns.setdefault(each.key, each)
     values = [column.value or column.text for column in columns.values()]

@@ -66,8 +66,9 @@ def _read(cell: str) -> str:
 
 def _written(columns: Sequence[Column]) -> list[Column]:
     found: dict[str, Column] = {}
-    for each in (each for column in columns for each in column.in_file()):
+    for each in (each for column in columns for each in column.written or (column,)):
         found.setdefault(each.key, each)
+    found |= {each.key: each for column in columns for each in column.details()}
     return [each for each in found.values() if each.title()]
 
 

@@ -59,12 +59,12 @@ class Column:
         """Amounts and numbers stand at the right unless said otherwise."""
         return self.align or ("right" if self.kind in ("amount", "number") else "left")
 
-    def in_file(self) -> tuple[Column, ...]:
-        """What stands for it in a file: unless that is ``written`` otherwise, a second line is a second column."""
+    def details(self) -> tuple[Column, ...]:
+        """Its second line as a column at the end of a file, unless it is ``written`` otherwise."""
         if self.written or self.second is None:
-            return self.written or (self,)
-        return self, Column(key=f"{self.key}_second", title=lambda: _("{title}, detail", title=self.title()),
-                            text=self.second)  # fmt: skip
+            return ()
+        return (Column(key=f"{self.key}_second", title=lambda: _("{title}, detail", title=self.title()),
+                       text=self.second),)  # fmt: skip
 
 
 def tick_column(is_ticked: Callable[[Any], bool] | None = None) -> Column:
