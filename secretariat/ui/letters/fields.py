@@ -201,7 +201,9 @@ class _Tiles(QStyledItemDelegate):
             self._draw_paragraph(painter, rect, text, strong=is_current)
             return
         if name is None:
-            super().paint(painter, option, index)
+            painter.setFont(theme.current().font("bodyb"))
+            painter.setPen(theme.current().color("text"))
+            painter.drawText(rect.adjusted(_SIDE, 0, 0, -2), int(Qt.AlignmentFlag.AlignBottom), text)
             return
         tone = tile_words(Field("{{ " + name + " }}"), {})[1]
         wide = min(tile_width(text, tone, strong=is_current), rect.width() - 2 * _SIDE)

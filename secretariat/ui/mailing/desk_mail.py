@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QPushButton, QSizePolicy
 from secretariat.base.i18n import _, ngettext
 from secretariat.documents.letter_parts import Letter
 from secretariat.mailing.rows import Addressee
+from secretariat.ui import theme
 from secretariat.ui.mailing.desk_compose import Joined
 from secretariat.ui.mailing.desk_letter import LetterText
 from secretariat.ui.widgets.basics import (
@@ -25,12 +26,13 @@ from secretariat.ui.widgets.basics import (
     line,
     row,
     set_shown,
+    spaced,
 )
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Card, Panel, ScrollColumn
 from secretariat.ui.widgets.tags import FlowLayout
 
-_WIDEST = 760
+_WIDEST, _WIDEST_TILE = 760, 240  # two tiles stand side by side on a small window
 _AROUND = 48  # pixels that are seen above and below what changed
 
 
@@ -48,11 +50,13 @@ class FileTile(QPushButton):
         said = column(ElidedLabel(joined.label, "medium"), ElidedLabel(pages or joined.name, "small"), spacing=0)
         self.setLayout(row(Picture("file"), said, spacing=10, margins=(12, 5, 12, 5)))
         self.setAccessibleName(f"{joined.label}, {pages}")
+        self.setToolTip(joined.name)
 
     def sizeHint(self) -> QSize:
         # Qt measures a button by its text, and this one has none.
         layout = self.layout()
-        return layout.sizeHint() if layout is not None else super().sizeHint()
+        size = layout.sizeHint() if layout is not None else super().sizeHint()
+        return QSize(min(size.width(), theme.current().px(_WIDEST_TILE)), size.height())
 
     def minimumSizeHint(self) -> QSize:
         layout = self.layout()
@@ -66,7 +70,7 @@ class MailView(ScrollColumn):
     text_asked = Signal()
 
     def __init__(self) -> None:
-        holder = Panel("sunken", margins=(24, 20, 24, 20), spacing=0)
+        holder = Panel("sunken", margins=(0,), spacing=0)
         super().__init__(holder)
         self.subject = label("", "sub", wrap=True)
         self.edit = icon_button("edit", _("Change the text"), on=self.text_asked.emit)
@@ -82,7 +86,13 @@ class MailView(ScrollColumn):
         self.card.add(row((self.subject, 1), (self.edit, Qt.AlignmentFlag.AlignTop)),
                       row(self._avatar, (who, 1), spacing=12), self._files_box, line(), self.text)
         self.card.setMaximumWidth(_WIDEST)
-        holder.add(row(None, (self.card, 100), None, spacing=0), None)
+        self._around = row(None, (self.card, 100), None, spacing=0)
+        holder.add(self._around, None)
+        self.set_brief(False)
+
+    def set_brief(self, is_brief: bool) -> None:
+        """Where there is little room, little of it is left around the message."""
+        spaced(self._around, *((12, 10) if is_brief else (24, 20)), spacing=0)
 
     def show_sender(self, name: str, address: str) -> None:
         """Say who writes."""

@@ -65,7 +65,8 @@ class Versions(QWidget):
         clear(self._choice)
         options = [(name, f"{name} {count}") for name, count in counts.items()]
         if len(counts) > _MOST_SEGMENTS:
-            combo = named(ComboField(options), _("Versions of the text"))
+            counted = [(name, f"{count} · {name}") for name, count in counts.items()]  # the end may not be seen
+            combo = named(ComboField(counted), _("Versions of the text"))
             combo.setMinimumContentsLength(16)
             combo.activated.connect(lambda _at: self.chosen.emit(combo.value()))
             self._part = combo
@@ -153,6 +154,7 @@ class MessagePane(QFrame):
     def set_brief(self, is_brief: bool) -> None:
         """Keep to what is needed where there is little room."""
         self.versions.set_brief(is_brief)
+        self.mail.set_brief(is_brief)
 
     def say_place(self, name: str, at: int, count: int) -> None:
         """Say who is being read: « 12 sur 182 »."""

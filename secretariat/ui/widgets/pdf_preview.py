@@ -124,7 +124,7 @@ class PdfPreview(QWidget):
 
     def read(self) -> None:
         """Show the page at the size of paper, or as wide as there is room for."""
-        room = self._scroll.viewport().width() - 24 - self._scroll.verticalScrollBar().sizeHint().width()
+        room = self._scroll.viewport().width() - 32 - self._scroll.verticalScrollBar().sizeHint().width()
         self._zoom = max(0.5, min(_PAPER, room / self._page_size[0] * 72 / 96))
         self._render()
 
