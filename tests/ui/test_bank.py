@@ -221,3 +221,16 @@ def test_the_keys_that_are_shown_work_after_a_click_on_the_name_of_the_part(
         hands.wait(READ_MS)
     press(hands, "Return")
     assert len(an_app(opened).bank.waiting()) == 5
+
+
+def test_a_line_that_was_taken_for_another_is_a_warning_that_stays(
+    opened: MainWindow, hands: Hands, tmp_path: Path
+) -> None:
+    known = "Date;Libellé;Montant\n13/04/2026;FRAIS;-2,00\n17/04/2026;VIR ORME;50,00\n27/04/2026;FRAIS;-3,00\n"
+    an_app(opened).bank.import_file(known.encode(), file_name="avril.csv")
+    (tmp_path / "autre.csv").write_text("Date;Libellé;Débit;Crédit\n17/04/2026;VIR SORBIER;;50,00\n", encoding="utf-8")
+    opened.go_to(BankLines(tmp_path / "autre.csv"))
+    hands.wait(300)
+    hands.wait(12_000)
+    assert opened.overlay.notice.isVisible()
+    assert "un autre libellé" in notice(opened)

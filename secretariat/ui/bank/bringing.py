@@ -71,7 +71,8 @@ class Bringing(Panel):
                 "{count} line could not be read: line {line}, “{cell}”.",
                 "{count} lines could not be read; the first is line {line}, “{cell}”.", count, line=at, cell=cell,
             )  # fmt: skip
-        self._context.notify(said, undo=bool(taken.added_count), kind="warning" if count else "done")
+        is_doubtful = count or any(each.reworded_count for each in taken.statements)  # money may be missing
+        self._context.notify(said, undo=bool(taken.added_count), kind="warning" if is_doubtful else "done")
         self.files |= {each.account: file for each in taken.statements}
         self.taken.emit(taken)
 
