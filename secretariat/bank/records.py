@@ -29,7 +29,8 @@ class BankAccount(Record):
 class BankStatement(Record):
     """What one file told of one account: its period, all its lines counted, and the balances that it named.
 
-    ``layout`` names the format, or the headers, that the file was read by.
+    ``layout`` names the format, or the headers, that the file was read by. ``shared`` are its lines that earlier files
+    had brought: the ``runs`` of their ids, first and last, and its own ``prints`` of those that it words otherwise.
     """
 
     __tablename__ = "bank_statement"
@@ -44,6 +45,8 @@ class BankStatement(Record):
     opening: Mapped[Decimal | None] = mapped_column(Cents, default=None)
     closing: Mapped[Decimal | None] = mapped_column(Cents, default=None)
     closing_on: Mapped[date | None] = mapped_column(default=None)
+    unread_count: Mapped[int | None] = mapped_column(default=None)
+    shared: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
 
 
 class BankLine(Record):
@@ -84,7 +87,8 @@ class BankMatch(Record):
 
     A payment, a bounce and a refund name their payment, which ``is_recorded`` by the match or was typed before; what is
     classed has a heading, and perhaps a ``label``. Payers and texts are remembered by their matches, as long as those
-    are ``is_remembered``.
+    are ``is_remembered``. The match of a line whose day was locked ``counts_on`` the first day that was open. A
+    transfer that took the day of its line had been ``typed_on`` another.
     """
 
     __tablename__ = "bank_match"
@@ -106,3 +110,5 @@ class BankMatch(Record):
     is_remembered: Mapped[bool] = mapped_column(default=True)
     matched_by: Mapped[str] = mapped_column(default="")
     matched_on: Mapped[date]
+    counts_on: Mapped[date | None] = mapped_column(default=None)
+    typed_on: Mapped[date | None] = mapped_column(default=None)

@@ -54,6 +54,7 @@ FROZEN = {
     "0018_payers.py": "9001ef6dd14deb0e",
     "0019_invoices.py": "0e1b4d22d60838db",
     "0020_contacts_written_to.py": "bb0f44efcfd43791",
+    "0021_treasury.py": "f19e862ea58af09d",
 }
 
 
