@@ -10,6 +10,7 @@ STOPWATCH = re.compile(r"\b(?:perf_counter|monotonic|process_time|thread_time|ti
 WITH_ONE = {
     "helpers/effort.py": "compares two works in the same run",
     "helpers/at_work.py": "lets a program live for a while before it is killed",
+    "helpers/killing.py": "learns how long each stage of a work takes here, to break it off within",
     "whole/kill_sitting.py": "lets a program live for a while before it is killed",
     "whole/test_kill_restore.py": "learns how long a restoring takes here, to break it off within",
     "base/test_apart.py": "tells a reader that was stopped from one whose two minutes were over",

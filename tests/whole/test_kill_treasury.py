@@ -1,0 +1,126 @@
+"""``kill -9`` while a statement comes in, lines are accepted, slips are made, accounts are locked: no gap, no double,
+no half. ``-s`` shows where the ends fell."""
+
+from __future__ import annotations
+
+import zipfile
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.books.commands import Unlock
+from secretariat.books.records import Handover
+from secretariat.books.rows import Piece
+from secretariat.dues.commands import RecordPayment
+from secretariat.dues.rules import PaymentMethod
+from secretariat.store.attachments import content_of
+from secretariat.store.store import Store
+from tests.helpers.killing import kill_during, opened
+from tests.helpers.proofs import rounds, takes_its_time
+from tests.helpers.remembered import made_once
+from tests.services.bank_sample import arrive, statement, take
+from tests.services.books_sample import YEAR
+from tests.services.dues_sample import add_member, prepare, save_scale, terms
+
+KILLED, PAYERS = rounds(2, 200), 20
+pytestmark = takes_its_time
+
+
+def _cheque(app: Application, amount: int) -> None:
+    command = RecordPayment(
+        payer=f"Payeur {amount}", paid_on=app.today, amount=Decimal(amount), method=PaymentMethod.CHEQUE,
+        operation=f"cheque {amount}",
+    )  # fmt: skip
+    app.dues.record_payment(command)
+
+
+def _build(file: Path) -> None:
+    """The dues of 2027 are called, the transfers that pay them wait at the bank, and three cheques in the drawer."""
+    Store.create(file).close()
+    app = opened(file)
+    prepare(app)
+    for number in range(PAYERS):
+        add_member(app, f"Société {number}", headcount=12)
+    app.dues.call_dues(terms(save_scale(app)))
+    dues = [due for due in app.dues.debts() if due.name.startswith("Société")]
+    arrive(app, *(f"03/05/2027;VIR {due.name.upper()} {due.reference};;600,00" for due in dues))
+    for amount in (10, 20, 30):
+        _cheque(app, amount)
+    app.let_go()
+
+
+@pytest.fixture
+def model(tmp_path_factory: pytest.TempPathFactory, tmp_path: Path) -> Path:
+    file = tmp_path / "a.secretariat"
+    file.write_bytes(made_once(tmp_path_factory, "treasury", _build).read_bytes())
+    return file
+
+
+def _import(app: Application) -> None:
+    lines = (f"{number % 28 + 1:02}/03/2028;VIR MEMBRE {number};;60,00" for number in range(1_000))
+    assert app.bank.import_file(statement(*lines), file_name="mars.csv").added_count == 1_000
+
+
+def _accept(app: Application) -> None:
+    assert take(app, *app.bank.waiting()) == 600 * PAYERS
+
+
+def _type(app: Application) -> None:
+    _cheque(app, 40)
+
+
+def _slip(app: Application) -> None:
+    app.dues.make_slip(app.dues.waiting_cheques().ids)
+
+
+def _unslip(app: Application) -> None:
+    app.dues.undo_slip(app.dues.slips()[0].id)
+
+
+def _lock(app: Application) -> None:
+    app.books.lock(YEAR.last_on)
+
+
+def _unlock(app: Application) -> None:
+    app.books.unlock(Unlock(first_on=date(2027, 7, 1), reason="Un oubli"))
+
+
+def _archive(app: Application) -> Path:
+    return Path(app.store.target).with_name("dossier.zip")
+
+
+def _hand_over(app: Application) -> None:
+    app.books.make_file(_archive(app), YEAR, [Piece.JOURNAL])
+
+
+def _handed_over(app: Application) -> object:
+    """Made twice, an archive has other bytes: it is whole or not there, and what is noted of it was kept."""
+    if _archive(app).exists():
+        with zipfile.ZipFile(_archive(app)) as archive:
+            assert archive.testzip() is None
+    with app.store.read() as unit:
+        return [bool(content_of(unit.session, digest)) for digest in unit.session.scalars(select(Handover.digest))]
+
+
+def test_a_statement_is_there_with_all_its_lines_or_not_at_all(model: Path) -> None:
+    print("import:", kill_during([_import], model, KILLED))
+
+
+def test_a_batch_is_accepted_with_all_its_payments_and_matches_or_not_at_all(model: Path) -> None:
+    print("batch:", kill_during([_accept], model, KILLED))
+
+
+def test_each_slip_is_whole_and_no_number_is_missing(model: Path) -> None:
+    print("slips:", kill_during([_type, _slip, _unslip, _slip], model, KILLED))
+
+
+def test_accounts_are_locked_and_unlocked_wholly_or_not_at_all(model: Path) -> None:
+    print("locking:", kill_during([_lock, _unlock, _lock], model, KILLED))
+
+
+def test_the_file_of_the_accountant_is_whole_or_was_never(model: Path) -> None:
+    print("file:", kill_during([_hand_over], model, rounds(1, 40), _handed_over))
