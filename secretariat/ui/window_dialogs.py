@@ -66,7 +66,8 @@ class WindowDialogs:
     def show_help(self: Any) -> None:
         from secretariat.ui.home.help import open_help
 
-        open_help(self, self.context, self._tab or "welcome")
+        heading = getattr(self.current_page() if self._tab else None, "help_heading", "")
+        open_help(self, self.context, self._tab or "welcome").reader.show_heading(heading)
 
     def show_about(self: Any) -> None:
         from secretariat.ui.home.help import open_about

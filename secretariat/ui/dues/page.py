@@ -70,6 +70,12 @@ class DuesPage(Page):
         made.shown.connect(self._name_parts)
         return self._added("debts", made)
 
+    @property
+    def help_heading(self) -> str:
+        """A word of the heading under which the help tells of the part that is shown."""
+        words = {"bank": _("Bank"), "accountant": _("Accountant"), "debts": pgettext("dues", "To collect")}
+        return words.get(self.tabs.current(), "")
+
     def _show_part(self, within: str = "") -> None:
         self._within = within
         self._stack.setCurrentWidget(self._current())

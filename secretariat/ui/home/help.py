@@ -97,6 +97,16 @@ class HelpReader(QTextBrowser):
         self._again()
         self.verticalScrollBar().setValue(0)
 
+    def show_heading(self, word: str) -> None:
+        """Put the first heading that holds a word at the top, if one does."""
+        block = self.document().begin()
+        while word and block.isValid():
+            if block.blockFormat().headingLevel() > 1 and word.casefold() in block.text().casefold():
+                self.moveCursor(QTextCursor.MoveOperation.End)
+                self.setTextCursor(QTextCursor(block))
+                return
+            block = block.next()
+
     def _again(self) -> None:
         if not self._page:
             return
