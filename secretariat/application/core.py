@@ -246,6 +246,8 @@ class Application:
         build(self, profile=profile, members=members, today=today, progress=progress or Progress())
         self.store.seal_history()
 
+    import_sample_statement = _later("demo.bank:import_sample")
+
     def check(self) -> dict[str, Any]:
         """What ``check`` reports: integrity, schema, the key figures of today, and whether the register holds.
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import fields
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -75,6 +75,12 @@ def locks_in_turn(session: Session, *, is_alone: bool) -> list[Lock]:
 def locked_until(session: Session) -> date | None:
     """The last day of which no figure changes any more; to be shown, since every write is checked anyway."""
     return max((lock.until for lock in standing_locks(session)), default=None)
+
+
+def first_open_day(session: Session) -> date:
+    """The day after the last one that is locked; the first of all days where none is."""
+    until = locked_until(session)
+    return date.min if until is None else until + timedelta(days=1)
 
 
 def code_reader(session: Session, on: date, meetings: Collection[str] = ()) -> CodeReader:

@@ -1,6 +1,7 @@
 """The tables of the association itself."""
 
-from datetime import date
+from collections.abc import Iterable
+from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import Text, UniqueConstraint
@@ -99,5 +100,11 @@ class Lock(Record):
     reason: Mapped[str] = mapped_column(default="")
 
     def is_without(self, line_id: int, booked_on: date) -> bool:
-        """Whether a line of the bank came too late: it is kept and shown, but the locked accounts stay without it."""
+        """Whether a line of the bank came too late: the locked accounts stay without it."""
         return booked_on <= self.until and line_id > self.last_line_id
+
+    @staticmethod
+    def day_of_line(locks: Iterable["Lock"], line_id: int, booked_on: date) -> date:
+        """The day on which a line of the bank enters the accounts: its own, or that after the locks it missed."""
+        after = (lock.until + timedelta(days=1) for lock in locks if lock.is_without(line_id, booked_on))
+        return max(after, default=booked_on)

@@ -14,13 +14,16 @@ from secretariat.bank.rules.proposals import Clue, Proof, Proposal, Share
 from secretariat.base.formats import date_text, enumeration, money, month_year, short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.base.money import EUR, XPF, Currency
+from secretariat.interchange.statements.shapes import Question
 
 QUESTIONS = {
     "column": N_("Which column holds the amounts?"),
     "sign": N_("Did this money come in, or was it spent?"),
     "days": N_("How are the days written?"),
+    "twins": N_("Same day, same amount, but another name: is it the same movement?"),
 }
 """By what a question is about."""
+_TWINS = 8
 
 
 def amount_text(amount: Decimal, code: str) -> str:
@@ -42,9 +45,12 @@ def finding_text(found: AccountFinding) -> str:
     if finding.kind is FindingKind.SUM:
         return _("The file from {first} to {last} is off by {amount}: lines are missing.", first=first, last=last,
                  amount=shown)  # fmt: skip
+    if found.line is not None:
+        return _("“{file}” has a line that “{other}” has not: {text}, {amount} on {day}. Remove the wrong file.",
+                 file=found.files[0], other=found.files[1], text=found.line.text, day=short_date(found.line.booked_on),
+                 amount=amount_text(found.line.amount, found.account.currency))  # fmt: skip
     if finding.kind is FindingKind.DIFFERENT:
-        return _("Two files disagree from {first} to {last}: a movement may be there twice. Undo the wrong import.",
-                 first=first, last=last)  # fmt: skip
+        return _("Two statements disagree from {first} to {last}", first=first, last=last) + "."
     if finding.first_on == finding.last_on:
         said = _("Something is missing before {day}", day=first)
     else:
@@ -54,18 +60,20 @@ def finding_text(found: AccountFinding) -> str:
     return _("{said}, and the balance differs by {amount}.", said=said, amount=shown) if shown else f"{said}."
 
 
+def twins_question(pairs: Sequence[tuple[Movement, str]], currency: str) -> Question:
+    """Asks whether new lines are the known ones of their day and amount, each given with the text of that one."""
+    shown = "\n".join(
+        _("{day}, {amount}: “{text}” here, “{known}” before", day=short_date(line.booked_on), text=line.text,
+          amount=amount_text(line.amount, currency), known=known)
+        for line, known in pairs[:_TWINS]
+    )  # fmt: skip
+    other = ngettext("It is another movement: add it", "They are {count} other movements: add them", len(pairs))
+    same = ngettext("It is the same, worded otherwise", "They are the same {count}, worded otherwise", len(pairs))
+    return Question("twins", (("other", other), ("same", same)), shown)
+
+
 def taken_text(taken: TakenFile) -> str:
-    """What a file brought, and what was taken for known although it is worded otherwise."""
-    count = sum(each.reworded_count for each in taken.statements)
-    doubt = ngettext(
-        "{count} line has the day and amount of a known one, but another text: is it the same account?",
-        "{count} lines have the day and amount of known ones, but other texts: is it the same account?",
-        count,
-    )
-    return f"{_brought(taken)} {doubt}" if count else _brought(taken)
-
-
-def _brought(taken: TakenFile) -> str:
+    """What a file brought."""
     known = taken.line_count - taken.added_count
     if not taken.added_count:
         return ngettext(

@@ -40,6 +40,7 @@ class StatementRow:
     opening: Decimal | None
     closing: Decimal | None
     closing_on: date | None
+    unread_count: int | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,10 +61,12 @@ class LineRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccountFinding:
-    """What is missing, and in which account."""
+    """What is missing, and in which account; of ``files`` that disagree, a ``line`` that only one of them has."""
 
     account: AccountRow
     finding: Finding
+    files: tuple[str, ...] = ()
+    line: Movement | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -79,7 +82,6 @@ class TakenStatement:
     last_on: date | None
     line_count: int
     added_count: int
-    reworded_count: int  # taken for lines of another format by their day and amount alone
     total: Decimal
     opening: Decimal | None
     closing: Decimal | None
@@ -109,7 +111,10 @@ class TakenFile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MatchRow:
-    """A line that waits, with its ``proposals``, the best first; or one that its ``shares`` explain."""
+    """A line that waits, with its ``proposals``, the best first; or one that its ``shares`` explain.
+
+    Where its day is or was locked, what it is ``counts_on`` a later one; it ``is_locked`` once that no longer changes.
+    """
 
     id: int
     account_id: int
@@ -121,6 +126,7 @@ class MatchRow:
     matched_on: date | None = None
     is_remembered: bool = True
     is_locked: bool = False
+    counts_on: date | None = None
 
     @property
     def is_certain(self) -> bool:
@@ -131,20 +137,25 @@ class MatchRow:
 class AccountSheet:
     """An account with its latest statement, the oldest of the lines that wait, and the last that were explained.
 
-    ``locked`` are lines of a locked period that nothing explains. ``paid_out_on`` is the day on which a bank received
-    what HelloAsso's latest file tells.
+    ``paid_out_on`` is the day on which a bank received what HelloAsso's latest file tells, less the ``fees`` in it.
     """
 
     account: AccountRow
     currency: str
     statement: StatementRow | None
+    statements: tuple[StatementRow, ...]
     waiting_count: int
     waiting: tuple[MatchRow, ...]
-    locked: tuple[MatchRow, ...]
     explained: tuple[MatchRow, ...]
     findings: tuple[AccountFinding, ...]
     has_two_balances: bool  # one alone proves nothing
     paid_out_on: date | None
+    fees: tuple[Decimal, ...]
+
+    @property
+    def strangers(self) -> list[MatchRow]:
+        """The orders of HelloAsso whose payer is nobody that the file knows."""
+        return [each for each in self.waiting if each.line.is_online and each.line.amount > 0 and not each.proposals]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -152,6 +163,7 @@ class BankSheet:
     """« Banque »."""
 
     accounts: tuple[AccountSheet, ...]
+    is_demonstration: bool = False
 
     @property
     def waiting_count(self) -> int:

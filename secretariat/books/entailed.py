@@ -77,12 +77,11 @@ class _Past:
             yield _Fact(row.ends_on, None, "ended_on")
 
     def bank_line(self, row: Any) -> Iterator[_Fact]:
-        if not any(lock.is_without(row.id, row.booked_on) for lock in self._locks):
-            yield _Fact(row.booked_on, (row.account_id, row.amount))
+        yield _Fact(Lock.day_of_line(self._locks, row.id, row.booked_on), (row.account_id, row.amount))
 
     def bank_match(self, row: Any) -> Iterator[_Fact]:
         said = (row.line_id, row.kind, row.amount, row.payment_id, row.slip_id, row.heading)
-        yield _Fact(self._day(BankLine.booked_on, row.line_id), said)
+        yield _Fact(row.counts_on or self._day(BankLine.booked_on, row.line_id), said)
 
     def _day(self, column: Any, row_id: int | None) -> date | None:
         return None if row_id is None else self._session.scalar(select(column).where(column.class_.id == row_id))

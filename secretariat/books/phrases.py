@@ -61,7 +61,16 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
             return said, _("{account}: without it, the balance is not verified", account=gap.account)
         case Lack.LATE_LINES:
             said = ngettext("{count} bank line came after the lock", "{count} bank lines came after the lock", count)
-            return said, _("{amount}, left out of the accounts", amount=amount)
+            return said, _("{amount}, counted on the first day after it", amount=amount)
+        case Lack.DISAGREEING:
+            assert gap.days is not None
+            first, last = map(short_date, gap.days)
+            said = _("Two statements disagree from {first} to {last}", first=first, last=last)
+            return said, _("{account}: a movement may be counted twice", account=gap.account)
+        case Lack.TWICE:
+            said = ngettext("{count} bank line seems to be typed already",
+                            "{count} bank lines seem to be typed already", count)  # fmt: skip
+            return said, _("{amount}, counted twice at the bank until matched", amount=amount)
         case Lack.CHEQUES:
             said = ngettext("{count} cheque not brought to the bank", "{count} cheques not brought to the bank", count)
             return said, _("{amount}, noted as “to be banked”", amount=amount)

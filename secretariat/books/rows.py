@@ -34,7 +34,9 @@ class Lack(enum.StrEnum):
     """What may be missing; none of them keeps the file from being made."""
 
     STATEMENT = "statement"
+    DISAGREEING = "disagreeing"
     LATE_LINES = "late_lines"
+    TWICE = "twice"
     CHEQUES = "cheques"
     BOUNCES = "bounces"
     GONE_BACK = "gone_back"

@@ -30,6 +30,8 @@ def add_commands(commands: Any) -> None:
     importing.add_argument("--column", metavar="N", help=_("the column of the amounts, where it is not clear"))
     importing.add_argument("--sign", choices=("in", "out"), help=_("amounts without a sign: received, or spent"))
     importing.add_argument("--days", choices=("dmy", "mdy"), help=_("whether the day or the month comes first"))
+    twins = _("lines with the day and amount of known ones, but other names")
+    importing.add_argument("--twins", choices=("other", "same"), help=twins)
     listing = command(bank, "list", list_lines, _("the lines of the statements"), has_json=True)
     listing.add_argument("--year", type=calendar_year, metavar="Y")
     for each in (importing, listing):
@@ -40,11 +42,10 @@ def add_commands(commands: Any) -> None:
 
 def import_files(context: CommandContext, arguments: Any) -> None:
     """``bank import``: each file is one action; what is wrong with one does not keep the others out."""
-    from secretariat.bank.service import Unanswered
-    from secretariat.bank.transfer import WhichAccount
+    from secretariat.bank.transfer import Unanswered, WhichAccount
 
     bank, account_id = context.app.bank, _account(context.app, arguments.account)
-    answers = {name: value for name in ("column", "sign", "days") if (value := getattr(arguments, name))}
+    answers = {name: value for name in ("column", "sign", "days", "twins") if (value := getattr(arguments, name))}
     taken, is_refused = [], False
     for source in arguments.sources:
         try:
@@ -57,6 +58,8 @@ def import_files(context: CommandContext, arguments: Any) -> None:
         except Unanswered as asked:
             is_refused = True
             complain(f"{Path(source).name} : {asked}")
+            for shown in asked.question.shown.splitlines():
+                complain(f"  {shown}")
             for answer, meaning in asked.question.choices:
                 complain(f"  --{asked.question.about} {answer}   {meaning}")
         except SecretariatError as refusal:

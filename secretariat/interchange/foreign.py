@@ -87,7 +87,7 @@ def open_statement(
     answer = _told(work, name)
     about = next(answer)
     if "question" in about:
-        subject, choices = about["question"]
+        subject, choices, _shown = about["question"]
         question = Question(subject, tuple((choice, meaning) for choice, meaning in choices))
         return StatementFile(layout=about["layout"], question=question)
     sections = tuple(map(_section, about.pop("sections")))

@@ -12,15 +12,18 @@ import pytest
 from secretariat.application import Application
 from secretariat.bank.phrases import finding_text, taken_text
 from secretariat.bank.rows import TakenFile
-from secretariat.bank.rules import are_same_words, is_same_account
-from secretariat.bank.service import Unanswered
-from secretariat.bank.transfer import WhichAccount
+from secretariat.bank.rules import is_same_account
+from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.texts import are_same_words
+from secretariat.bank.service.files import SharedLines, StillExplained
+from secretariat.bank.transfer import Unanswered, WhichAccount
 from secretariat.base.errors import Cancelled, Refusal
 from secretariat.base.progress import Progress
 from secretariat.interchange.shapes import UnreadableFile
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.interchange.statement_samples import CFONB, CFONB_FRANCS, LISTS, OFX, camt
+from tests.services.books_sample import explain
 from tests.services.import_files import found
 
 MUTUEL = LISTS["Crédit mutuel"]
@@ -86,10 +89,73 @@ def test_two_members_who_pay_the_same_on_the_last_day_of_a_file_are_two(bank: Ap
     assert take(bank, other.format("VIREMENT RECU DE ORME")).added_count == 0
 
 
-def test_a_line_that_is_known_by_its_day_and_amount_alone_is_told(bank: Application) -> None:
-    take(bank, "Date;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n17/04/2026;VIR ORME;50,00\n27/04/2026;FRAIS;-3,00\n")
-    taken = take(bank, "Date;Libellé;Débit;Crédit\n17/04/2026;VIR SORBIER;;50,00\n")
-    assert plain(taken_text(taken)).endswith("mais un autre libellé : est-ce bien le même compte ?")
+KNOWN = "Date;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n17/04/2026;VIR ORME COTISATION 2026;50,00\n27/04/2026;X;-3,00\n"
+OTHER = "Date;Libellé;Débit;Crédit\n17/04/2026;VIR SORBIER COTISATION 2026;;50,00\n"
+
+
+@pytest.mark.parametrize(("answer", "count"), [("other", 1), ("same", 0)])
+def test_a_line_of_a_known_day_and_amount_but_another_name_is_asked(bank: Application, answer: str, count: int) -> None:
+    take(bank, KNOWN)
+    before = tables_of(bank.store)
+    with pytest.raises(Unanswered) as asked:
+        take(bank, OTHER)
+    assert ("SORBIER" in asked.value.question.shown, "ORME" in asked.value.question.shown) == (True, True)
+    assert tables_of(bank.store) == before
+    assert take(bank, OTHER, answers={"twins": answer}).added_count == count
+    with pytest.raises(Unanswered):
+        take(bank, OTHER.replace("SORBIER", "AUBE"))
+
+
+def test_a_known_line_that_the_file_has_too_is_no_twin_of_another(bank: Application) -> None:
+    take(bank, KNOWN)
+    assert take(bank, OTHER + "17/04/2026;VIREMENT DE ORME;;50,00\n").added_count == 1
+
+
+@pytest.mark.parametrize("later", [
+    "Date;Libellé;Montant\n17/04/2026;VIR ORME COTISATION 2026;50,00\n30/04/2026;FRAIS;-1,00\n",
+    "Date;Libellé;Débit;Crédit\n17/04/2026;VIREMENT DE ORME;;50,00\n30/04/2026;FRAIS;1,00;\n",
+])  # fmt: skip
+def test_a_line_that_a_later_file_holds_too_stays_when_the_first_is_taken_back(bank: Application, later: str) -> None:
+    take(bank, KNOWN, "avril.csv")
+    entry_id = bank.history(limit=1)[0].id
+    take(bank, later, "mai.csv")
+    with pytest.raises(SharedLines, match=r"mai\.csv"):
+        bank.undo(entry_id)
+    first, _second = bank.bank.sheet().accounts[0].statements
+    assert_undoable(bank, lambda: bank.bank.remove_statement(first.id))
+    assert [line.amount for line in bank.bank.lines()] == [50, -1]
+    assert take(bank, later).added_count == 0
+
+
+def test_a_file_whose_line_is_explained_is_not_removed(bank: Application) -> None:
+    take(bank, KNOWN)
+    explain(bank, bank.bank.lines()[0].id, MatchKind.IGNORED)
+    with pytest.raises(StillExplained, match="FRAIS"):
+        bank.bank.remove_statement(bank.bank.sheet().accounts[0].statements[0].id)
+
+
+def test_a_balance_of_a_day_before_the_last_lines_is_not_theirs(bank: Application) -> None:
+    text = "Solde au 02/04/2026;13,00;\n\nDate;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n17/04/2026;VIR;50,00\n"
+    take(bank, text + "18/04/2026;VIR;5?,00\n")
+    (told,) = bank.bank.sheet().accounts[0].statements
+    assert (told.closing, told.closing_on, told.unread_count) == (63, date(2026, 4, 17), 1)
+
+
+def test_credits_alone_need_no_question_where_a_balance_or_an_earlier_file_tells(bank: Application) -> None:
+    lines = "Date;Libellé;Montant;Solde\n13/03/2026;VIR ORME;50,00;150,00\n14/03/2026;VIR AUBE;50,00;{}\n"
+    with pytest.raises(Unanswered):
+        take(bank, lines.format("100,00"))
+    assert take(bank, lines.format("200,00")).statements[0].total == 100
+    take(bank, KNOWN)
+    assert take(bank, "Date;Libellé;Montant\n17/05/2026;VIR AUBE;70,00\n").statements[0].total == 70
+
+
+def test_the_fees_of_online_payments_are_lines_and_the_transfer_is_what_is_left(bank: Application) -> None:
+    take(bank, "Date;Nom;Email;Montant;Frais\n14/04/2026;Aubert;claire@abeille.example;60,00;1,15\n")
+    take(bank, "Date;Libellé;Débit;Crédit\n20/04/2026;VIR HELLOASSO;;58,85\n")
+    online, _account = bank.bank.sheet().accounts
+    assert (online.fees, online.paid_out_on) == ((Decimal("-1.15"),), date(2026, 4, 20))
+    assert [row.is_certain for row in bank.bank.waiting()] == [False, True, True]
 
 
 def test_one_balance_alone_does_not_say_that_nothing_is_missing(bank: Application) -> None:
@@ -219,8 +285,12 @@ WHOLE = "Date;Libellé;Montant\n16/03/2026;FRAIS;-5,00\n17/03/2026;VIR ORME;900,
 
 @pytest.mark.parametrize("before", [WHOLE[:-6], WHOLE.replace("VIR", "VIR SEPA")], ids=["cut off", "reworded"])
 def test_two_files_that_tell_the_same_days_otherwise_are_named(bank: Application, before: str) -> None:
-    take(bank, before)
-    assert [each.finding.kind for each in take(bank, WHOLE).findings] == ["different"]
+    take(bank, before, "coupé.csv")
+    (found,) = take(bank, WHOLE, "entier.csv").findings
+    assert (found.finding.kind, found.files) == ("different", ("entier.csv", "coupé.csv"))
+    assert "VIR SORBIER, 1 200,00 € le 18/03/2026" in plain(finding_text(found))
+    bank.bank.remove_statement(bank.bank.statements(found.account.id)[0].id)
+    assert (bank.bank.missing(), [line.amount for line in bank.bank.lines()]) == ((), [-5, 900, 1200])
 
 
 def test_a_total_is_no_movement_and_a_fuller_file_contradicts_nothing(bank: Application) -> None:

@@ -16,9 +16,8 @@ from secretariat.bank.rows import MatchRow
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.proposals import Share, classed
 from secretariat.bank.service.explaining import MatchedMeanwhile
-from secretariat.bank.service.matches import CameBack, EndedPayment, NotMatched
+from secretariat.bank.service.matches import CameBack, NotMatched
 from secretariat.base.errors import Invalid, NotFound
-from secretariat.books.rules import Locked
 from secretariat.dues.commands import CancelPayment, RecordPayment
 from secretariat.dues.records import Slip
 from secretariat.dues.rules import PaymentMethod
@@ -157,10 +156,9 @@ def test_a_payment_made_twice_is_given_back_and_its_line_then_stays(app: Applica
     assert (app.dues.payment_draft(members["Brume"]).credit, "Atelier Brume" in owed(app)) == (0, False)
     with pytest.raises(CameBack, match="20/05/2027"):
         app.bank.unmatch(twice.id)
-    with pytest.raises(EndedPayment, match="historique"):
-        app.bank.unmatch(max(row.id for row in app.bank.explained()))
-    app.undo()
+    assert_undoable(app, lambda: app.bank.unmatch(max(row.id for row in app.bank.explained())))
     assert not any(each.cancelled_on for each in app.dues.payments())
+    assert app.dues.payment_draft(members["Brume"]).credit == 600
 
 
 def test_an_ignored_line_stays_and_any_line_can_be_decided_again(app: Application, members: object) -> None:
@@ -209,15 +207,6 @@ def test_for_a_member_whom_the_user_names_what_was_typed_comes_before_a_new_paym
     (row,) = arrive(app, "04/05/2027;VIR FIDUCIAIRE;;600,00")
     found = app.bank.proposals_for(row.id, members["Nacelle"])
     assert [(each.shares[0].payment_id, each.shares[0].left) for each in found] == [(payment_id, None), (None, 0)]
-
-
-def test_the_lines_of_a_locked_period_are_not_to_be_decided(app: Application, members: object) -> None:
-    brume, caillou = arrive(app, BRUME, CAILLOU)
-    app.books.lock(MAY)
-    (account,) = app.bank.sheet().accounts
-    assert (account.waiting, account.waiting_count, [row.id for row in account.locked]) == ((caillou,), 1, [brume.id])
-    with pytest.raises(Locked):
-        take(app, brume)
 
 
 def test_a_slip_is_one_line_of_the_bank_and_only_one(app: Application, members: dict[str, int]) -> None:

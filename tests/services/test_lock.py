@@ -185,7 +185,7 @@ def _one_of_each(app: Application) -> None:
 FREE = {
     "campaign": {"ends_on", "due_on", "closed_on", "sent_on"}, "invoice": {"due_on"}, "payment": {"cancelled_on"},
     "due": {"starts_on", "ends_on", "promised_on", "full_amount"},
-    "bank_line": {"value_on"}, "bank_match": {"matched_on"},
+    "bank_line": {"value_on"}, "bank_match": {"matched_on", "typed_on"},
 }  # fmt: skip
 """Days and amounts from which no figure follows."""
 

@@ -9,8 +9,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.bank.rules.kinds import Heading, MatchKind
-from secretariat.base.formats import month_year
-from secretariat.directory.places import BankLines, Home
+from secretariat.base.formats import date_text, month_year
+from secretariat.directory.places import BankLines, Home, MembersImport
 from secretariat.dues.commands import CancelPayment
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import PaymentMethod
@@ -103,7 +103,9 @@ def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands:
     hands.type("Loyer")
     press(hands, "Return")
     assert view.done.title.text() == "Tout est rapproché."
-    assert view.done.text.text() == "Rien ne manque, et le solde est celui de la banque."
+    assert view.done.text.text() == (
+        f"Rien ne manque depuis le {date_text(app.today)}, et le solde est celui de la banque."
+    )
     assert owing(app) == dues[7:]
     classed = [(each.heading, each.label) for row in app.bank.explained() for each in row.shares if each.heading]
     assert classed == [(Heading.EVENT, ""), (Heading.GRANT, ""), (Heading.OTHER, "Loyer")]
@@ -223,14 +225,46 @@ def test_the_keys_that_are_shown_work_after_a_click_on_the_name_of_the_part(
     assert len(an_app(opened).bank.waiting()) == 5
 
 
-def test_a_line_that_was_taken_for_another_is_a_warning_that_stays(
+def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
     opened: MainWindow, hands: Hands, tmp_path: Path
 ) -> None:
+    app = an_app(opened)
     known = "Date;Libellé;Montant\n13/04/2026;FRAIS;-2,00\n17/04/2026;VIR ORME;50,00\n27/04/2026;FRAIS;-3,00\n"
-    an_app(opened).bank.import_file(known.encode(), file_name="avril.csv")
-    (tmp_path / "autre.csv").write_text("Date;Libellé;Débit;Crédit\n17/04/2026;VIR SORBIER;;50,00\n", encoding="utf-8")
+    app.bank.import_file(known.encode(), file_name="avril.csv")
+    (tmp_path / "autre.csv").write_text("Date;Texte;Somme\n17/04/2026;VIR SORBIER;50,00\n", encoding="utf-8")
     opened.go_to(BankLines(tmp_path / "autre.csv"))
-    hands.wait(300)
-    hands.wait(12_000)
-    assert opened.overlay.notice.isVisible()
-    assert "un autre libellé" in notice(opened)
+    hands.wait(READ_MS)
+    view = shown(opened)
+    hands.press_twice("Return")
+    hands.wait(READ_MS)
+    assert (view.bringing.question.isVisible(), "autre nom" in view.bringing.question.text()) == (True, True)
+    press(hands, "Return")
+    assert len(app.bank.lines()) == 4
+    assert "SORBIER" in view.left.verdict.text()
+    view.left.files.click()
+    view.left.files_menu.actions()[0].trigger()
+    view.left.files_menu.close()
+    hands.wait(READ_MS)
+    assert (len(app.bank.lines()), notice(opened)) == (3, "Relevé « autre.csv » retiré")
+    assert not view.line.headings[Heading.GRANT].isVisible(), "money that was spent is no grant"
+
+
+def test_the_demonstration_offers_a_statement_to_try(opened: MainWindow, hands: Hands) -> None:
+    opened.go_to(BankLines())
+    hands.wait(READ_MS)
+    hands.click(shown(opened).sample)
+    hands.wait(READ_MS)
+    assert (notice(opened), shown(opened).certain.isVisible()) == ("7 nouvelles lignes.", True)
+
+
+def test_orders_of_people_who_join_lead_on_to_their_records(opened: MainWindow, hands: Hands, tmp_path: Path) -> None:
+    opened.go_to(BankLines())
+    hands.wait(READ_MS)
+    asked: list[object] = []
+    opened.context.go_to = asked.append
+    for name, product in (("repas", "Repas"), ("adhesions", "Adhésion")):
+        file = tmp_path / f"{name}.csv"
+        file.write_text(f"Date;Nom;Email;Formule;Montant\n22/03/2027;Odin;{name}@x.example;{product};61,00\n", "utf-8")
+        shown(opened).bringing.take(file)
+        hands.wait(READ_MS)
+    assert asked == [MembersImport(file)]

@@ -34,7 +34,7 @@ from tests.ui.windows import preview_shown
 EMPLOYEES = {"Alizé": 4, "Brume": 12, "Caillou": 9, "Dolmen": 30, "Estive": 15, "Fougère": 3, "Granit": 25}
 # 4 050 + 3 680 called; 1 000 + 1 500 + 150 + 620 received, Fougère's cheque among them: it came back in January.
 SUM_OF_2026 = "0 + 7730 (15) − 3270 (8) + 0 = 4460 (7)"
-WHOLE = "Rien ne manque, et le solde est celui de la banque."
+WHOLE = "Rien ne manque depuis le 5 janvier 2026, et le solde est celui de la banque."
 
 
 @pytest.fixture
@@ -356,7 +356,6 @@ def most_pay_in_spring(she: Treasurer) -> None:
         ("19/04/2027", "VIR SEPA GRANIT COT-2027-0006", 340), ("22/04/2027", "REMISE CHEQUES REM-2027-001", 1240),
         ("30/04/2027", "VIR SEPA RECU LYCEE COT-2027-0007", 160),
     )  # fmt: skip
-    she.click("Montant (640,00, 940,00, 340,00…) : de l’argent reçu")  # asked, since no amount has a sign
     she.press("Return", "Return")
     she.sees(
         bank=[WHOLE, "Solde du 14 avril · 4946 · 5 lignes · +3320 · Solde du 30 avril · 8266"],

@@ -10,7 +10,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.bank.records import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.bank.rows import AccountFinding, AccountRow, LineRow, StatementRow
-from secretariat.bank.rules import contradictions, findings
+from secretariat.bank.rules import Finding, contradictions, findings
+from secretariat.bank.rules.known import Movement
 from secretariat.base.fields import made_from
 
 
@@ -58,8 +59,29 @@ def missing(session: Session) -> Iterator[AccountFinding]:
             by_day = select(BankLine.booked_on, func.sum(BankLine.amount)).where(BankLine.account_id == account.id)
             sums = {row[0]: row[1] for row in session.execute(by_day.group_by(BankLine.booked_on))}
             told = statements(session, account.id)
-            for finding in (*findings(told, sums), *contradictions(told, sums)):
-                yield AccountFinding(account=account, finding=finding)
+            yield from (AccountFinding(account=account, finding=each) for each in findings(told, sums))
+            yield from (_disagreeing(session, account, each) for each in contradictions(told, sums))
+
+
+def shared_ids(statement: BankStatement) -> set[int]:
+    """The lines of a file that earlier ones had brought."""
+    return {id_ for first, last in (statement.shared or {}).get("runs", ()) for id_ in range(first, last + 1)}
+
+
+def _disagreeing(session: Session, account: AccountRow, finding: Finding) -> AccountFinding:
+    """The latest line that one file has, and another of the same days has not; that file is named first."""
+    within = (BankStatement.first_on >= finding.first_on, BankStatement.last_on <= finding.last_on)
+    query = select(BankStatement).where(BankStatement.account_id == account.id, *within)
+    files = {each.id: each for each in session.scalars(query)}
+    held = {id_: shared_ids(each) for id_, each in files.items()}
+    lines = select(BankLine.statement_id, BankLine.id, BankLine.booked_on, BankLine.amount, BankLine.text)
+    for own, *told in session.execute(lines.where(BankLine.statement_id.in_(files)).order_by(BankLine.id.desc())):
+        line = Movement(*told)
+        for other in files.values():
+            if other.id != own and other.first_on <= line.booked_on <= other.last_on and line.id not in held[other.id]:
+                names = (files[own].file_name, other.file_name)
+                return AccountFinding(account=account, finding=finding, files=names, line=line)
+    return AccountFinding(account=account, finding=finding)
 
 
 def answers(session: Session) -> dict[str, dict[str, str]]:

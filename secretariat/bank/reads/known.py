@@ -11,6 +11,7 @@ from typing import Any
 from sqlalchemy import Select, exists, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.association.reads import first_open_day
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid, Ticket, Uncalled
@@ -38,7 +39,7 @@ def movements(*others: Any) -> Select[Any]:
 
 def known(session: Session, since: date, today: date | None = None, tickets: Tickets | None = None) -> Known:
     """What may explain the lines from a day on; with ``today``, also the dues that could be called then."""
-    early = since - timedelta(days=FAR)
+    early, open_on = since - timedelta(days=FAR), first_open_day(session)
     slips = select(*(getattr(Slip, name) for name in Deposit._fields)).where(
         Slip.cancelled_on.is_(None), ~exists().where(BankMatch.slip_id == Slip.id)
     )
@@ -48,7 +49,8 @@ def known(session: Session, since: date, today: date | None = None, tickets: Tic
         for due in plan.dues
     ]
     return Known(
-        members=list(_members(session)), dues=list(_dues(session)), payments=list(_payments(session, early)),
+        members=list(_members(session)), dues=list(_dues(session)), open_on=open_on,
+        payments=list(_payments(session, early, open_on)),
         slips=[Deposit(*row) for row in session.execute(slips)], tickets=tickets(session, early) if tickets else (),
         lessons=list(_lessons(session, since - _REMEMBERED)), online=online_days(session), uncalled=newcomers,
     )  # fmt: skip
@@ -97,7 +99,7 @@ def _dues(session: Session) -> Iterator[Owed]:
         yield Owed(id_, party_id, reference, year, called_on, amount - paid, invoices.get(id_, ""), parts)
 
 
-def _payments(session: Session, since: date) -> Iterator[Paid]:
+def _payments(session: Session, since: date, open_on: date) -> Iterator[Paid]:
     """Those that counted for a day at least, and that no line took back."""
     gone = exists().where(BankMatch.payment_id == Payment.id, BankMatch.kind != MatchKind.PAYMENT)
     counted = Allocation.begins_on.is_not(None) & (
@@ -120,6 +122,7 @@ def _payments(session: Session, since: date) -> Iterator[Paid]:
             yield Paid(
                 id_, number, name, paid_on, amount, tuple(parties), tuple(where[id_]), cheque, is_cheque,
                 is_awaited=bool(is_free) and (is_cheque or cancelled_on is None), is_spare=not where[id_],
+                is_movable=method is PaymentMethod.TRANSFER and paid_on >= open_on,
             )  # fmt: skip
 
 

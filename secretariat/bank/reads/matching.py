@@ -5,19 +5,20 @@ from __future__ import annotations
 from collections import defaultdict
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.association.reads import locked_until
+from secretariat.association.reads import association_row, first_open_day
 from secretariat.bank.reads import accounts, missing, statements
 from secretariat.bank.reads.known import Tickets, known, movements, online_days
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
-from secretariat.bank.rows import AccountSheet, BankSheet, MatchRow
+from secretariat.bank.rows import AccountSheet, BankSheet, MatchRow, StatementRow
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Movement
 from secretariat.bank.rules.matching import Payouts, propose, propose_for
-from secretariat.bank.rules.proposals import PROBABLE, Proposal, Share
+from secretariat.bank.rules.proposals import NAMED, Proposal, Share
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Payment, Slip
 from secretariat.dues.rules import ZERO
@@ -34,7 +35,7 @@ def waits() -> ColumnElement[bool]:
 
 def waiting(session: Session, today: date | None = None, tickets: Tickets | None = None) -> tuple[MatchRow, ...]:
     """The lines to decide, the oldest first. Those of another currency than the dues get no proposal."""
-    rows = _rows(session, waits(), _is_open(session))
+    rows = _rows(session, waits())
     if not rows:
         return ()
     own = currency_of(session).code
@@ -45,7 +46,7 @@ def waiting(session: Session, today: date | None = None, tickets: Tickets | None
 
 def waiting_days(session: Session) -> tuple[date, ...]:
     """The day of each line to decide, the oldest first; nothing is proposed for them."""
-    return tuple(session.scalars(select(BankLine.booked_on).where(waits(), _is_open(session)).order_by("booked_on")))
+    return tuple(session.scalars(select(BankLine.booked_on).where(waits()).order_by("booked_on")))
 
 
 def proposals_for(session: Session, today: date, line_id: int, party_id: int) -> tuple[Proposal, ...]:
@@ -54,18 +55,15 @@ def proposals_for(session: Session, today: date, line_id: int, party_id: int) ->
     return propose_for(rows[0].line, party_id, known(session, rows[0].line.booked_on, today)) if rows else ()
 
 
-def _is_open(session: Session) -> ColumnElement[bool]:
-    return BankLine.booked_on > (locked_until(session) or date.min)
-
-
 def _rows(session: Session, *which: ColumnElement[bool], most: int | None = _AT_ONCE) -> list[MatchRow]:
-    own, until = currency_of(session).code, locked_until(session) or date.min
+    own, open_on = currency_of(session).code, first_open_day(session)
     found = session.execute(movements(BankLine.account_id, BankAccount.currency).where(*which).limit(most))
     lines = ((Movement(*line), account_id, currency) for *line, account_id, currency in found)
     return [
-        MatchRow(id=line.id, account_id=of, currency=currency or own, line=line, is_locked=line.booked_on <= until)
+        MatchRow(id=line.id, account_id=of, currency=currency or own, line=line,
+                 counts_on=open_on if line.booked_on < open_on else None)
         for line, of, currency in lines
-    ]
+    ]  # fmt: skip
 
 
 def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, ...]:
@@ -77,6 +75,7 @@ def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, 
     )  # fmt: skip
     shares: defaultdict[int, list[Share]] = defaultdict(list)
     last: dict[int, BankMatch] = {}
+    open_on = first_open_day(session)
     for match, name, number in session.execute(query.where(*which).order_by(BankMatch.id)):
         last[match.line_id] = match
         shares[match.line_id].append(
@@ -88,7 +87,8 @@ def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, 
     return tuple(
         replace(
             row, shares=tuple(shares[row.id]), matched_by=last[row.id].matched_by, matched_on=last[row.id].matched_on,
-            is_remembered=last[row.id].is_remembered,
+            is_remembered=last[row.id].is_remembered, counts_on=last[row.id].counts_on,
+            is_locked=(last[row.id].counts_on or row.line.booked_on) < open_on,
         )
         for row in _rows(session, ~waits(), *which, most=None)
     )  # fmt: skip
@@ -97,8 +97,7 @@ def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, 
 def bank_sheet(session: Session, today: date, tickets: Tickets) -> BankSheet:
     """All that the page shows."""
     rows, findings, own = waiting(session, today, tickets), tuple(missing(session)), currency_of(session).code
-    is_open = _is_open(session)
-    counted = select(BankLine.account_id, func.count()).where(waits(), is_open).group_by(BankLine.account_id)
+    counted = select(BankLine.account_id, func.count()).where(waits()).group_by(BankLine.account_id)
     counts, sheets = dict(session.execute(counted).all()), []
     ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.kind == MatchKind.IGNORED).correlate(None))
     for account in accounts(session):
@@ -109,29 +108,49 @@ def bank_sheet(session: Session, today: date, tickets: Tickets) -> BankSheet:
         last = max(told, key=lambda each: (each.last_on, each.id), default=None)
         sheets.append(
             AccountSheet(
-                account=account, currency=account.currency or own, statement=last,
+                account=account, currency=account.currency or own, statement=last, statements=told,
                 waiting_count=counts.get(account.id, 0), has_two_balances=balances > 1,
-                locked=tuple(_rows(session, its, waits(), ~is_open, most=_LAST)),
                 waiting=tuple(row for row in rows if row.account_id == account.id),
                 explained=explained(session, its, ignored | BankLine.id.in_(recent.correlate(None))),
                 findings=tuple(each for each in findings if each.account.id == account.id),
                 paid_out_on=_paid_out_on(session, last.last_on) if account.is_online and last else None,
+                fees=_fees(session, last) if account.is_online and last else (),
             )
         )  # fmt: skip
-    return BankSheet(accounts=tuple(sheets))
+    return BankSheet(accounts=tuple(sheets), is_demonstration=association_row(session).is_demonstration)
 
 
 def at_the_bank(session: Session) -> dict[int, date]:
-    """The members whose dues a line that waits probably pays, with its day."""
+    """The members whose dues a line that waits may well pay, in part too, with its day."""
     if session.scalar(select(BankLine.id).where(waits(), BankLine.amount > ZERO).limit(1)) is None:
         return {}
-    likely = ((row, row.proposals[0]) for row in waiting(session) if row.proposals)
     return {
         share.party_id: row.line.booked_on
-        for row, first in likely
-        for share in first.shares
-        if first.score >= PROBABLE and share.party_id and share.due_id
+        for row in waiting(session)
+        for each in row.proposals
+        if each.score == row.proposals[0].score >= NAMED
+        for share in each.shares
+        if share.party_id and share.due_id
     }
+
+
+def typed_already(session: Session) -> set[int]:
+    """The lines that wait although the accounts seem to hold their money: by a payment, a slip or a cancellation."""
+    cancelled = set(session.scalars(select(Payment.id).where(Payment.cancelled_on.is_not(None))))
+    first = ((row.id, row.proposals[0]) for row in waiting(session) if row.proposals)
+    return {
+        id_
+        for id_, each in first
+        for share in each.shares
+        if each.score >= NAMED and (share.slip_id or share.payment_id)
+        and (share.amount > 0 or share.payment_id in cancelled)
+    }  # fmt: skip
+
+
+def _fees(session: Session, told: StatementRow) -> tuple[Decimal, ...]:
+    """What was kept of the payments that a file tells: lines of money out that are nobody's."""
+    its = (BankLine.account_id == told.account_id, BankLine.booked_on.between(told.first_on, told.last_on))
+    return tuple(session.scalars(select(BankLine.amount).where(*its, BankLine.amount < ZERO, BankLine.email == "")))
 
 
 def _paid_out_on(session: Session, last_on: date) -> date | None:

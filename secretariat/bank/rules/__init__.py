@@ -1,4 +1,4 @@
-"""Which account a statement is of, which lines two files have in common, and whether statements follow each other."""
+"""Which account a statement is of, and whether statements follow each other."""
 
 from __future__ import annotations
 
@@ -9,8 +9,6 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import Protocol
-
-from secretariat.base.text import fold
 
 _TELLING = 6
 _SILENCE = timedelta(days=31)
@@ -69,14 +67,6 @@ def is_same_account(one: str, other: str) -> bool:
         end = min((each.rpartition("*")[2] for each in (one, other) if "*" in each), key=len)
         return len(end) > 2 and all(each.endswith(end) or each[:-2].endswith(end) for each in (one, other))
     return short == long or (len(short) >= _TELLING and short in long)
-
-
-def are_same_words(one: str, other: str) -> bool:
-    """Whether two texts may tell of one movement: beside the words of all banks they share one, or have no other."""
-    first, second = (
-        {word for word in re.findall(r"\w{3,}", fold(text)) if word not in COMMON} for text in (one, other)
-    )
-    return not first or not second or not first.isdisjoint(second)
 
 
 def findings(statements: Sequence[Told], sums: Mapping[date, Decimal]) -> Iterator[Finding]:

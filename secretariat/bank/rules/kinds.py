@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+from decimal import Decimal
 
 from secretariat.base.i18n import N_, Labelled
 
@@ -31,3 +32,7 @@ class Heading(Labelled):
     TRANSFER = "transfer", N_("Internal transfer")
     """From one account of the association to another, HelloAsso being one."""
     OTHER = "other", N_("Something else")
+
+    def fits(self, amount: Decimal) -> bool:
+        """Whether it is offered for a line: money that was spent is no grant and no gift."""
+        return amount > 0 or self not in (Heading.GRANT, Heading.GIFT)

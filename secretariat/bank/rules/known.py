@@ -60,7 +60,8 @@ class Uncalled(NamedTuple):
 class Paid(NamedTuple):
     """A payment for some members and dues.
 
-    It ``is_awaited`` as long as no line and no slip stands for it, and ``is_spare`` when it went to no due.
+    It ``is_awaited`` as long as no line and no slip stands for it, and ``is_spare`` when it went to no due. A
+    transfer of a day that is open ``is_movable``: it takes the day of its line.
     """
 
     id: int
@@ -74,6 +75,7 @@ class Paid(NamedTuple):
     is_cheque: bool = False
     is_awaited: bool = True
     is_spare: bool = False
+    is_movable: bool = False
 
 
 class Deposit(NamedTuple):
@@ -105,7 +107,10 @@ class Lesson(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Known:
-    """All of it; dues and lessons the oldest first. ``online`` is what HelloAsso took in, day by day."""
+    """All of it; dues and lessons the oldest first. ``online`` is what HelloAsso took in, day by day.
+
+    What is recorded now counts from ``open_on`` at the earliest: the days before it are locked.
+    """
 
     members: Sequence[Member] = ()
     dues: Sequence[Owed] = ()
@@ -115,3 +120,4 @@ class Known:
     tickets: Sequence[Ticket] = ()
     lessons: Sequence[Lesson] = ()
     online: Sequence[tuple[date, Decimal]] = ()
+    open_on: date = date.min

@@ -17,7 +17,7 @@ from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Deposit, Known, Lesson, Movement, Paid, Ticket
 from secretariat.bank.rules.owing import FAR, NEAR, Owing, typed_clue, typed_share
 from secretariat.bank.rules.payers import Lead, Payers
-from secretariat.bank.rules.proposals import CERTAIN, PROBABLE, About, Clue, Proof, Proposal, Share, classed
+from secretariat.bank.rules.proposals import CERTAIN, PROBABLE, TWICE, About, Clue, Proof, Proposal, Share, classed
 from secretariat.bank.rules.texts import BOUNCED, CHEQUES, DEBITED, PAID_OUT, REFUNDED, Said, mark, numbers
 from secretariat.base.i18n import N_
 from secretariat.base.text import fold
@@ -27,6 +27,8 @@ _SURE, _GOOD, _HINTED, _WEAK = 99, 90, 74, 50
 _RIVAL = 66
 """From this score on another answer is possible: a member of the payer's group who owes just as much."""
 _PAYOUT_DAYS = 45
+_CHEQUE_FIGURES = 7
+_OTHER_CHEQUE = 35  # what is taken off a score where the text gives the number of another
 _PAID_ON = attrgetter("paid_on")
 
 
@@ -62,7 +64,7 @@ class _Matcher:
     """Judges lines in the order of their days."""
 
     def __init__(self, known: Known) -> None:
-        self._payers = Payers(known)
+        self._payers, self._open_on = Payers(known), known.open_on
         self._owing = Owing(known, self._payers)
         self._payouts = Payouts(known.online) if known.online else None
         self._slips: defaultdict[Decimal, list[Deposit]] = defaultdict(list)
@@ -92,9 +94,9 @@ class _Matcher:
     def judge(self, line: Movement) -> tuple[Proposal, ...]:
         said = Said(line)
         leads = self._payers.leads(said)
-        found = [*self._as_before(said, leads), *self._hinted(said)]
+        found = [*self._as_before(said, leads), *self._hinted(said), *self._online(said)]
         if line.amount > 0:
-            found += (*self._owing.proposals(said, leads), *self._deposited(said, leads), *self._online(said))
+            found += (*self._owing.proposals(said, leads), *self._deposited(said, leads))
         elif line.amount < 0:
             found += self._gone_back(said, leads)
         best: dict[tuple[Share, ...], Proposal] = {}
@@ -106,7 +108,7 @@ class _Matcher:
             return ()
         first, claims = ranked[0], _claims(line, ranked[0])
         if first.proof and not self._claimed.isdisjoint(claims):
-            twice = Clue(About.DATE, "against", N_("an earlier line seems to pay the same"))
+            twice = Clue(About.DATE, "against", TWICE)
             ranked[0] = first._replace(clues=(*first.clues[:3], twice))
         elif first.proof and not any(_is_rival(first, other) for other in ranked[1:]):
             ranked[0] = first._replace(score=_SURE)
@@ -169,19 +171,24 @@ class _Matcher:
             share = Share(MatchKind.SLIP, line.amount, slip_id=slip.id, number=slip.number)
             score = CERTAIN if is_named else (_GOOD if is_cheques else _WEAK) - rank
             yield Proposal((share,), score, clues, Proof.NUMBER if is_named else None)
-        if not (said.hint or line.is_online or any(lead.is_payer for lead in leads)):
+        if not (said.hint or line.is_online or any(lead.is_payer or lead.naming for lead in leads)):
+            stranger = Clue(About.NAME, "against", N_("the text names somebody else"))
+            others = (stranger,) if said.payer_key and not is_cheques else ()
             near = _between(self._awaited.get(line.amount, []), line.booked_on, NEAR, NEAR)
             for paid in near:
                 score = (PROBABLE if len(near) == 1 else _HINTED) if is_cheques and paid.is_cheque else _WEAK
-                yield Proposal((typed_share(paid),), score, (typed_clue(paid, is_near=True),))
+                yield Proposal((typed_share(paid),), score, (*others, typed_clue(paid, line, self._open_on)))
 
     def _online(self, said: Said) -> Iterator[Proposal]:
-        """A ticket that was paid at HelloAsso, or what HelloAsso pays out."""
+        """A ticket that was paid at HelloAsso, its fee, or what HelloAsso pays out."""
         line = said.line
         for ticket in self._tickets.get((mark(line.email), line.amount), ()) if line.is_online else ():
             clue = Clue(About.PAYER, "for", N_("is registered, at this price"))
             yield Proposal((classed(line.amount, Heading.EVENT, ticket.title),), _GOOD, (clue,), Proof.TICKET)
-        if self._payouts is not None and not line.is_online and PAID_OUT.search(said.folded):
+        if line.is_online and line.amount < 0 and not line.email:
+            clue = Clue(About.AMOUNT, "for", N_("kept of a payment before it was paid out"))
+            yield Proposal((classed(line.amount, Heading.FEES),), CERTAIN, (clue,), Proof.FEE)
+        if line.amount > 0 and self._payouts is not None and not line.is_online and PAID_OUT.search(said.folded):
             share = classed(line.amount, Heading.TRANSFER, "HelloAsso")
             if days := self._payouts.days(line):
                 message, values = N_("the payments from {first} to {last}"), {"first": days[0], "last": days[1]}
@@ -205,8 +212,13 @@ class _Matcher:
         if is_bounce:
             last = _between(self._cheques.get(-line.amount, []), line.booked_on, FAR, 0)
             found += ((paid, PROBABLE if len(last) == 1 else _WEAK, ()) for paid in last)
+        cheques = {word.lstrip("0") for word in said.words if word.isdecimal() and len(word) == _CHEQUE_FIGURES}
         for paid, score, clues in found:
-            if paid.paid_on <= line.booked_on:
+            if is_bounce and cheques and paid.cheque_number and paid.cheque_number.lstrip("0") not in cheques:
+                message = N_("its cheque is no. {number}")
+                other = Clue(About.REFERENCE, "against", message, {"number": paid.cheque_number})
+                score, clues = score - _OTHER_CHEQUE, (*clues[:2], other)
+            if paid.paid_on <= max(line.booked_on, self._open_on):
                 kind = MatchKind.BOUNCE if is_bounce else MatchKind.REFUND
                 share = Share(kind, line.amount, payment_id=paid.id, name=paid.name, number=paid.number)
                 same = Clue(About.AMOUNT, "for", N_("that of the payment of {day}"), {"day": paid.paid_on})

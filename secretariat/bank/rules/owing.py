@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from datetime import date
 from decimal import Decimal
 from itertools import combinations
 
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.known import Known, Owed, Paid
+from secretariat.bank.rules.known import Known, Movement, Owed, Paid
 from secretariat.bank.rules.payers import Lead, Payers
 from secretariat.bank.rules.proposals import PROBABLE, About, Clue, Proof, Proposal, Share, classed
 from secretariat.bank.rules.texts import BILLED, Said
@@ -27,7 +28,7 @@ class Owing:
     """What is owed, less what the lines before were certain to pay."""
 
     def __init__(self, known: Known, payers: Payers) -> None:
-        self._members = payers.members
+        self._members, self._open_on = payers.members, known.open_on
         self._open: defaultdict[int, dict[int, Owed]] = defaultdict(dict)
         self._by_amount: defaultdict[Decimal, list[Owed]] = defaultdict(list)
         self._typed: defaultdict[tuple[int, Decimal], list[Paid]] = defaultdict(list)
@@ -68,7 +69,7 @@ class Owing:
             quoted = next((due for due in lead.quoted if due.id in paid.due_ids), None)
             if quoted or days <= FAR:
                 is_near = days <= NEAR and not paid.is_cheque
-                clues = (*lead.clues, typed_clue(paid, is_near=days <= NEAR), _reference(said, lead, quoted))
+                clues = (*lead.clues, typed_clue(paid, said.line, self._open_on), _reference(said, lead, quoted))
                 score = lead.score + 1 if is_near else lead.score - (1 if quoted else _MORE)
                 yield Proposal((typed_share(paid),), score, clues, _proof(said, lead, quoted) if is_near else None)
 
@@ -148,10 +149,12 @@ def typed_share(paid: Paid) -> Share:
     return Share(MatchKind.PAYMENT, paid.amount, payment_id=paid.id, name=paid.name, number=paid.number)
 
 
-def typed_clue(paid: Paid, *, is_near: bool) -> Clue:
-    """When it was received."""
-    message = N_("the same amount was typed as received on {day}")
-    return Clue(About.DATE, "for" if is_near else "open", message, {"day": paid.paid_on})
+def typed_clue(paid: Paid, line: Movement, open_on: date) -> Clue:
+    """When it was received, and whether the bank knows better."""
+    days, message = abs((line.booked_on - paid.paid_on).days), N_("the same amount was typed as received on {day}")
+    if days and paid.is_movable and line.booked_on >= open_on:
+        message = N_("typed as received on {day}: it takes the day of the bank")
+    return Clue(About.DATE, "for" if days <= NEAR else "open", message, {"day": paid.paid_on})
 
 
 def _proof(said: Said, lead: Lead, quoted: Owed | None) -> Proof | None:

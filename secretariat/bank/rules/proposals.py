@@ -11,6 +11,9 @@ from secretariat.base.i18n import N_, Labelled
 
 CERTAIN, PROBABLE = 95, 80
 """Scores, out of 100, from which a proposal is accepted in a batch, and called probable."""
+NAMED = 60
+"""The score from which more than an amount speaks for a proposal: half a name at least."""
+TWICE = N_("an earlier line seems to pay the same")
 
 
 class About(Labelled):
@@ -34,6 +37,7 @@ class Proof(Labelled):
     HABIT = "habit", N_("As in {month}")
     TICKET = "ticket", N_("Registration found")
     PAYOUT = "payout", N_("Sum of HelloAsso")
+    FEE = "fee", N_("Fee of a payment")
 
 
 class Clue(NamedTuple):

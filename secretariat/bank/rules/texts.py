@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from itertools import accumulate, pairwise
+from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
 
 from secretariat.bank.rules import COMMON
@@ -23,23 +23,54 @@ _MONTHS_TEXT = "janvier fevrier mars avril mai juin juillet aout septembre octob
 _MONTHS = frozenset(_MONTHS_TEXT.split())
 _IDLE_TEXT = "adhesion annuelle au aux cb chq cot cotis cotisation d de des du en et fac l la le les m mme motif n ref"
 _IDLE = COMMON | frozenset(_IDLE_TEXT.split())
+_OF_BANKS = COMMON | {"cb", "chq", "de", "impaye", "rem"}
 _RECEIVED = (
     (Heading.GRANT, re.compile(r"\bsubv")),
     (Heading.GIFT, re.compile(r"\b(?:dons?|mecenat)\b")),
     (Heading.EVENT, re.compile(r"\b(?:billet|repas|diner|dejeuner|soiree|gala\b|formation|stand\b|inscription)")),
 )
 _SPENT = ((Heading.FEES, re.compile(r"(?<!note de )\b(?:frais|commissions?|agios|cotis\w* carte)\b")),)
+_PURPOSE = re.compile(r"\W*(?:cotis|adhesion|(?:cot|motif|ref|20\d\d)\b)")
 BOUNCED = re.compile(r"\b(?:impaye|rejet|sans provision|retourne)")
 REFUNDED = re.compile(r"\b(?:rembours|rembt|rbt|trop percu)")
 BILLED = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
 DEBITED = re.compile(r"\b(?:prlv|prelevement)\b")
 CHEQUES = re.compile(r"\b(?:chq|cheques?|remise|bordereau)\b")
+JOINED = re.compile(r"\b(?:adhe|cotis|licence|membre|membership)")
 PAID_OUT = re.compile(r"\b(?:hello ?asso|stripe|lemon ?way)")
 
 
 def numbers(folded: str) -> list[str]:
     """The numbers of calls, invoices and slips in a text, however they are spaced: « cot20270042 »."""
     return ["".join(found) for found in _NUMBER.findall(folded)]
+
+
+def halves(text: str) -> tuple[str, str]:
+    """The words of all banks with which a text begins, and the rest; a text without both is its first half."""
+    told = text.split()
+    at = next((at for at, word in enumerate(told) if fold(word) not in _OF_BANKS), 0) or len(told)
+    return " ".join(told[:at]), " ".join(told[at:])
+
+
+def payer_in(line: Movement) -> str:
+    """Who paid, as far as the line tells: « CASSIN SA » of « VIR SEPA RECU CASSIN SA COTISATIONS 2027 »."""
+    told = (halves(line.text)[1] or line.text).split()
+    name = takewhile(lambda word: not _PURPOSE.match(fold(word)), told)
+    return line.payer or " ".join(name) or line.text
+
+
+def are_same_words(one: str, other: str) -> bool:
+    """Whether two texts may tell of one movement: they share a word that not every payer writes, or have none."""
+    first, second = (
+        {word for word in words(fold(text)) if len(word) > 2 and not _is_usual(word)}
+        | set(numbers(fold(text)))
+        for text in (one, other)
+    )
+    return not first or not second or not first.isdisjoint(second)
+
+
+def _is_usual(word: str) -> bool:
+    return word in _IDLE or word in _MONTHS or word in ("sas", "sarl") or bool(_PURPOSE.match(word))
 
 
 def mark(text: str) -> str:

@@ -8,25 +8,17 @@ from pathlib import Path
 
 from secretariat.association.actions import reading
 from secretariat.bank import reads
-from secretariat.bank.phrases import QUESTIONS
 from secretariat.bank.reads.matching import waiting_days
 from secretariat.bank.records import BankStatement
 from secretariat.bank.rows import AccountFinding, TakenFile
+from secretariat.bank.service.files import keep_shared, remove_file
 from secretariat.bank.service.matches import MatchActions
-from secretariat.bank.transfer import Arrival
-from secretariat.base.errors import Cancelled, Refusal
+from secretariat.bank.transfer import Arrival, Unanswered
+from secretariat.base.errors import Cancelled
 from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
 from secretariat.interchange.foreign import open_statement
-from secretariat.interchange.statements.shapes import Question
-
-
-class Unanswered(Refusal):
-    """A list cannot be read before its ``question`` is answered."""
-
-    def __init__(self, question: Question) -> None:
-        super().__init__(QUESTIONS[question.about])
-        self.question = question
+from secretariat.store.undo import UndoLog
 
 
 class _OnlyTried(Cancelled):
@@ -40,6 +32,21 @@ class BankService(MatchActions):
     statements = reading(reads.statements)
     lines = reading(reads.lines)
     waiting_days = reading(waiting_days)
+
+    def register_counters(self, log: UndoLog) -> None:
+        """No undoing takes a line away that another file holds too."""
+        super().register_counters(log)
+        log.guard(keep_shared)
+
+    def remove_statement(self, statement_id: int) -> None:
+        """Take back what one file told of an account; lines that another file holds too stay.
+
+        Raises ``StillExplained``, and ``Locked`` for lines of a locked period.
+        """
+        with self._store.write("") as unit:
+            statement = unit.get(BankStatement, statement_id)
+            unit.label(N_("Bank statement “{file}” removed"), file=statement.file_name)
+            remove_file(unit, statement)
 
     def missing(self) -> tuple[AccountFinding, ...]:
         """The days and the money that no file told."""
@@ -77,7 +84,7 @@ class BankService(MatchActions):
         try:
             with self._store.write(N_("Bank statement “{file}” imported"), file=name) as write:
                 arrival = Arrival(write, file, name, account_id=account_id, adds=adds_account)
-                taken = arrival.take(progress)
+                taken = arrival.take(progress, (answers or {}).get("twins", ""))
                 arrival.remember(answers or {})
                 write.session.flush()
                 found = tuple(reads.missing(write.session))

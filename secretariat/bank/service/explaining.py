@@ -12,13 +12,15 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import InstrumentedAttribute
 
+from secretariat.association.reads import first_open_day
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.reads.known import movements, uncalled
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.known import Movement
 from secretariat.bank.rules.proposals import Share
-from secretariat.bank.rules.texts import CHEQUES
+from secretariat.bank.rules.texts import CHEQUES, payer_in
+from secretariat.bank.service.payments import redate
 from secretariat.base.errors import Invalid, NotFound, Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _
@@ -52,7 +54,7 @@ class Explaining:
         self, unit: WriteUnit, commands: Sequence[MatchLine], today: date, call: RaiseDues, end: EndPayment
     ) -> None:
         self._unit, self._commands, self._today, self._end = unit, commands, today, end
-        self._currency = currency_of(unit.session)
+        self._currency, self._open_on = currency_of(unit.session), first_open_day(unit.session)
         self.lines: dict[int, Movement] = {}
         self._foreign: set[int] = set()
         self._named: set[object] = set()
@@ -69,7 +71,7 @@ class Explaining:
         newcomers = {share.party_id for each in commands for share in each.shares if share.is_called}
         for campaign, plan in uncalled(unit.session, today) if newcomers else ():
             if theirs := tuple(due for due in plan.dues if due.party_id in newcomers):
-                first = min(line.booked_on for line in self.lines.values())  # nothing of theirs is paid in advance
+                first = min(map(self._day, self.lines.values()))  # nothing of theirs is paid in advance
                 call(unit, campaign, replace(plan, dues=theirs), min(max(first, campaign.called_on), today))
         parties = {share.party_id for each in commands for share in each.shares if share.party_id}
         for among in _blocks(Due.party_id, parties):  # another seat may be paying them: wait, then see what is left
@@ -91,6 +93,7 @@ class Explaining:
             for share in command.shares:
                 if share not in paying:
                     rows.append(self._row(line, len(rows) - first, share, is_recorded=self._apply(line, share)))
+                    rows[-1]["typed_on"] = self._redate(line, share)
         ids = record(self._unit, [payment for _row, payment in new], self._today) if new else []
         for (row, payment), id_ in zip(new, ids, strict=True):
             row["payment_id"] = id_
@@ -101,8 +104,26 @@ class Explaining:
     def _row(self, line: Movement, rank: int, share: Share, *, is_recorded: bool) -> dict[str, Any]:
         return BankMatch.told_by(share) | {
             "line_id": line.id, "rank": rank, "is_recorded": is_recorded, "matched_by": self._unit.actor,
-            "matched_on": self._today,
+            "matched_on": self._today, "typed_on": None,
+            "counts_on": self._open_on if line.booked_on < self._open_on else None,
         }  # fmt: skip
+
+    def _day(self, line: Movement) -> date:
+        """The day of what a line records: its own, or the first one that is open."""
+        return min(max(line.booked_on, self._open_on), self._today)
+
+    def _redate(self, line: Movement, share: Share) -> date | None:
+        """A transfer was received when the bank says so; the day that had been typed, if it was another."""
+        if share.kind is not MatchKind.PAYMENT or share.payment_id is None:
+            return None
+        payment = self._unit.get(Payment, share.payment_id)
+        typed_on, day = payment.paid_on, self._day(line)
+        if payment.method is not PaymentMethod.TRANSFER or typed_on == day:
+            return None
+        if min(typed_on, line.booked_on) < self._open_on:
+            return None
+        redate(self._unit, payment, day)
+        return typed_on
 
     def _check(self, line: Movement, shares: Sequence[Share]) -> None:
         if rest := line.amount - sum(share.amount for share in shares):
@@ -134,8 +155,8 @@ class Explaining:
         is_one, is_cheque = len(parties) == 1, CHEQUES.search(fold(line.text))
         method = PaymentMethod.CARD if line.is_online else PaymentMethod.CHEQUE if is_cheque else PaymentMethod.TRANSFER
         return RecordPayment(
-            party_id=shares[0].party_id if is_one else None, payer="" if is_one else line.payer or line.text or "?",
-            paid_on=min(line.booked_on, self._today), amount=sum((share.amount for share in shares), Decimal(0)),
+            party_id=shares[0].party_id if is_one else None, payer="" if is_one else payer_in(line) or "?",
+            paid_on=self._day(line), amount=sum((share.amount for share in shares), Decimal(0)),
             method=method, reference=squeeze(line.reference or line.text), allocation=parts, keep_credit=True,
         )  # fmt: skip
 
@@ -155,12 +176,12 @@ class Explaining:
             if payment.slip_id is not None:
                 raise _wrong(N_("The payment {number} is on a slip: match the slip."), number=payment.number)
             return False
-        if line.booked_on < payment.paid_on:
+        if max(line.booked_on, self._open_on) < payment.paid_on:
             raise _wrong(N_("The payment {number} was received after this line."), number=payment.number)
         if payment.cancelled_on is not None:
             return False
         reason = _("Returned unpaid by the bank") if share.kind is MatchKind.BOUNCE else _("Refunded")
-        self._end(self._unit, payment, reason, self._today, min(line.booked_on, self._today))
+        self._end(self._unit, payment, reason, self._today, self._day(line))
         return True
 
     def _refuse_other(self, share: Share, number: str, amount: Decimal, same: Any, cancelled_on: date | None) -> None:

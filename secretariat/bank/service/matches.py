@@ -10,6 +10,7 @@ from typing import Any
 from sqlalchemy import select
 
 from secretariat.association.actions import Actions
+from secretariat.association.reads import first_open_day
 from secretariat.association.records import Association
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.reads import matching
@@ -19,9 +20,10 @@ from secretariat.bank.rows import BankSheet, MatchRow
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.proposals import Proposal
 from secretariat.bank.service.explaining import EndPayment, Explaining, RaiseDues, RecordPayments
+from secretariat.bank.service.payments import redate, revive, void
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import money, short_date
-from secretariat.base.i18n import N_, _
+from secretariat.base.i18n import N_
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Payment
 from secretariat.store.store import Store
@@ -37,10 +39,6 @@ class NotMatched(Refusal):
 
 class CameBack(Refusal):
     """Another line says that the payment of this one came back."""
-
-
-class EndedPayment(Refusal):
-    """The line made a payment come back: only undoing makes that good again."""
 
 
 class MatchActions(Actions):
@@ -96,18 +94,13 @@ class MatchActions(Actions):
             return sum((line.amount for line in work.lines.values()), Decimal(0))
 
     def unmatch(self, line_id: int) -> None:
-        """Let a line wait again. A payment that it recorded is cancelled.
+        """Let a line wait again: a payment that it recorded is cancelled, one that it ended is good again.
 
-        Raises ``NotMatched``, ``CameBack``, and ``EndedPayment``: the journal would take that money out twice.
+        Raises ``NotMatched`` and ``CameBack``.
         """
         with self._store.write(N_("Bank line to be decided again")) as unit:
             _wait_for_others(unit)
-            matches = _matches_of(unit, line_id)
-            for match in matches:
-                if match.is_recorded and match.kind in Explaining.ENDING and match.payment_id is not None:
-                    message = N_("This line cancelled the payment {number}: undo that in the history, and both return.")
-                    raise EndedPayment(message, number=unit.get(Payment, match.payment_id).number)
-            self._take_back(unit, matches)
+            _take_back(unit, _matches_of(unit, line_id), self._today(unit))
 
     def forget(self, line_id: int) -> None:
         """No longer propose what a line was for the same payer or text. Raises ``NotMatched``."""
@@ -120,23 +113,32 @@ class MatchActions(Actions):
         query = select(BankMatch).where(BankMatch.id.between(values["first_id"], values["last_id"]))
         if not (matches := unit.session.scalars(query).all()):
             raise NothingToUndo(N_("These lines wait again already."))
-        self._take_back(unit, matches)
+        _take_back(unit, matches, self._today(unit))
 
-    def _take_back(self, unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
-        today, own = self._today(unit), {match.id for match in matches}
-        back = select(BankMatch.payment_id, BankMatch.id, BankLine.booked_on).join(BankLine)
-        came_back = {
-            payment_id: day
-            for payment_id, id_, day in unit.session.execute(back.where(BankMatch.kind.in_(Explaining.ENDING)))
-            if id_ not in own
-        }
-        for match in matches:
-            if match.is_recorded and match.kind is MatchKind.PAYMENT and match.payment_id is not None:
-                if match.payment_id in came_back:
-                    message = N_("The line of {day} says that this payment came back: undo that one first.")
-                    raise CameBack(message, day=short_date(came_back[match.payment_id]))
-                self._end(unit, unit.get(Payment, match.payment_id), _("Entered by mistake"), today, None)
-            unit.session.delete(match)
+
+def _take_back(unit: WriteUnit, matches: Sequence[BankMatch], today: date) -> None:
+    """Undo all that these matches did to payments, and forget them."""
+    back = select(BankMatch.id, BankMatch.payment_id, BankLine.booked_on).join(BankLine)
+    endings = unit.session.execute(back.where(BankMatch.kind.in_(Explaining.ENDING))).all()
+    own, days = {match.id for match in matches}, {id_: day for id_, _payment_id, day in endings}
+    came_back = {payment_id: day for id_, payment_id, day in endings if id_ not in own}
+    open_on, recorded = first_open_day(unit.session), []
+    for match in matches:
+        if match.payment_id is None:
+            continue
+        if match.is_recorded and match.kind is MatchKind.PAYMENT:
+            if match.payment_id in came_back:
+                message = N_("The line of {day} says that this payment came back: undo that one first.")
+                raise CameBack(message, day=short_date(came_back[match.payment_id]))
+            recorded.append(match.payment_id)
+        elif match.is_recorded:
+            since = match.counts_on or min(days[match.id], match.matched_on)
+            revive(unit, unit.get(Payment, match.payment_id), -match.amount, since)
+        elif match.typed_on is not None and match.typed_on >= open_on and match.payment_id not in came_back:
+            redate(unit, unit.get(Payment, match.payment_id), match.typed_on)
+    void(unit, recorded, today)
+    for match in matches:
+        unit.session.delete(match)
 
 
 def _wait_for_others(unit: WriteUnit) -> None:

@@ -10,6 +10,8 @@ from typing import Any
 from sqlalchemy.orm import Session
 
 from secretariat.bank import reads as bank
+from secretariat.bank.reads.matching import typed_already
+from secretariat.bank.rules import FindingKind
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.texts import BOUNCED
 from secretariat.base.text import fold
@@ -30,7 +32,11 @@ _AWAITED = timedelta(days=40)
 
 def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span, today: date) -> tuple[Gap, ...]:
     """The gravest first."""
-    waiting = [line for line in lines if line.is_waiting]
+    waiting = [row for id_, row in stories.line_rows.items() if id_ not in stories.matches]
+    waiting = [row for row in waiting if span.holds(stories.lines[row.id].on)]
+    late = [row for id_, row in stories.line_rows.items() if stories.lines[id_].on > span.last_on]
+    typed = typed_already(session) if waiting else set()
+    twice, waiting = [row for row in waiting if row.id in typed], [row for row in waiting if row.id not in typed]
     bounces = [line for line in waiting if line.amount < 0 and BOUNCED.search(fold(line.text))]
     matched = {match.slip_id for matches in stories.matches.values() for match in matches}
     told_until = max((row.booked_on for row in stories.line_rows.values() if not row.is_online), default=date.min)
@@ -38,7 +44,8 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
     received = [story for story in stories.payments.values() if story.amount_on(span.last_on)]
     in_hand = [story for story in received if story.held_in is Account.CHEQUES and story.banking is None]
     amounts: dict[Lack, list[Decimal]] = {
-        Lack.LATE_LINES: [abs(row.amount) for row in stories.late_lines if span.holds(row.booked_on)],
+        Lack.LATE_LINES: [abs(row.amount) for row in late if span.holds(row.booked_on)],
+        Lack.TWICE: [abs(line.amount) for line in twice],
         Lack.CHEQUES: [story.amount_on(LATEST) for story in in_hand],
         Lack.BOUNCES: [-line.amount for line in bounces],
         Lack.GONE_BACK: [row.amount for row in _gone_back(stories, matched) if span.holds(row.cancelled_on)],
@@ -72,7 +79,11 @@ def _statements(session: Session, span: Span, today: date) -> Iterator[Gap]:
         told = bank.statements(session, account.id)
         if account.is_online or not told or told[0].first_on > span.last_on:
             continue
-        days = [Span(each.finding.first_on, each.finding.last_on) for each in found if each.account.id == account.id]
+        own = [each.finding for each in found if each.account.id == account.id]
+        days = [Span(each.first_on, each.last_on) for each in own if each.kind is not FindingKind.DIFFERENT]
+        for each in own:
+            if each.kind is FindingKind.DIFFERENT and each.first_on <= span.last_on and each.last_on >= span.first_on:
+                yield Gap(lack=Lack.DISAGREEING, days=Span(each.first_on, each.last_on), account=account.name)
         if told[0].first_on - span.first_on > _QUIET:
             days.insert(0, Span(span.first_on, told[0].first_on - DAY))
         reached = max(each.last_on for each in told)

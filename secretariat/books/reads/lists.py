@@ -88,18 +88,18 @@ def cheques_over(stories: Stories, span: Span) -> tuple[Deposited, ...]:
 
 
 def lines_over(stories: Stories, span: Span) -> tuple[Booked, ...]:
-    """The lines of the bank, those that were ignored too."""
+    """The lines of the bank, those that were ignored too, as they stood on the last day."""
     found = []
     for id_, row in stories.line_rows.items():
-        if span.holds(row.booked_on):
-            matches, story = stories.matches.get(id_, ()), stories.lines[id_]
+        if span.holds((story := stories.lines[id_]).on):
+            matches = () if story.waits(span.last_on) else stories.matches[id_]
             papers = (stories.payment_rows.get(each.payment_id) or stories.slip_rows.get(each.slip_id)
                       for each in matches)  # fmt: skip
             found.append(
                 Booked(
                     on=row.booked_on, account=row.name, file_name=row.file_name, text=story.text, amount=row.amount,
                     pieces=tuple(paper.number for paper in papers if paper), is_waiting=not matches,
-                    accounts=tuple(account for account, _amount in story.parts),
+                    accounts=tuple(account for account, _amount in story.parts_on(span.last_on)),
                 )
             )  # fmt: skip
     return tuple(found)

@@ -8,6 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import association_row, standing_locks
+from secretariat.association.records import Lock
 from secretariat.bank.records import BankAccount, BankLine, BankMatch, BankStatement
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.texts import PAID_OUT
@@ -34,7 +35,7 @@ _HELD_IN = {PaymentMethod.CASH: Account.CASH, PaymentMethod.CARD: Account.CARDS}
 class Stories:
     """``dues``, ``payments`` and ``lines`` by id, in a constant number of statements; the ``…_rows`` are their records.
 
-    Lines in another currency are left out, and so are the ``late_lines``: those told after their day was locked.
+    Lines in another currency are left out. One that was told after its day was locked enters after that lock.
     """
 
     def __init__(self, session: Session) -> None:
@@ -48,7 +49,7 @@ class Stories:
         self.dues = self._dues()
         self.payments = {id_: self._payment(row) for id_, row in self.payment_rows.items()}
         self._share()
-        self.line_rows, self.late_lines = self._line_rows()
+        self._locks, self.line_rows = standing_locks(session), self._line_rows()
         self.matches: dict[int, list[Any]] = {}
         for match in self._rows(BankMatch).values():
             self.matches.setdefault(match.line_id, []).append(match)
@@ -93,8 +94,8 @@ class Stories:
             if due:
                 due.shares.append(share)
 
-    def _line_rows(self) -> tuple[dict[int, Any], list[Any]]:
-        session, locks = self._session, standing_locks(self._session)
+    def _line_rows(self) -> dict[int, Any]:
+        session = self._session
         query = (
             select(BankLine.id, BankLine.booked_on, BankLine.amount, BankLine.text, BankLine.payer, BankAccount.name,
                    BankAccount.is_online, BankStatement.file_name)
@@ -103,18 +104,18 @@ class Stories:
             .where(BankAccount.currency.in_(("", association_row(session).currency)))
             .order_by(BankLine.booked_on, BankLine.id)
         )  # fmt: skip
-        rows = {row.id: row for row in session.execute(query)}
-        late = [id_ for id_, row in rows.items() if any(lock.is_without(id_, row.booked_on) for lock in locks)]
-        return rows, [rows.pop(id_) for id_ in late]
+        return {row.id: row for row in session.execute(query)}
 
     def _line(self, row: Any) -> LineStory:
         """Also tells the payments that it explains when they reached the bank."""
         account, matches = Account.CARDS if row.is_online else Account.BANK, self.matches.get(row.id, ())
+        on = Lock.day_of_line(self._locks, row.id, row.booked_on)
+        explained_on = max([on, *(match.counts_on or on for match in matches)])
         for match in matches:
             if match.kind is MatchKind.PAYMENT:
                 payment = self.payments[match.payment_id]
-                if payment.banking is None or row.booked_on < payment.banking.on:
-                    payment.banking = Banking(row.booked_on, statement_piece(row.booked_on), account)
+                if payment.banking is None or explained_on < payment.banking.on:
+                    payment.banking = Banking(explained_on, statement_piece(on), account)
         own = [
             # HelloAsso tells no line for what it pays out: that leaves the account which its payments came to.
             (Account.CARDS if each.heading is Heading.TRANSFER and PAID_OUT.search(fold(row.text))
@@ -123,6 +124,6 @@ class Stories:
             if each.kind in (MatchKind.CLASSED, MatchKind.IGNORED)
         ]  # fmt: skip
         return LineStory(
-            on=row.booked_on, text=row.text or row.payer, account=account,
-            parts=own if matches else [(Account.WAITING, row.amount)],
+            on=on, explained_on=explained_on if matches else None, amount=row.amount, text=row.text or row.payer,
+            account=account, parts=own,
         )  # fmt: skip

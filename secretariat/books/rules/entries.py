@@ -145,12 +145,23 @@ class PaymentStory:
 
 @dataclass(slots=True, kw_only=True)
 class LineStory:
-    """A line of the bank. Its ``parts`` are those that no payment or slip tells, each with its account."""
+    """A line of the bank. Its ``parts`` are those that no payment or slip tells, each with its account.
+
+    Until it is ``explained_on`` a day, all its ``amount`` waits: that is its own day unless a lock held it.
+    """
 
     on: date
+    explained_on: date | None
+    amount: Decimal
     text: str
     account: Account
     parts: list[tuple[Account, Decimal]]
+
+    def waits(self, on: date) -> bool:
+        return self.explained_on is None or on < self.explained_on
+
+    def parts_on(self, on: date) -> list[tuple[Account, Decimal]]:
+        return [(Account.WAITING, self.amount)] if self.waits(on) else self.parts
 
 
 def statement_piece(on: date) -> str:
@@ -174,7 +185,7 @@ def journal(dues: Iterable[DueStory], payments: Sequence[PaymentStory], lines: I
 
 def of_period(entries: Sequence[Entry], first_on: date, last_on: date) -> list[Entry]:
     """The entries of a period, both days included, after the balances of the accounts that are kept here whole."""
-    before = (entry for entry in entries if entry.on < first_on and entry.cause is not Cause.LINE)
+    before = (entry for entry in entries if entry.on < first_on)
     carried = _added(each for entry in before for each in entry.amounts if each[0].account in _CARRIED)
     carried[Post(Account.OPENING)] = -sum(carried.values(), ZERO)
     opening = Entry(first_on, Book.OPENING, f"AN{first_on.year}", Cause.OPENING, _sides(carried))
@@ -242,10 +253,13 @@ def _bankings(payments: Iterable[PaymentStory]) -> Iterator[Entry]:
 
 
 def _of_line(line: LineStory) -> Iterator[Entry]:
-    amounts = [(Post(line.account), amount) for _account, amount in line.parts]
-    amounts += [(Post(account), -amount) for account, amount in line.parts]
-    if moved := _sides(_added(amounts)):
-        yield Entry(line.on, Book.BANK, statement_piece(line.on), Cause.LINE, moved, line.text)
+    def stands(on: date) -> Position:
+        parts = line.parts_on(on)
+        amounts = [(Post(line.account), amount) for _account, amount in parts]
+        return _added([*amounts, *((Post(account), -amount) for account, amount in parts)])
+
+    for on, moved in _moves({line.on, line.explained_on or line.on}, stands):
+        yield Entry(on, Book.BANK, statement_piece(line.on), Cause.LINE, moved, line.text)
 
 
 def _days(shares: Iterable[Share]) -> set[date]:

@@ -66,6 +66,7 @@ class Columns:
     account: int | None
     currency: str
     is_online: bool
+    fee: Money | None
 
 
 class _Numbers(NamedTuple):
@@ -118,14 +119,15 @@ class Judge:
         status = self._take(self._called(words.STATUS))
         is_online = email is not None and balance is None and len(moves) == 1
         if not is_online:
-            moves, sign = self._signed(moves)
+            moves, sign = self._signed(moves, is_proved=balance is not None and self._follows(moves, newest_first))
+        fee = self._fee(moves[0]) if is_online else None
         reference = self._take(self._called(words.REFERENCE))
         payer = self._take(self._called(words.OTHERS, but=words.ACCOUNT))
         return Columns(
             headers=self._headers, day=day, order=self._order(day, moves), moves=moves, balance=balance,
             sign=sign, newest_first=newest_first, texts=self._texts(), payer=payer, iban=iban,
             value_day=next((at for at in self._days[1:] if words.day_rank(self._said[at]) > 2), None), email=email,
-            reference=reference, status=status, account=account, is_online=is_online,
+            reference=reference, status=status, account=account, is_online=is_online, fee=fee,
             currency=self._columns[currency][0] if currency is not None else "",
         )  # fmt: skip
 
@@ -215,7 +217,18 @@ class Judge:
             return (below[0].money(),)
         raise Unclear(Question("column", tuple((str(each.at + 1), self._shown(each.at)) for each in found)))
 
-    def _signed(self, moves: Moves) -> tuple[Moves, int | None]:
+    def _fee(self, amounts: Money) -> Money | None:
+        """The column of what a platform keeps of each payment, unless the amounts are told without it."""
+        found = (each for each in self._numbers() if each.at not in self._taken and self._said[each.at] & words.FEES)
+        return None if "net" in self._said[amounts.at] else next((each.money("out") for each in found), None)
+
+    def _follows(self, moves: Moves, newest_first: bool) -> bool:
+        """Whether the days do not deny the order in which the balances met: equal debits look like credits reversed."""
+        days = [day for cells in self._lines if (day := day_of(cells[self._days[0]]))]
+        amounts = set(self._columns[moves[0].at])
+        return len(days) > 1 and (len(amounts) > 1 or (days[0] != days[-1] and (days[0] > days[-1]) == newest_first))
+
+    def _signed(self, moves: Moves, *, is_proved: bool) -> tuple[Moves, int | None]:
         """The amounts with what they do, and the column that says « débit » or « crédit » beside them, if any."""
         amounts = self._columns[moves[0].at]
         if moves[0].way or any("+" in cell or (amount_of(cell, moves[0].mark) or 0) < 0 for cell in amounts):
@@ -223,6 +236,8 @@ class Judge:
         for at, cells in enumerate(self._columns):
             if at not in self._taken and cells and all(map(words.way_of, cells)):
                 return moves, self._take(at)
+        if is_proved or ("signed" in self._answers and "sign" not in self._answers):
+            return moves, None
         return (moves[0]._replace(way=self._answered_sign(moves[0].at)),), None
 
     def _answered_sign(self, at: int) -> str:

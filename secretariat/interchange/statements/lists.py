@@ -47,6 +47,9 @@ def read(rows: Iterable[Row], columns: Columns) -> Iterator[Event]:
             yield about.told
             above, number, is_begun = [], own, True
         yield event
+        if isinstance(event, Line) and columns.fee and (fee := columns.fee.read(row.cells)):
+            text = joined([columns.headers[columns.fee.at], event.payer])
+            yield Line(event.booked_on, fee, text, reference=event.reference)
     if is_begun:
         yield _about(above).told
 

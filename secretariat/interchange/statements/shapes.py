@@ -53,11 +53,13 @@ Event = Begun | Line | Ended | Unread
 
 
 class Question(NamedTuple):
-    """What only the user can say of a list: ``about`` is ``column``, ``sign`` or ``days``; and each possible answer."""
+    """What only the user can say of a list: ``about`` is ``column``, ``sign``, ``days`` or ``twins``; each answer."""
 
     about: str
     choices: tuple[tuple[str, str], ...]
     """The answer, and what it means in this file."""
+    shown: str = ""
+    """The lines that it is about."""
 
 
 class Unclear(Exception):

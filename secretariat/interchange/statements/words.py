@@ -45,6 +45,7 @@ TEXT = _set("""
     transaction verwendungszweck wording
 """)
 REFERENCE = _set("cheque chequenumber e2e end id identifiant no num numero number ref reference referenz")
+FEES = _set("commission commissions fee fees frais")
 STATUS = _set("etat state status statut")
 FRENCH = _set("libelle montant solde valeur")
 ASIDE = _set("""

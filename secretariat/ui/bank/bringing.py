@@ -9,16 +9,16 @@ from typing import Any
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.bank.phrases import taken_text
 from secretariat.bank.rows import AccountRow, TakenFile
-from secretariat.bank.service import Unanswered
-from secretariat.bank.transfer import WhichAccount
+from secretariat.bank.transfer import Unanswered, WhichAccount
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import boxed, button, clear, column, label, row, show_added
 from secretariat.ui.widgets.panels import Card, Panel, ScrollColumn
 
@@ -40,11 +40,12 @@ class Bringing(Panel):
         self.accounts: Sequence[AccountRow] = ()
         self._file, self.question, self._choices = label("", "small", wrap=True), label("", "sub", wrap=True), column()
         self.choices: list[QPushButton] = []
+        self._lines = label("", wrap=True)
+        self._unseen = pause(self, 0, lambda: None)  # a key or a click before its end was meant for what came before
         card = Card(margins=(24, 20))
         card.setMaximumWidth(_WIDTH)
-        card.add(
-            self._file, self.question, self._choices, row(None, button(_("Do not import"), "quiet", on=self.ended.emit))
-        )
+        leave = row(None, button(_("Do not import"), "quiet", on=self.ended.emit))
+        card.add(self._file, self.question, self._lines, self._choices, leave)
         self.add(ScrollColumn(boxed(column(row(None, (card, 100), None), (QWidget(), 100), margins=(24,)))))
 
     def choose(self) -> None:
@@ -52,6 +53,14 @@ class Bringing(Panel):
         kinds = ((_("Statements"), _KINDS), (_("All files"), "*"))
         if (file := self._context.ask_open(self, _("Import a statement"), kinds)) is not None:
             self.take(file)
+
+    def try_sample(self) -> None:
+        """In the demonstration: a statement that fits what its members owe."""
+        app = self._context.opened
+        act(
+            self._context, lambda _progress: app.import_sample_statement(), owner=self,
+            on_done=lambda taken: self._tell(Path(taken.file_name), taken),
+        )  # fmt: skip
 
     def take(self, file: Path, **how: Any) -> None:
         """Import a file, with what was answered so far."""
@@ -71,15 +80,15 @@ class Bringing(Panel):
                 "{count} line could not be read: line {line}, “{cell}”.",
                 "{count} lines could not be read; the first is line {line}, “{cell}”.", count, line=at, cell=cell,
             )  # fmt: skip
-        is_doubtful = count or any(each.reworded_count for each in taken.statements)  # money may be missing
-        self._context.notify(said, undo=bool(taken.added_count), kind="warning" if is_doubtful else "done")
+        self._context.notify(said, undo=bool(taken.added_count), kind="warning" if count else "done")
         self.files |= {each.account: file for each in taken.statements}
         self.taken.emit(taken)
 
     def _refused(self, file: Path, how: dict[str, Any], refusal: Refusal) -> None:
         def again(**more: Any) -> Callable[[], None]:
-            return partial(self.take, file, **(how | more))
+            return lambda: None if self._unseen.isActive() else self.take(file, **(how | more))
 
+        shown = refusal.question.shown if isinstance(refusal, Unanswered) else ""
         if isinstance(refusal, Unanswered):
             about, answers = refusal.question.about, how.get("answers", {})
             choices = [(meaning, again(answers=answers | {about: each})) for each, meaning in refusal.question.choices]
@@ -89,7 +98,11 @@ class Bringing(Panel):
         else:
             self._context.notify(str(refusal), kind="warning")
             return
-        self._file.setText(_("“{file}”: the answer is kept for the next files of this bank.", file=file.name))
+        kept = _("“{file}”: the answer is kept for the next files of this bank.", file=file.name)
+        self._file.setText(file.name if shown else kept)
+        self._lines.setText(shown)
+        self._lines.setVisible(bool(shown))
+        self._unseen.start(QApplication.doubleClickInterval())
         self.question.setText(str(refusal))
         clear(self._choices)
         self.choices = [button(text, on=call) for text, call in choices]
@@ -102,6 +115,7 @@ class Bringing(Panel):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         focus = self.focusWidget()
         if isinstance(focus, QPushButton) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            focus.click()
+            if not event.isAutoRepeat():
+                focus.click()
         else:
             super().keyPressEvent(event)

@@ -93,11 +93,11 @@ class LinePane(Panel):
         self.words.returnPressed.connect(self._class_other)
         transfer = button(_(Heading.TRANSFER.label), on=partial(self._class, Heading.TRANSFER))
         self._other = boxed(row((self.words, 1), button(_("Class it"), on=self._class_other), transfer))
-        offered = [
-            button(_(each.label), icon=icon, on=partial(self._class, each), compact=True)
+        self.headings = {
+            each: button(_(each.label), icon=icon, on=partial(self._class, each), compact=True)
             for each, icon in _OFFERED.items()
-        ]
-        offered.append(button(_("Other…"), on=self._ask_words, compact=True))
+        }
+        offered = [*self.headings.values(), button(_("Other…"), on=self._ask_words, compact=True)]
         made = Card(spacing=8, margins=(16, 10, 16, 12))
         made.add(
             row(label(_("Something else"), "strong"), None,
@@ -137,6 +137,8 @@ class LinePane(Panel):
             self._other.hide()
             self._hints.setCurrentIndex(0)
         told = line.line
+        for heading, made in self.headings.items():
+            made.setVisible(heading.fits(told.amount))
         self._text.setText(told.text)
         self._about.setText(" · ".join(filter(None, (date_text(told.booked_on), told.payer, told.email, told.iban))))
         self._amount.setText(amount_text(told.amount, line.currency))
@@ -160,12 +162,15 @@ class LinePane(Panel):
             cards.append(card)
         if self.row.is_locked:
             cards.append(ResultStrip("neutral", _("This line is in a locked period: it no longer changes.")))
+        elif self.row.counts_on is not None:
+            said = _("This line is of a locked period: what it is counts on {day}.", day=date_text(self.row.counts_on))
+            cards.insert(len(cards) if self.row.shares else 0, ResultStrip("neutral", said))
         self._put(*cards)
         self._else.setVisible(self._is_open)
         self._scroll.verticalScrollBar().setValue(0)
         if rank:
             self._content.adjustSize()
-            self._scroll.ensureWidgetVisible(cards[rank])
+            self._scroll.ensureWidgetVisible(cards[rank - len(proposals)])
 
     def _put(self, *cards: QWidget) -> None:
         if any(each.isAncestorOf(QApplication.focusWidget() or self) for each in self._shown):
@@ -190,7 +195,8 @@ class LinePane(Panel):
         ]
         if line.is_remembered and line.shares[0].kind in (MatchKind.PAYMENT, MatchKind.CLASSED):
             tip = _("The next lines of this payer, or with this text, are no longer proposed like this one.")
-            buttons.append(button(_("No longer remember"), "link", on=partial(self.forgotten.emit, line), tip=tip))
+            said = _("No longer propose this for the same payer")
+            buttons.append(button(said, "link", on=partial(self.forgotten.emit, line), tip=tip))
         if not self._is_read_only:
             made.add(row(*buttons, None))
         return made
@@ -211,7 +217,8 @@ class LinePane(Panel):
 
     def _class(self, heading: Heading, words: str = "") -> None:
         assert self.row is not None
-        self._decide((classed(self.row.line.amount, heading, words),))
+        if heading.fits(self.row.line.amount):
+            self._decide((classed(self.row.line.amount, heading, words),))
 
     def _ask_words(self) -> None:
         self._other.show()

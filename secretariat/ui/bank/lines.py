@@ -10,19 +10,17 @@ from decimal import Decimal
 
 from secretariat.bank.phrases import amount_text, proof_text, share_texts
 from secretariat.bank.rows import AccountSheet, MatchRow
-from secretariat.bank.rules import COMMON
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.proposals import PROBABLE, Proposal
+from secretariat.bank.rules.proposals import PROBABLE, TWICE, Proposal
+from secretariat.bank.rules.texts import halves
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.base.text import fold
 from secretariat.ui.widgets.columns import Column, tick_column
 
 State = tuple[str, str, str]
 """The word, the tone and the sign of a pill."""
 
 CERTAIN_ID = 0
-_OF_BANKS = COMMON | {"cb", "chq", "de", "impaye", "rem"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,7 +44,6 @@ def entries(sheet: AccountSheet, certain: Sequence[MatchRow], unticked: Containe
     parts = (
         (_("To decide"), [row for row in sheet.waiting if row.id not in sure]),
         (pgettext("bank lines", "Ignored"), ignored[::-1]),
-        (_("In a locked period"), list(sheet.locked)),
         (_("Matched last"), [row for row in reversed(sheet.explained) if row.shares[0].kind is not MatchKind.IGNORED]),
     )
     found = [
@@ -88,9 +85,7 @@ def line_texts(row: MatchRow) -> tuple[str, str]:
     line = row.line
     if line.payer or line.email:
         return line.payer or line.email, line.email if line.payer and line.email else line.text
-    words = line.text.split()
-    at = next((at for at, word in enumerate(words) if fold(word) not in _OF_BANKS), 0) or len(words)
-    return " ".join(words[:at]), " ".join(words[at:])
+    return halves(line.text)
 
 
 def degree(proposal: Proposal) -> State:
@@ -103,13 +98,15 @@ def degree(proposal: Proposal) -> State:
 def _state(row: MatchRow) -> State:
     if row.shares and row.shares[0].kind is not MatchKind.IGNORED:
         return pgettext("bank line", "Matched"), "ok", "done"
-    if row.shares or row.is_locked:
-        return pgettext("bank line", "Ignored") if row.shares else pgettext("bank line", "Locked"), "neutral", "none"
+    if row.shares:
+        return pgettext("bank line", "Ignored"), "neutral", "none"
     first = row.proposals[0] if row.proposals else None
     if first is None or (first.shares[0].kind is MatchKind.CLASSED and first.score < PROBABLE):
         return _("To class"), "neutral", "none"
     if first.shares[0].kind is MatchKind.BOUNCE:
         return pgettext("cheque", "Unpaid"), "bad", "act"
+    if any(clue.message == TWICE for clue in first.clues):
+        return _("Twice"), "bad", "act"
     return (_("To share"), "warn", "part") if len(first.shares) > 1 else degree(first)
 
 

@@ -35,9 +35,8 @@ class _Part(QWidget):
         super().__init__()
         self._first, self._sign = share, sign
         options: list[tuple[Heading | None, str]] = [(None, _("Payment of dues"))] if sign > 0 else []
-        self.kind = named(
-            ComboField([*options, *((each, _(each.label)) for each in Heading)]), _("What it is"), width=170
-        )
+        options += ((each, _(each.label)) for each in Heading if each.fits(Decimal(sign)) or each is share.heading)
+        self.kind = named(ComboField(options), _("What it is"), width=170)
         self.kind.set_value(share.heading or (None if sign > 0 else Heading.OTHER))
         self.member, self.words = named(PayerEdit(), _("Member")), named_line(_("In a few words"))
         self.member.set_payers(payers)

@@ -12,11 +12,14 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.phrases import accepted_text, done_text
-from secretariat.bank.rows import AccountSheet, BankSheet, MatchRow, TakenFile
+from secretariat.bank.rows import AccountSheet, BankSheet, MatchRow, StatementRow, TakenFile
 from secretariat.bank.rules.proposals import Share
+from secretariat.bank.rules.texts import JOINED
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import _, pgettext
+from secretariat.base.text import fold
 from secretariat.directory.places import Accountant, MembersImport
+from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.bank.account import AccountPane, statement_title, verdict
 from secretariat.ui.bank.bringing import Bringing
@@ -27,9 +30,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.opening import SUFFIX
 from secretariat.ui.pause import pause
-from secretariat.ui.widgets.basics import boxed, button, column, line, row, stacked
+from secretariat.ui.widgets.basics import boxed, button, column, label, line, row, stacked
 from secretariat.ui.widgets.chips import ChipBar
-from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import EmptyState, Panel, centred
 
 _NARROW, _LEFT = 1180, 520
@@ -47,7 +49,7 @@ class BankView(QWidget):
         self._account: AccountSheet | None = None
         self._doubted: set[int] = set()  # the lines that were unticked when the others were accepted
         self._wanted = ""  # the account that a file was just imported to
-        self._is_busy = self._is_narrow = self._is_listing = self._is_fresh = False
+        self._is_busy = self._is_narrow = self._is_listing = self._is_fresh = self._has_come = False
         self.left = AccountPane(self._take_key, is_read_only=is_read_only)
         self.certain = CertainPane(is_read_only=is_read_only)
         self.line, self.bringing = LinePane(context), Bringing(context)
@@ -57,8 +59,10 @@ class BankView(QWidget):
         bring = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.bringing.choose)
         bring.setEnabled(not is_read_only)
         about = _("Any file that the bank gives (CSV, OFX, CFONB, CAMT), or the payments of HelloAsso.")
-        self.empty = EmptyState("bank", _("Drop the statement of the bank here"), about, [bring])
-        self.chips, self._summary = ChipBar(), ElidedLabel("", "small")
+        self.sample = button(_("Try with a sample statement"), on=self.bringing.try_sample)
+        self.empty = EmptyState("bank", _("Drop the statement of the bank here"), about, [bring, self.sample])
+        self.sample.hide()
+        self.chips, self._summary = ChipBar(), label("", "small", wrap=True)
         for key, text in (
             ("certain", pgettext("bank lines", "Certain")), ("open", _("To decide")), ("all", _("Statement"))
         ):
@@ -83,6 +87,7 @@ class BankView(QWidget):
         left.table.clicked.connect(lambda _index: self._leave_list())
         left.import_asked.connect(self.bringing.choose)
         left.members_asked.connect(self._add_members)
+        left.removal_asked.connect(self._remove)
         left.chosen.connect(self._choose_account)
         left.balance_typed.connect(
             lambda id_, amount: self._do(lambda: bank.set_balance(id_, amount), _("Balance of the statement typed"))
@@ -106,7 +111,7 @@ class BankView(QWidget):
     # What is shown
 
     def _show(self, sheet: BankSheet) -> None:
-        is_first, was_busy = self._account is None, self._is_busy
+        is_first, was_busy, has_come = self._account is None, self._is_busy, self._has_come
         self.sheet, self._is_busy = sheet, self._is_busy and not self._is_fresh
         self.bringing.accounts = [each.account for each in sheet.accounts if not each.account.is_online]
         name = self._wanted or (self._account.account.name if self._account else "")
@@ -116,6 +121,7 @@ class BankView(QWidget):
         if self._stack.currentWidget() is not self.bringing:
             self._show_work()
         self.shown.emit(sheet)
+        self.sample.setVisible(sheet.is_demonstration and not self._context.opened.store.is_read_only)
         if self._account is None:
             return
         before = self.left.table.current_row()
@@ -126,6 +132,9 @@ class BankView(QWidget):
             had_focus and (was_busy or before != self.left.table.current_row()) and self.line.sharing is None
         ):
             self.take_focus()
+        if has_come and is_new and any(JOINED.search(fold(each.line.text)) for each in self._account.strangers):
+            self._has_come = False
+            self._add_members()
 
     def _show_work(self) -> None:
         self._stack.setCurrentWidget(self._work if self.sheet.accounts else self._nothing)
@@ -162,8 +171,9 @@ class BankView(QWidget):
         if account is None:
             return
         lines = [each.id for each in self._to_do() if each.row is not None]
-        _is_right, said = verdict(account)
-        self._summary.setText(f"{statement_title(account)} · {said}")
+        tone, said = verdict(account)
+        self._summary.setText(said if tone == "warn" else statement_title(account))
+        theme.set_prop(self._summary, tone=tone if tone == "warn" else "")
         self.chips.set_counts({"certain": len(account.waiting) - len(lines), "open": len(lines)})
         self.chips.chip("certain").setVisible(bool(self.certain.model.rows))
         part = "all" if self._is_listing else "certain" if entry and not entry.row else "open"
@@ -221,7 +231,7 @@ class BankView(QWidget):
         self.take_focus()
 
     def _taken(self, taken: TakenFile) -> None:
-        self._wanted = taken.statements[0].account
+        self._wanted, self._has_come = taken.statements[0].account, bool(taken.added_count)
         self.live.again()
 
     # What is asked
@@ -230,6 +240,10 @@ class BankView(QWidget):
         """The orders of HelloAsso are a list of members too; once they are in, their lines are proposed as dues."""
         assert self._account is not None
         self._context.go_to(MembersImport(self.bringing.files.get(self._account.account.name)))
+
+    def _remove(self, statement: StatementRow) -> None:
+        said = _("Bank statement “{file}” removed", file=statement.file_name)
+        self._do(lambda: self._context.opened.bank.remove_statement(statement.id), said)
 
     def _take_key(self, event: QKeyEvent) -> bool:
         is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)

@@ -45,6 +45,8 @@ def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
     """The pictogram of what is missing, the verb that sees to it, and where; nowhere for unlocking."""
     return {
         Lack.STATEMENT: ("bank", pgettext("books", "Import"), BankLines()),
+        Lack.DISAGREEING: ("alert", _("See to it"), BankLines()),
+        Lack.TWICE: ("link", pgettext("books", "Match"), BankLines()),
         Lack.LATE_LINES: ("lock", _("Unlock…"), None),
         Lack.CHEQUES: ("cheque", _("Bring to the bank"), NewSlip()),
         Lack.BOUNCES: ("alert", _("See to it"), BankLines()),
@@ -82,7 +84,7 @@ class GapsCard(Card):
         self.add(self.title, self._lines, self.note)
 
     def show_accounts(self, accounts: Accounts, *, can_write: bool) -> None:
-        """What is locked is told, but no longer seen to: only what came too late offers to unlock."""
+        """Under a lock, what is missing is seen to on a day that is open; only the statements no longer change."""
         gaps, is_locked = accounts.gaps, accounts.locking is not None
         missing = ngettext("{count} thing is missing", "{count} things are missing", len(gaps))
         self.title.setText(missing if gaps else _("Nothing is missing"))
@@ -94,7 +96,7 @@ class GapsCard(Card):
             self._shown = (gaps, is_locked)
             clear(self._lines)
             for gap in gaps:
-                is_open = not is_locked or gap.lack in (Lack.LATE_LINES, Lack.CHEQUES, Lack.CREDITS, Lack.LEFT)
+                is_open = not is_locked or gap.lack not in (Lack.STATEMENT, Lack.DISAGREEING)
                 self._lines.addWidget(self._line(gap, accounts.association.currency, can_write and is_open))
             show_added(self._lines)
 

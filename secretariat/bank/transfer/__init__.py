@@ -9,15 +9,16 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from secretariat.association.records import Association
+from secretariat.bank.phrases import QUESTIONS, twins_question
 from secretariat.bank.records import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.bank.rows import TakenStatement
-from secretariat.bank.rules import are_same_words, is_same_account
+from secretariat.bank.rules import is_same_account
+from secretariat.bank.transfer.overlap import Overlap
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
-from secretariat.base.text import fold
-from secretariat.interchange.statements.shapes import Section, StatementFile, StatementLine
+from secretariat.interchange.statements.shapes import Question, Section, StatementFile, StatementLine
 from secretariat.store.units import WriteUnit
 
 _SHOWN = 4
@@ -25,6 +26,14 @@ _SHOWN = 4
 
 class WhichAccount(Refusal):
     """The file names an account that is not known, or none where there are several."""
+
+
+class Unanswered(Refusal):
+    """A list cannot be read before its ``question`` is answered."""
+
+    def __init__(self, question: Question) -> None:
+        super().__init__(QUESTIONS[question.about])
+        self.question = question
 
 
 class Arrival:
@@ -48,33 +57,49 @@ class Arrival:
         self._accounts = [self._account(each) for each in file.sections]
         self._statements: dict[int, BankStatement] = {}
         self._added = [0] * len(file.sections)
+        self._signs: set[bool] = set()
 
-    def take(self, progress: Progress) -> tuple[TakenStatement, ...]:
-        """Write what is new. Raises ``Cancelled``."""
-        total, done = sum(each.count for each in self._file.sections), 0
-        others = [self._told_otherwise(at) for at in range(len(self._file.sections))]
+    def take(self, progress: Progress, twins: str = "") -> tuple[TakenStatement, ...]:
+        """Write what is new. ``twins`` says what lines are that only their day and amount tie to known ones.
+
+        Raises ``Cancelled``, and :class:`Unanswered` where that is not said.
+        """
+        sections = self._file.sections
+        total, done = sum(each.count for each in sections), 0
+        others, later = [self._told_otherwise(at) for at in range(len(sections))], [0] * len(sections)
         for at, lines in self._file.blocks:
             progress.update(done, total, _("Reading the statement"))
             done += len(lines)
-            fresh = [line for line in self._unknown(at, lines) if not others[at].is_told(line)]
-            if not fresh:
-                continue
-            whose = {"account_id": self._accounts[at].id, "statement_id": self._statement(at).id}
-            self._unit.insert_rows(
-                BankLine, [line._asdict() | whose | {"amount": _amount(line.amount)} for line in fresh]
-            )
-            self._added[at] += len(fresh)
-        for at, section in enumerate(self._file.sections):
+            later[at] += sum(line.amount for line in lines if line.booked_on > (sections[at].closing_on or date.max))
+            self._signs.update(line.amount > 0 for line in lines if line.amount)
+            self._write(at, others[at].sift(lines, self._known_prints(at, lines)))
+        if not twins and (pairs := [pair for each in others for pair in each.twins()]):
+            raise Unanswered(twins_question(pairs, self._accounts[0].currency))
+        for at, section in enumerate(sections):
+            self._write(at, others[at].rest(are_same=twins == "same"))
             if not section.count and not self._is_known_balance(at):
                 self._statement(at)
-        return tuple(self._taken(at, section, others[at].reworded) for at, section in enumerate(self._file.sections))
+            if (statement := self._statements.get(at)) is not None:
+                statement.shared = others[at].shared()
+                if later[at] and statement.closing is not None:  # the balance that was told is not the last one
+                    statement.closing, statement.closing_on = statement.closing + _amount(later[at]), statement.last_on
+        return tuple(self._taken(at, section) for at, section in enumerate(sections))
+
+    def _write(self, at: int, lines: Sequence[StatementLine]) -> None:
+        if lines:
+            whose = {"account_id": self._accounts[at].id, "statement_id": self._statement(at).id}
+            rows = [line._asdict() | whose | {"amount": _amount(line.amount)} for line in lines]
+            self._unit.insert_rows(BankLine, rows)
+            self._added[at] += len(lines)
 
     def remember(self, answers: Mapping[str, str]) -> None:
         """Keep what was answered for the next file of the same layout, and whose it is if the file does not say it."""
         row = self._layout or BankLayout(layout=self._file.layout, answers={})
         is_named = any(each.number for each in self._file.sections)
         account_id = row.account_id if is_named or self._chosen is None else self._chosen.id
-        kept = {**row.answers, **answers}
+        kept = {**row.answers, **{about: answer for about, answer in answers.items() if about != "twins"}}
+        if len(self._signs) > 1:  # next month's file may hold credits only
+            kept["signed"] = "yes"
         if (row.account_id, row.answers) != (account_id, kept):
             row.account_id, row.answers = account_id, kept
             self._unit.add(row)
@@ -113,30 +138,27 @@ class Arrival:
             name = _("Account {number}", number=section.number)
         return BankAccount(name=name, number=section.number, currency=currency, is_online=self._file.is_online)
 
-    def _unknown(self, at: int, lines: Sequence[StatementLine]) -> list[StatementLine]:
-        """The lines that no copy of this file brought."""
-        prints = [line.fingerprint for line in lines]
-        own = BankLine.account_id == self._accounts[at].id
-        known = set(
-            self._unit.session.scalars(select(BankLine.fingerprint).where(own, BankLine.fingerprint.in_(prints)))
-        )
-        return [line for line in lines if line.fingerprint not in known]
+    def _known_prints(self, at: int, lines: Sequence[StatementLine]) -> dict[int, int]:
+        """The ids of the lines that a copy of this file brought, by fingerprint."""
+        same = BankLine.fingerprint.in_([line.fingerprint for line in lines])
+        query = select(BankLine.fingerprint, BankLine.id).where(BankLine.account_id == self._accounts[at].id, same)
+        return dict(self._unit.session.execute(query).all())
 
-    def _told_otherwise(self, at: int) -> _Otherwise:
+    def _told_otherwise(self, at: int) -> Overlap:
         """The lines of the same days that came from files of another layout."""
         section, session = self._file.sections[at], self._unit.session
         other = (BankStatement.account_id == self._accounts[at].id, BankStatement.layout != self._file.layout)
         if section.first_on is None or section.last_on is None:
-            return _Otherwise()
+            return Overlap()
         same = (*other, BankStatement.last_on >= section.first_on, BankStatement.first_on <= section.last_on)
         told = session.execute(select(BankStatement.first_on, BankStatement.last_on).where(*same))
         periods = [(first_on, last_on) for first_on, last_on in told]
-        found = _Otherwise(periods, is_online=self._file.is_online)
+        found = Overlap(periods, is_online=self._file.is_online)
         if periods:
             days = BankLine.booked_on.between(section.first_on, section.last_on)
             query = select(BankLine).join(BankStatement, BankStatement.id == BankLine.statement_id)
             for line in session.scalars(query.where(*other, days)):
-                found.lines.setdefault((line.booked_on, line.amount), []).append(found.said(line))
+                found.add(line)
         return found
 
     def _statement(self, at: int) -> BankStatement:
@@ -149,7 +171,7 @@ class Arrival:
                     account_id=self._accounts[at].id, file_name=self._file_name, layout=self._file.layout,
                     first_on=first_on, last_on=section.last_on or first_on, line_count=section.count,
                     total=_amount(section.total), opening=_known(section.opening), closing=_known(section.closing),
-                    closing_on=section.closing_on,
+                    closing_on=section.closing_on, unread_count=section.unread_count,
                 )
             )  # fmt: skip
         return self._statements[at]
@@ -163,47 +185,14 @@ class Arrival:
         )  # fmt: skip
         return self._unit.session.scalar(found.limit(1)) is not None
 
-    def _taken(self, at: int, section: Section, reworded: int) -> TakenStatement:
+    def _taken(self, at: int, section: Section) -> TakenStatement:
         return TakenStatement(
             account=self._accounts[at].name, currency=self._accounts[at].currency, first_on=section.first_on,
-            last_on=section.last_on, line_count=section.count, added_count=self._added[at], reworded_count=reworded,
+            last_on=section.last_on, line_count=section.count, added_count=self._added[at],
             total=_amount(section.total), opening=_known(section.opening), closing=_known(section.closing),
             pending_count=section.pending, unread_count=section.unread_count,
             unread=tuple((line, cell) for line, cell in section.unread),
         )  # fmt: skip
-
-
-class _Otherwise:
-    """Lines that another kind of file told, by day and amount: banks word one movement differently in each.
-
-    Within the period of such a file every movement of a day is there; on its first and last day some may be missing,
-    and only texts that fit are the same. HelloAsso exports each form by itself: there only the same payer is the same.
-    """
-
-    def __init__(self, periods: Sequence[tuple[date, date]] = (), *, is_online: bool = False) -> None:
-        self._periods, self._is_online = periods, is_online
-        self.reworded = 0  # how many were found although no text fits
-        self.lines: dict[tuple[date, Decimal], list[str]] = {}
-
-    def said(self, line: StatementLine | BankLine) -> str:
-        """What a line is known by."""
-        return fold(line.email or line.payer) if self._is_online else f"{line.text} {line.payer}"
-
-    def is_told(self, line: StatementLine) -> bool:
-        """Whether a line is one of them; each of them is one line only."""
-        texts = self.lines.get((line.booked_on, _amount(line.amount)))
-        if not texts:
-            return False
-        said = self.said(line)
-        is_whole_day = not self._is_online and any(first < line.booked_on < last for first, last in self._periods)
-        same = (text for text in texts if (text == said if self._is_online else are_same_words(text, said)))
-        found = next(same, None)
-        if found is None and is_whole_day:
-            found, self.reworded = texts[0], self.reworded + 1
-        if found is None:
-            return False
-        texts.remove(found)
-        return True
 
 
 def _amount(hundredths: int) -> Decimal:
