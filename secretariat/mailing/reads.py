@@ -7,6 +7,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from hashlib import sha256
+from itertools import groupby
+from operator import attrgetter
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -24,7 +26,7 @@ from secretariat.members.reads.reaching import LETTERS_TO
 from secretariat.members.reads.readers import DUES_TO, readers
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import Channel, Role
-from secretariat.store.pieces import joined
+from secretariat.store.pieces import joined, small_pieces
 from secretariat.store.statements import alias, built_once
 
 TEXT, PAGE = "text/plain", "text/html"
@@ -208,16 +210,20 @@ def present_addresses(
 
 
 _FILE = MessageFile.__table__.c
-_PARTS = select(*_FILE).where(_FILE.message_id == bindparam("message")).order_by(_FILE.position)
+_PARTS = (
+    select(*_FILE)
+    .where(_FILE.message_id.between(bindparam("first"), bindparam("last")))
+    .order_by(_FILE.message_id, _FILE.position)
+)
 
 
 def files_of(session: Session, message: Message) -> Sequence[Any]:
     """The parts of a message; at first an e-mail for several members had them all with the first of them."""
-    found = session.connection().execute(_PARTS, {"message": message.id}).all()
+    found = session.execute(_PARTS, {"first": message.id, "last": message.id}).all()
     if found or not message.number:
         return found
-    first = select(func.min(Message.id)).where(Message.number == message.number)
-    return session.execute(_PARTS, {"message": session.scalar(first)}).all()
+    first = session.scalar(select(func.min(Message.id)).where(Message.number == message.number))
+    return session.execute(_PARTS, {"first": first, "last": first}).all()
 
 
 def sharing(session: Session, message: Message) -> Sequence[Message]:
@@ -242,10 +248,29 @@ def is_mixed(session: Session, message: Message) -> bool:
     return bool(message.number and session.scalar(select(exists().where(Message.number == message.number, bare))))
 
 
-def content(session: Session, message: Message, others: Iterable[Message] = ()) -> OutgoingMessage:
+class PartsAhead:
+    """The parts of messages that leave one after the other, read together: what was kept never changes."""
+
+    def __init__(self, count: int) -> None:
+        self._count = count
+        self._rows: dict[int, list[Any]] = {}
+        self._pieces: dict[str, bytes] = {}
+
+    def of(self, session: Session, message: Message) -> list[tuple[Any, bytes]]:
+        """Each part of a message with its content."""
+        if message.id not in self._rows:
+            ahead = session.execute(_PARTS, {"first": message.id, "last": message.id + self._count - 1}).all()
+            self._rows = {of: list(rows) for of, rows in groupby(ahead, attrgetter("message_id"))}
+            self._pieces = small_pieces(session, [each.pieces for each in ahead])
+        rows = self._rows.get(message.id) or files_of(session, message)
+        return list(zip(rows, joined(session, [each.pieces for each in rows], self._pieces), strict=True))
+
+
+def content(
+    session: Session, message: Message, others: Iterable[Message] = (), ahead: PartsAhead | None = None
+) -> OutgoingMessage:
     """What somebody got, with the files of ``others``, from the copy that was kept; of older ones who and where."""
-    rows = files_of(session, message)
-    parts = list(zip(rows, joined(session, [each.pieces for each in rows]), strict=True))
+    parts = (ahead or PartsAhead(1)).of(session, message)
     said = {part.media_type: kept.decode() for part, kept in parts if not part.name}
     files = tuple(File(name=part.name, content=kept, media_type=part.media_type) for part, kept in parts if part.name)
     own = made_from(

@@ -13,7 +13,7 @@ from hashlib import blake2b
 from importlib import import_module
 from typing import Any
 
-from sqlalchemy import bindparam, select
+from sqlalchemy import Select, bindparam, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.errors import NotFound
@@ -23,14 +23,15 @@ from secretariat.store.attachments import attachment
 _LARGE = 4_096
 _WINDOW = 32_768  # how far a compressor looks back
 _QUICKLY = 1
+_MOST, _SMALL = 64, 1 << 18
 _STREAM = re.compile(rb"/Length (\d+)\b[^>]*>>\s*stream\r?\n")
 _PLAIN, _ZIPPED, _LIKE = b"p", b"z", b"l"  # what a packed piece begins with
 
 _CONTENTS = select(attachment.c.digest, attachment.c.content).where(
     attachment.c.digest.in_(bindparam("digests", expanding=True))
 )
+_SMALL_CONTENTS = _CONTENTS.where(attachment.c.size <= _SMALL)
 _recent: dict[str, bytes] = {}  # pieces that many contents share, whatever file they stand in
-_MOST, _SMALL = 64, 1 << 18
 
 Pieces = list[Any]
 """The digest of what a content has of its own, then the place in it and the digest of each large piece, in order."""
@@ -109,10 +110,21 @@ def keep_pieces(session: Session, fresh: Mapping[str, tuple[int, bytes]]) -> Non
         session.execute(dialect.insert(attachment).on_conflict_do_nothing(index_elements=["digest"]), rows)
 
 
-def joined(session: Session, contents: Sequence[Sequence[Any]]) -> list[bytes]:
-    """The contents that were packed into these pieces. Raises ``NotFound``."""
-    found = _unpacked(session, {digest for pieces in contents for digest in pieces[::2]})
+def small_pieces(session: Session, contents: Sequence[Sequence[Any]]) -> dict[str, bytes]:
+    """Those pieces of many contents that take little room, by digest: one question for all of them."""
+    return _unpacked(session, _digests(contents), _SMALL_CONTENTS)
+
+
+def joined(session: Session, contents: Sequence[Sequence[Any]], known: Mapping[str, bytes]) -> list[bytes]:
+    """The contents that were packed into these pieces, of which some are ``known``. Raises ``NotFound``."""
+    digests = _digests(contents)
+    found = {digest: known[digest] for digest in digests if digest in known}
+    found |= _all_of(session, digests - found.keys())
     return [_whole(pieces, found) for pieces in contents]
+
+
+def _digests(contents: Sequence[Sequence[Any]]) -> set[str]:
+    return {digest for pieces in contents for digest in pieces[::2]}
 
 
 def _whole(pieces: Sequence[Any], found: Mapping[str, bytes]) -> bytes:
@@ -123,13 +135,19 @@ def _whole(pieces: Sequence[Any], found: Mapping[str, bytes]) -> bytes:
     return b"".join([*parts, own[end:]])
 
 
-def _unpacked(session: Session, digests: Collection[str]) -> dict[str, bytes]:
+def _all_of(session: Session, digests: Collection[str]) -> dict[str, bytes]:
+    if len(found := _unpacked(session, digests, _CONTENTS)) < len(digests):
+        raise NotFound(N_("This document is no longer in the file. Add it again."))
+    return found
+
+
+def _unpacked(session: Session, digests: Collection[str], query: Select[Any]) -> dict[str, bytes]:
     found = {digest: piece for digest in digests if (piece := _recent.get(digest)) is not None}
     wanted = [digest for digest in digests if digest not in found]
-    for digest, packed in session.connection().execute(_CONTENTS, {"digests": wanted}).all() if wanted else ():
+    for digest, packed in session.connection().execute(query, {"digests": wanted}).all() if wanted else ():
         kind, rest = packed[:1], packed[1:]
         if kind == _LIKE:
-            (first,) = _unpacked(session, [rest[:32].hex()]).values()
+            (first,) = _all_of(session, [rest[:32].hex()]).values()
             found[digest] = zlib.decompressobj(zdict=first[-_WINDOW:]).decompress(rest[32:])
             continue
         found[digest] = zlib.decompress(rest) if kind == _ZIPPED else bytes(rest)
@@ -137,6 +155,4 @@ def _unpacked(session: Session, digests: Collection[str]) -> dict[str, bytes]:
             if len(_recent) >= _MOST:
                 _recent.clear()
             _recent[digest] = found[digest]
-    if len(found) < len(digests):
-        raise NotFound(N_("This document is no longer in the file. Add it again."))
     return found

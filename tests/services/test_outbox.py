@@ -61,6 +61,13 @@ def test_files_come_back_as_they_were_and_what_they_share_is_kept_once(app: Appl
     assert _kept(app) - before < len(font) + 50 * 500
 
 
+def test_each_message_leaves_with_its_own_files_though_several_are_read_together(app: Application) -> None:
+    large = File(name="Comptes.ods", content=bytes(range(256)) * 2_000, media_type="application/octet-stream")
+    files = [(pdf(f"Lecteur {rank}", b"font" * 2_000), *[large] * (rank % 30 == 1)) for rank in range(70)]
+    take(app, *(to(0, f"E{rank}", f"e{rank}@asso.example", files=own) for rank, own in enumerate(files)))
+    assert [due.content.files for due in iter(lambda: app.outbox.next_message(USER), None)] == files
+
+
 def _kept(app: Application) -> int:
     from sqlalchemy import func, select
 

@@ -29,6 +29,7 @@ from secretariat.store.units import WriteUnit
 
 _LONGEST = timedelta(minutes=3)  # an answer that is still awaited then is found uncertain, and may yet come
 _TELL_S = 2.0
+_AHEAD = 32
 
 Ended = tuple[str, MessageState, str]
 """The number of an e-mail, how it ended, and the server's words."""
@@ -37,14 +38,14 @@ Ended = tuple[str, MessageState, str]
 class PostActions(OutboxPart):
     """These actions are the program's own: they are in nobody's history, and screens hear of them now and then."""
 
-    _leaving: tuple[Mailing, str] | None = None
+    _leaving: tuple[Mailing, str, reads.PartsAhead] | None = None
 
-    def _under_way(self, unit: WriteUnit, mailing_id: int) -> tuple[Mailing, str]:
-        """A mailing, to be looked at, and the time zone: read once for all its e-mails of one round."""
+    def _under_way(self, unit: WriteUnit, mailing_id: int) -> tuple[Mailing, str, reads.PartsAhead]:
+        """A mailing, to be looked at, the time zone, its next contents: kept for all its e-mails of one round."""
         found = self._leaving
         if found is None or found[0].id != mailing_id:
             copy = Mailing(id=mailing_id, **Mailing.told_by(unit.get(Mailing, mailing_id)))
-            found = self._leaving = copy, time_zone(unit.session)
+            found = self._leaving = copy, time_zone(unit.session), reads.PartsAhead(_AHEAD)
         return found
 
     def next_message(self, sender: str, ended: Ended | None = None) -> DueMessage | None:
@@ -58,12 +59,12 @@ class PostActions(OutboxPart):
             before = self._end(unit, *ended) if ended is not None else None
             while claimed := _claim(unit, sender):
                 message, *others = claimed
-                mailing, _zone = self._under_way(unit, message.mailing_id)
+                mailing, _zone, ahead = self._under_way(unit, message.mailing_id)
                 if before is not None and before != mailing.id:
                     self._tell_if_left(unit, before)
                 before, number = mailing.id, message.number
                 if not (moot := self._when_due(unit, mailing, [each.party_id for each in claimed], unit.now)):
-                    content = reads.content(unit.session, message, others)
+                    content = reads.content(unit.session, message, others, ahead)
                     return DueMessage(number=number, kind=mailing.kind, content=content)
                 _become(unit, number, {MessageState.SENDING}, MessageState.WITHDRAWN, more=-1, reply=moot)
             if before is not None:
