@@ -97,7 +97,7 @@ class _Delivery:
         """Until nothing is due, somebody asks to stop, or the server wants no more."""
         if not self._account.has_password:
             return self._halted(Halt.UNTYPED, 1, self._account.address)
-        with self._account.line() as line, closing(self):
+        with self._account.line() as line, closing(self._left), closing(self):
             while not self._progress.is_cancelled:
                 began = time.monotonic()
                 if self._room is not None and self._sent >= self._room:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from hashlib import sha256
+from typing import BinaryIO
 
 from secretariat.base.errors import EnvironmentFault
 from secretariat.base.folders import sent_notes
@@ -25,14 +26,22 @@ class Sent:
                 with replacing(self._file) as shorter:
                     shorter.write_bytes(b"".join(known[-_KEPT:]))
         self._known = set(known)
+        self._notes: BinaryIO | None = None
+
+    def close(self) -> None:
+        """Let go of the file; each number is in it already."""
+        if self._notes is not None:
+            with suppress(OSError):
+                self._notes.close()
 
     def __contains__(self, number: str) -> bool:
         return _line(number) in self._known
 
     def add(self, number: str) -> None:
         """A server took the e-mail of this ``Message-ID``, or may have."""
-        with suppress(OSError), self._file.open("ab") as notes:
-            notes.write(_line(number))
+        with suppress(OSError):
+            self._notes = self._notes or self._file.open("ab", buffering=0)
+            self._notes.write(_line(number))
 
 
 def _line(number: str) -> bytes:

@@ -61,10 +61,13 @@ class WritingOut:
         for start in range(0, len(groups), _TOGETHER):
             together = groups[start : start + _TOGETHER]
             self.text.make_ahead([reader for readers in together for reader in readers], self.enclosures)
+            made: list[OutgoingMessage] = []  # composing many, then keeping many, is quicker than the two in turns
             for readers in together:
-                yield from self._emails(readers)
+                made += self._emails(readers)
                 done += len(readers)
                 progress.update(done, total)
+            yield from made
+            made.clear()
         letters = self._readers(_PRINTED)
         for start in range(0, len(letters), _TOGETHER):
             self.text.make_ahead(letters[start : start + _TOGETHER], {self.text.own})

@@ -178,10 +178,10 @@ def check_bic(text: str) -> str:
     return code
 
 
-# Plain addresses in the domains our members use: what email-validator would return unchanged.
+# Plain addresses in the domains our members use, and the demonstration's: what email-validator would return unchanged.
 _PLAIN_EMAIL = re.compile(
     r"(?=.{1,64}\Z)[A-Za-z0-9]+(?:[._+-][A-Za-z0-9]+)*"
-    r"@(?:[a-z0-9]+(?:-[a-z0-9]+)*\.)+(?:fr|com|org|net|eu|nc|info|io|be|ch)",
+    r"@(?:[a-z0-9]+(?:-[a-z0-9]+)*\.)+(?:fr|com|org|net|eu|nc|info|io|be|ch|example)",
     re.ASCII,
 )
 # The same in a domain with accents, in lower case and short enough for what the network makes of it (« xn--caf-dma »).

@@ -24,7 +24,9 @@ from secretariat.base.paths import content_id
 from secretariat.base.text import squeeze
 from secretariat.base.writing import replacing
 
-_USUAL = re.compile(r"[\w+-]+(?:\.[\w+-]+)*@[a-z\d-]+(?:\.[a-z\d-]+)+", re.ASCII | re.IGNORECASE)
+USUAL_ADDRESS = re.compile(r"[\w+-]+(?:\.[\w+-]+)*@[a-z\d-]+(?:\.[a-z\d-]+)+", re.ASCII | re.IGNORECASE)
+"""One that is written as it is, in a header and on the line to a server."""
+_BORDER = f"=_{uuid4().hex}"  # neither quoted-printable nor base64 ever says « =_ »
 _LINE = 76
 _LONGEST = 72  # letters of a name on one line
 _WRONG = N_("No message can be sent to “{address}”: correct it on the member’s record.")
@@ -95,7 +97,7 @@ def _header(field: str, text: str, email: str | None = None) -> bytes:
 
     It would take ten times as long for the rest, which is always the same, and for usual addresses.
     """
-    if text and email is not None and _USUAL.fullmatch(email) and text.isprintable() and "=?" not in text:
+    if text and email is not None and USUAL_ADDRESS.fullmatch(email) and text.isprintable() and "=?" not in text:
         name, _space, address = formataddr((squeeze(text), email)).rpartition(" ")
         if len(name) <= _LONGEST:
             return f"{field}: {name}\r\n {address}\r\n".encode()
@@ -108,7 +110,7 @@ def _together(kind: str, parts: Sequence[bytes]) -> bytes:
     """Several parts as one."""
     if len(parts) == 1:
         return parts[0]
-    border = uuid4().hex
+    border = f"{_BORDER}.{kind}"
     line = f"\r\n--{border}".encode()
     head = _lines(f'Content-Type: multipart/{kind}; boundary="{border}"')
     return b"".join([head, *(line + b"\r\n" + part for part in parts), line, b"--\r\n"])
@@ -131,9 +133,14 @@ def _file_part(attached: Attachment, place: str = "attachment") -> bytes:
     about = (f"Content-Type: {attached.kind}", f"Content-Disposition: {place}; {name}")
     head = _lines(*about, "Content-Transfer-Encoding: base64", "")
     coded = b2a_base64(attached.content, newline=False)
-    whole, rest = divmod(len(coded), _LINE)
-    cutter = Struct(f"{_LINE}s" * whole + (f"{rest}s" if rest else ""))  # five times as fast as any loop
-    return head + b"\r\n".join(cutter.unpack(coded))
+    whole = max(len(coded) - 1, 0) // _LINE
+    return head + b"\r\n".join((*_cutter(whole).unpack_from(coded), coded[whole * _LINE :]))
+
+
+@lru_cache(maxsize=8)  # the papers of one mailing are about as long as one another
+def _cutter(lines: int) -> Struct:
+    """Five times as fast as any loop."""
+    return Struct(f"{_LINE}s" * lines)
 
 
 def _lines(*lines: str) -> bytes:

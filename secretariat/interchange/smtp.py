@@ -13,6 +13,8 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Self
 
+from secretariat.interchange.messages import USUAL_ADDRESS
+
 PATIENCE_S = 60.0
 """How long each step may take; a large message goes in many."""
 _PIECE = 1 << 16
@@ -186,7 +188,7 @@ class Line:
 
     def _envelope(self, smtp: smtplib.SMTP, sender: str, reader: str) -> Iterator[tuple[int, bytes]]:
         """The replies to sender, reader and « here it comes »; all are said at once where the server can (RFC 2920)."""
-        steps = (f"MAIL FROM:{smtplib.quoteaddr(sender)}", f"RCPT TO:{smtplib.quoteaddr(reader)}", "DATA")
+        steps = (f"MAIL FROM:{_bracketed(sender)}", f"RCPT TO:{_bracketed(reader)}", "DATA")
         if smtp.has_extn("pipelining") and all(step.isprintable() for step in steps):
             smtp.send("".join(f"{step}\r\n" for step in steps))
             yield from (smtp.getreply() for _step in steps)
@@ -198,6 +200,10 @@ class Line:
         if code >= 400 and _TOO_MANY.search(reply):
             raise LineFault(Fault.BUSY, reply)
         return Answer(Outcome.ACCEPTED if code < 400 else Outcome.LATER if code < 500 else Outcome.REFUSED, reply)
+
+
+def _bracketed(address: str) -> str:
+    return f"<{address}>" if USUAL_ADDRESS.fullmatch(address) else smtplib.quoteaddr(address)
 
 
 def _coded(secret: bytes) -> str:

@@ -88,3 +88,10 @@ def test_an_address_that_no_program_takes_is_refused_and_a_missing_folder_is_sai
         mail_bytes(replace(MAIL, email="hélène@example.org"))
     with pytest.raises(EnvironmentFault):
         write_mail(tmp_path / "missing" / "a.eml", MAIL)
+
+
+@pytest.mark.parametrize("size", [0, 1, 56, 57, 58, 114])
+def test_a_file_that_ends_with_a_line_or_near_it_comes_whole(size: int) -> None:
+    attached = Attachment(name="a.bin", content=bytes(range(size)), kind="application/octet-stream")
+    (found,) = read(mail_bytes(replace(MAIL, attachments=(attached,)))).iter_attachments()
+    assert found.get_content() == attached.content

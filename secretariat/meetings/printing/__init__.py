@@ -75,6 +75,7 @@ class Letters:
         self._proxy = wording(PROXY, texts["proxy"])
         self._allows_proxies = draft.meeting.kind in ASSEMBLIES and draft.meeting.statutes.proxies_allowed
         self._is_erratum = options.is_erratum
+        self._has_codes = self._allows_proxies and not options.by_email  # an e-mail has its proxy form among its files
         self._common = common_values(draft, options, allows_proxies=self._allows_proxies)
         self._letter.refuse_silence({**self._common, **member_values(_NOBODY)})
 
@@ -130,7 +131,7 @@ class Letters:
             giver="\n".join(giver),
             number_text=number,
             votes_text=votes,
-            proxy_token=self.token(row) if self._allows_proxies and row.may_vote and row.number else "",
+            proxy_token=self.token(row) if self._has_codes and row.may_vote and row.number else "",
         )
 
     def values(self, row: RecipientRow) -> dict[str, Any]:
