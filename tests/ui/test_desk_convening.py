@@ -251,3 +251,14 @@ def test_a_text_without_the_day_is_refused_in_words(desk: WritingPage, app: Appl
     assert desk.rewriting.editor.fault.isVisible()
     hands.click(desk.rewriting.editor.keep)
     assert app.association.wording("convocation") == before
+
+
+def test_who_was_not_chosen_is_not_said_to_have_been_taken_out(desk: WritingPage, hands: Hands, sample: Sample) -> None:
+    first, second, *_others = desk.readers.chosen()
+    desk.go_to(Convening(sample.meeting_id, party_ids=(second.id,)))
+    hands.wait(200)
+    assert desk.list.table.rows_model().shown_rows() == (second,)
+    assert reasons(desk)[first.addressee.name] == "Hors de votre choix"
+    desk.readers.choose(desk.readers.all.values(), True)
+    assert first.addressee.name in names(desk)
+    assert "Société Perdue" in reasons(desk), "who cannot be reached is not included with the others"

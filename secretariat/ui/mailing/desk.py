@@ -182,9 +182,7 @@ class WritingPage(LettersPage):
         else:
             text = replace(text, joined=before.joined)
         self.text = text = self.rewriting.join(text, found.changed)
-        self.readers.show(found.readers)
-        if before is None and (meant := only(self.place)):
-            self.readers.choose([each for each in self.readers.all.values() if each.id not in meant], False)
+        self.readers.show(found.readers, only(self.place))
         self.senders.set_association(found.association, found.untyped)
         self.show_senders()
         self.choices.show_enclosures(text, kept.get("ticks", {}) if before is None else self.options.ticks())

@@ -22,6 +22,7 @@ _OPEN = {
     for has_email in (False, True) for has_address in (False, True)
 }  # fmt: skip
 _BY_HAND: Reason = (N_("Taken out by you"), {})
+_NOT_MEANT: Reason = (N_("Not among those that you chose"), {})
 _NO_WAY: Reason = (N_("Neither e-mail nor postal address"), {})
 
 
@@ -73,15 +74,16 @@ class Readers:
     def forget(self) -> None:
         """Begin anew, for another text."""
         self.all: Mapping[int, Reader] = {}
+        self._meant: frozenset[int] = frozenset()
         self._removed: set[int] = set()
         self._included: set[int] = set()
         self._ways: dict[int, Ways] = {}
         self._gaps: Mapping[int, Reason] = {}
         self._known: dict[int, tuple[Ways, LeftOut | None]] = {}  # worked out once for thousands
 
-    def show(self, readers: Mapping[int, Reader]) -> None:
-        """Take over what was read again; what was changed by hand stays."""
-        self.all = readers
+    def show(self, readers: Mapping[int, Reader], meant: Iterable[int] = ()) -> None:
+        """Take over what was read again; what was changed by hand stays. Where some are ``meant``, the others wait."""
+        self.all, self._meant = readers, frozenset(meant)
         self._known.clear()
 
     def set_gaps(self, gaps: Mapping[int, Reason]) -> None:
@@ -121,6 +123,8 @@ class Readers:
         found, party_id = reader.addressee, reader.id
         if found.aside is not None and party_id not in self._included:
             return LeftOut(reader, found.aside, Remedy.INCLUDE if found.may_be_included else Remedy.CORRECT)
+        if self._is_other(party_id) and party_id not in self._included:
+            return LeftOut(reader, _NOT_MEANT, Remedy.INCLUDE)
         if party_id in self._removed:
             return LeftOut(reader, _BY_HAND, Remedy.PUT_BACK)
         if not ways:
@@ -128,6 +132,9 @@ class Readers:
         if party_id in self._gaps:
             return LeftOut(reader, self._gaps[party_id], Remedy.COMPLETE)
         return None
+
+    def _is_other(self, party_id: int) -> bool:
+        return bool(self._meant) and party_id not in self._meant
 
     def is_chosen(self, reader: Reader) -> bool:
         return self._standing(reader)[1] is None
@@ -158,7 +165,7 @@ class Readers:
                 self._removed.add(each.id)
                 continue
             self._removed.discard(each.id)
-            if each.addressee.aside is not None and each.addressee.may_be_included:
+            if self._is_other(each.id) if each.addressee.aside is None else each.addressee.may_be_included:
                 self._included.add(each.id)
 
     # Which way
