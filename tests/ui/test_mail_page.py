@@ -530,3 +530,24 @@ def test_one_letter_is_taken_out_and_the_export_says_so(desk: Desk, tmp_path: Pa
     assert list(table.headers) == ["Destinataire", "Canal", "Adresse", "État", "Date", "Détail"]
     said = {row.cells[0]: row.cells[-1] for row in table.rows}
     assert (said[kept.name], said[posted.name][:13]) == ("Non postée\xa0: elle a été retirée", "Lettre postée")
+
+
+def test_each_mailing_is_suspended_and_resumed_from_its_own_menu(desk: Desk) -> None:
+    first, _second = write_to(desk.app, EMAIL), write_to(desk.app, EMAIL, title="Vœux")
+    page = desk.open()
+    for said, paused in (("Suspendre", [first]), ("Reprendre", [])):
+        menu = QMenu(page)
+        page.panel.fill_menu(menu, desk.app.outbox.mailing(first))
+        next(each for each in menu.actions() if each.text() == said).trigger()
+        desk.hands.wait()
+        assert [row.id for row in desk.app.outbox.mailings() if row.is_paused] == paused
+
+
+def test_on_a_narrow_window_the_panel_leaves_the_toolbar_free(desk: Desk) -> None:
+    mailing = write_to(desk.app, EMAIL)
+    desk.window.resize(911, 485)
+    page = desk.open()
+    desk.window.go_to(OneMailing(mailing))
+    desk.hands.wait(200)
+    assert page.panel.isVisible()
+    assert page.childAt(page.write.mapTo(page, page.write.rect().center())) is page.write

@@ -64,7 +64,7 @@ class MailPage(Page):
         self._build_bar()
         self._build_list()
         self.panel = MailingPanel(context, self.actions_of)
-        self.split = PanelSplit(self._left, self.panel)
+        self.split = PanelSplit(self._left, self.panel, below=self.bar)
         self._parts = stacked(self.split)
         self.tabs.chosen.connect(lambda _key: self._show_part())
         self.setLayout(column(self.tabs, (self._parts, 1), spacing=0))

@@ -20,9 +20,12 @@ class PanelSplit(QWidget):
 
     layout_changed = Signal()
 
-    def __init__(self, left: QWidget, right: QWidget, parent: QWidget | None = None) -> None:
+    def __init__(
+        self, left: QWidget, right: QWidget, parent: QWidget | None = None, *, below: QWidget | None = None
+    ) -> None:
+        """The panel never covers the bar at the top of the list that it is ``below``."""
         super().__init__(parent)
-        self._left, self._right = left, right
+        self._left, self._right, self._below = left, right, below
         self._asked = self._width = 0
         self._is_narrow = False
         self._layout_name = ""
@@ -102,8 +105,9 @@ class PanelSplit(QWidget):
 
     def _cover(self) -> None:
         width = min(self._asked, self.width())
-        self._right.setGeometry(self.width() - width, 0, width, self.height())
-        self._edge.setGeometry(self.width() - width - 1, 0, 1, self.height())
+        top = self._below.height() if self._below is not None else 0
+        self._right.setGeometry(self.width() - width, top, width, self.height() - top)
+        self._edge.setGeometry(self.width() - width - 1, top, 1, self.height() - top)
         self._right.raise_()
         self._edge.raise_()
         self._edge.setVisible(self.is_panel_shown)
