@@ -189,3 +189,28 @@ def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(opened: M
         _remind(app, row.id, Channel.PAPER)
     with pytest.raises(Refusal, match="depuis"):
         app.outbox.send_again([refused.id], by_post=True)
+
+
+def test_the_tab_counts_who_owes_whichever_part_is_shown(opened: MainWindow, hands: Hands, view: DebtsView) -> None:
+    page, rows = opened.current_page(), view.list.model.shown_rows()
+    assert isinstance(page, DuesPage)
+    page.tabs.choose("scale")
+    hands.wait(200)
+    assert page.tabs._tabs["debts"].text() == f"À encaisser · {len(rows)}"
+    for due in rows[0].dues:
+        an_app(opened).dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Liquidée"))
+    hands.wait(200)
+    assert page.tabs._tabs["debts"].text() == f"À encaisser · {len(rows) - 1}"
+
+
+def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(opened: MainWindow, hands: Hands) -> None:
+    opened.show_tab("members")
+    hands.wait(200)
+    page, late = opened.current_page(), an_app(opened).dues.debts_sheet().rows[0]
+    member = next(row for row in an_app(opened).directory.rows() if row.id == late.id)
+    menu = page.actions_.menu([member])  # type: ignore[attr-defined]
+    next(each for each in menu.actions() if each.text() == "Relancer").trigger()
+    hands.wait(300)
+    desk = opened.current_page()
+    assert isinstance(desk, WritingPage)
+    assert list(desk.readers.all) == [late.id]

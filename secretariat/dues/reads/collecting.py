@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.base.text import search_key
 from secretariat.dues.reads.campaigns import campaign_rows
 from secretariat.dues.reads.debtors import AtBank, debtors
-from secretariat.dues.reads.debts import debts
+from secretariat.dues.reads.debts import debtor_count, debts
 from secretariat.dues.reads.ledger import stands
 from secretariat.dues.reads.payments import payments_rows
 from secretariat.dues.reads.scales import currency_of
@@ -37,6 +37,11 @@ def debts_sheet(session: Session, on: date, at_bank: AtBank | None = None) -> De
         rows=tuple(rows), label=latest.label if latest else "", currency=currency_of(session).code, on=on,
         settled_count=0 if rows or settled is None else session.scalar(settled) or 0,
     )  # fmt: skip
+
+
+def owing(session: Session, on: date) -> tuple[int, str]:
+    """How many rows :func:`debts_sheet` has, and what the latest year is called; nothing before the first call."""
+    return debtor_count(session, on), next((each.label for each in campaign_rows(session)), "")
 
 
 def exchanges_with(session: Session, party_id: int) -> tuple[Exchange, ...]:

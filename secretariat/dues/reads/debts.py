@@ -31,6 +31,16 @@ def debts(session: Session, on: date, *which: ColumnElement[bool]) -> tuple[DueR
     return dues_where(session, on, *which, is_owed=True)
 
 
+def debtor_count(session: Session, on: date) -> int:
+    """How many parties :func:`debts` would name."""
+    ledger = Ledger(on)
+    return session.scalar(ledger.dues(func.count(Due.party_id.distinct())).where(*_is_owed(ledger, on))) or 0
+
+
+def _is_owed(ledger: Ledger, on: date) -> tuple[ColumnElement[bool], ...]:
+    return stands(on), Due.called_on <= on, ledger.amount > ledger.paid
+
+
 def dues_paid_by(session: Session, payment_ids: Collection[int], on: date) -> tuple[DueRow, ...]:
     """The dues that payments went to, the oldest first."""
     paid = select(Allocation.due_id).where(Allocation.payment_id.in_(payment_ids), counts())
@@ -100,7 +110,7 @@ def dues_where(
         .order_by(*by)
     )
     if is_owed:
-        query = query.where(stands(on), Due.called_on <= on, ledger.amount > ledger.paid)
+        query = query.where(*_is_owed(ledger, on))
     found = session.execute(query).all()
     changes = _changes(session, on, which) if any(row[-1] for row in found) else {}
     agreed = plans(session, on, *which) if any(row[-2] for row in found) else {}

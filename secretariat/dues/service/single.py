@@ -15,7 +15,7 @@ from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, check_amount
 from secretariat.dues import reads
 from secretariat.dues.commands import AddLines, AdjustDue, AgreeInstalments, CancelDue, FollowDue, NoteExchange
-from secretariat.dues.reads.collecting import debts_sheet, exchanges_with, payments_for
+from secretariat.dues.reads.collecting import debts_sheet, exchanges_with, owing, payments_for
 from secretariat.dues.reads.debtors import AtBank
 from secretariat.dues.reads.ledger import LATEST, Ledger
 from secretariat.dues.reads.scales import currency_of
@@ -53,6 +53,11 @@ class DueActions(Actions):
         """Who owes what, of every year together, the oldest first."""
         with self._store.read() as unit:
             return reads.debts(unit.session, on or self._today(unit))
+
+    def owing(self) -> tuple[int, str]:
+        """How many members owe today, and what the latest year is called."""
+        with self._store.read() as unit:
+            return owing(unit.session, self._today(unit))
 
     def debts_sheet(self, on: date | None = None) -> DebtsSheet:
         """The same member by member, with the letter that each gets today, or why none."""

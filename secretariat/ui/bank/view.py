@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 from pathlib import Path
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Qt
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
@@ -38,9 +38,7 @@ _NARROW, _LEFT = 1180, 520
 
 
 class BankView(QWidget):
-    """The lines of an account, and beside them those that are certain or one line. ``shown`` gives each sheet."""
-
-    shown = Signal(object)
+    """The lines of an account, and beside them those that are certain or one line."""
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
@@ -120,7 +118,6 @@ class BankView(QWidget):
         had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
         if self._stack.currentWidget() is not self.bringing:
             self._show_work()
-        self.shown.emit(sheet)
         self.sample.setVisible(sheet.is_demonstration and not self._context.opened.store.is_read_only)
         if self._account is None:
             return

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cached_property, partial
 
-from PySide6.QtCore import QPoint, Signal
+from PySide6.QtCore import QPoint
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
@@ -33,9 +33,7 @@ _FOLLOW_MS = 80
 
 
 class DebtsView(QWidget):
-    """The card, the list, and beside it one debtor or its payment. ``shown`` gives each sheet that is shown."""
-
-    shown = Signal(object)
+    """The card, the list, and beside it one debtor or its payment."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -107,7 +105,6 @@ class DebtsView(QWidget):
 
     def _show(self, sheet: DebtsSheet) -> None:
         self.setting.currency, self.setting.today = sheet.currency, sheet.on
-        self.shown.emit(sheet)
         self.list.set_rows(sheet.rows)
         self._split.set_empty(not sheet.rows)
         if not sheet.rows:

@@ -8,7 +8,7 @@ from typing import TypeVar
 from PySide6.QtCore import QSignalBlocker
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
-from secretariat.bank.rows import BankSheet
+from secretariat.base.formats import number
 from secretariat.base.i18n import _, pgettext
 from secretariat.directory.places import (
     Accountant,
@@ -26,7 +26,6 @@ from secretariat.directory.places import (
     Scales,
     YearOfDues,
 )
-from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.ui.bank.view import BankView
 from secretariat.ui.books.view import AccountsView
 from secretariat.ui.context import UiContext
@@ -36,6 +35,7 @@ from secretariat.ui.dues.headcounts import HeadcountsView
 from secretariat.ui.dues.payments import PaymentsView
 from secretariat.ui.dues.pile import PileView
 from secretariat.ui.dues.scale import ScaleView
+from secretariat.ui.live import Live
 from secretariat.ui.page import Page
 from secretariat.ui.widgets.basics import add_page, column
 from secretariat.ui.widgets.fields import SearchField
@@ -57,18 +57,16 @@ class DuesPage(Page):
         ])  # fmt: skip
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
-        self._owing = 0
         self._within = ""  # what stands in the place of the chosen part: the pile, the headcounts
         self.tabs.chosen.connect(lambda _key: self._show_part())
         self.tabs.pointed.connect(self.activate)  # arrows go on from tab to tab; after a click, one is in the part
         self._stack.setCurrentWidget(self._current())
+        Live(self, context, lambda app: (*app.dues.owing(), len(app.bank.waiting_days())), self._name_parts)
 
     @cached_property
     def debts(self) -> DebtsView:
         """Who owes, of every year."""
-        made = DebtsView(self.context)
-        made.shown.connect(self._name_parts)
-        return self._added("debts", made)
+        return self._added("debts", DebtsView(self.context))
 
     @property
     def help_heading(self) -> str:
@@ -79,19 +77,14 @@ class DuesPage(Page):
     def _show_part(self, within: str = "") -> None:
         self._within = within
         self._stack.setCurrentWidget(self._current())
-        self._count_debts()
-        self._count_lines(self.bank.sheet if self.tabs.current() == "bank" else None)
 
-    def _count_debts(self) -> None:
-        """Only while they are shown: hidden, they are not read again."""
-        said, is_counted = pgettext("dues", "To collect"), self._owing and self.tabs.current() == "debts"
-        self.tabs.set_text("debts", f"{said} · {self._owing}" if is_counted else said)
-
-    def _name_parts(self, sheet: DebtsSheet) -> None:
-        self._owing = len(sheet.rows)
-        self._count_debts()
-        if sheet.label and "campaign" not in self.__dict__:
-            self.tabs.set_text("campaign", _("Campaign {year}", year=sheet.label))
+    def _name_parts(self, found: tuple[int, str, int]) -> None:
+        """Each tab says what waits behind it, whichever is shown."""
+        owing, year, waiting = found
+        for key, said, count in (("debts", pgettext("dues", "To collect"), owing), ("bank", _("Bank"), waiting)):
+            self.tabs.set_text(key, f"{said} · {number(count)}" if count else said)
+        if year and not self.__dict__.keys() & {"campaign", "headcounts"}:
+            self.tabs.set_text("campaign", _("Campaign {year}", year=year))
 
     @cached_property
     def campaign(self) -> CampaignView:
@@ -147,14 +140,8 @@ class DuesPage(Page):
     def bank(self) -> BankView:
         """The statements, and what their lines are."""
         made = BankView(self.context)
-        made.shown.connect(self._count_lines)
         add_page(self._stack, made)
         return made
-
-    def _count_lines(self, sheet: BankSheet | None = None) -> None:
-        """Those that wait, as long as they are shown."""
-        count = sheet.waiting_count if sheet is not None else 0
-        self.tabs.set_text("bank", f"{_('Bank')} · {count}" if count else _("Bank"))
 
     @cached_property
     def scale(self) -> ScaleView:
