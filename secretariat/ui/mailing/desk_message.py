@@ -68,6 +68,8 @@ class Versions(QWidget):
             counted = [(name, f"{count} · {name}") for name, count in counts.items()]  # the end may not be seen
             combo = named(ComboField(counted), _("Versions of the text"))
             combo.setMinimumContentsLength(16)
+            combo.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)  # as far as there is room
+            combo.currentTextChanged.connect(combo.setToolTip)
             combo.activated.connect(lambda _at: self.chosen.emit(combo.value()))
             self._part = combo
         elif options:

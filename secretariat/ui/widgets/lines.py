@@ -14,6 +14,7 @@ from secretariat.ui.icons import icon_pixmap
 
 _TEXT_AT = 26
 _AVATAR_TEXT_AT = 42
+_AIR = 2  # above and below an entry: there its focus ring is drawn
 
 
 class Fact(QAbstractButton):
@@ -103,14 +104,17 @@ class EntryLine(QAbstractButton):
         self.update()
 
     def sizeHint(self) -> QSize:
-        return QSize(200, theme.current().px(32 if self._entry.detail or self._entry.avatar else 22))
+        return QSize(200, theme.current().px(32 if self._entry.detail or self._entry.avatar else 22) + 2 * _AIR)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         look, entry, ratio = theme.current(), self._entry, self.devicePixelRatioF()
         painter = QPainter(self)
-        left, right = 0, self.width()
+        _focus_ring(painter, self)
+        inset = 3 * _AIR if self.hasFocus() else 0
+        painter.translate(inset, _AIR)
+        left, right, height = 0, self.width() - 2 * inset, self.height() - 2 * _AIR
         if entry.avatar:
-            painter.drawPixmap(0, (self.height() - 32) // 2, draw.avatar_pixmap(entry.title, 32, ratio))
+            painter.drawPixmap(0, (height - 32) // 2, draw.avatar_pixmap(entry.title, 32, ratio))
             left = _AVATAR_TEXT_AT
         elif entry.icon:
             top = (look.px(19) - 16) // 2 + 1
@@ -121,24 +125,23 @@ class EntryLine(QAbstractButton):
             if right - size.width() < left + 90:
                 break
             right -= size.width()
-            top = (self.height() - size.height()) // 2
+            top = (height - size.height()) // 2
             painter.drawPixmap(QPoint(right, top), draw.pill_pixmap(pill, ratio, small=True))
             right -= 4
         if entry.right:
             font = look.font("bodym")
             width = QFontMetrics(font).horizontalAdvance(entry.right)
             right -= width
-            _write(painter, font, "text", entry.right, QRect(right, 0, width + 2, self.height()))
+            _write(painter, font, "text", entry.right, QRect(right, 0, width + 2, height))
             right -= 8
         first = look.px(19)
         token = "accent_text" if self.underMouse() else "text"
-        half = first if entry.detail else self.height()
+        half = first if entry.detail else height
         _write(painter, look.font("bodym" if entry.avatar or entry.detail else "body"), token, entry.title,
                QRect(left, 0, right - left - 4, half))
         if entry.detail:
-            below = QRect(left, first - 2, right - left - 4, self.height() - first + 2)
+            below = QRect(left, first - 2, right - left - 4, height - first + 2)
             _write(painter, look.font("small"), "text2", entry.detail, below)
-        _focus_ring(painter, self)
         painter.end()
 
 
@@ -150,7 +153,7 @@ class EntryList(QWidget):
         self._lines: list[EntryLine] = []
         self._box = QVBoxLayout(self)
         self._box.setContentsMargins(0, 0, 0, 0)
-        self._box.setSpacing(spacing)
+        self._box.setSpacing(spacing - 2 * _AIR)
 
     def set_entries(self, entries: Sequence[Entry]) -> None:
         """Show other entries; ``line(at)`` gives the button of one."""

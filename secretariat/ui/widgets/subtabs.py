@@ -34,7 +34,7 @@ class SubTabs(QFrame):
         self.setProperty("panel", "surface")
         self._group = QButtonGroup(self)
         self._tabs: dict[str, QPushButton] = {}
-        bar = row(spacing=28, margins=(16, 0, 16, 0))
+        bar = row(spacing=16, margins=(10, 0, 16, 0))
         for key, text in options:
             tab = _Tab(text.replace("&", "&&"))
             tab.pointed.connect(self.pointed)
