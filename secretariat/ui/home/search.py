@@ -17,6 +17,7 @@ from secretariat.base.text import search_words, text_key
 from secretariat.directory.places import (
     Accountant,
     AttendanceSheet,
+    BankLines,
     Bodies,
     Candidates,
     CardsToPrint,
@@ -77,6 +78,8 @@ KNOWN = (
     Known(title=N_("Record a payment"), words=N_("payments cheques transfers cash receipts paid"), icon="euro",
           place=NewPayment()),
     Known(title=N_("Cheque deposit"), words=N_("slips bank pile"), icon="cheque", place=NewSlip()),
+    Known(title=N_("Statement of the bank"), words=N_("statements import match matching HelloAsso"), icon="bank",
+          place=BankLines()),
     Known(title=N_("Call the dues of a year"), words=N_("calls campaign invoices"), icon="mail", place=DuesCall()),
     Known(title=N_("Remind those who are late"), words=N_("reminders remind"), icon="mail", place=Reminding()),
     Known(title=N_("Late dues"), words=N_("late unpaid owed debts"), icon="alert", place=LateDues()),
@@ -342,8 +345,9 @@ class HitRow(QFrame):
 
 
 def _answer(text: str, words: Sequence[str]) -> bool:
-    """Whether every word typed begins one of a text."""
-    return all(f" {word}" in text_key(text) for word in words)
+    """Whether every word typed begins one of a text; beside others, « de » and « les » need not."""
+    small = _("a an the of to for my").split()
+    return all(f" {word}" in text_key(text) for word in [each for each in words if each not in small] or words)
 
 
 def _convening_hits(app: Application, text: str, today: date) -> list[Hit]:

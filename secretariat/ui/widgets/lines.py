@@ -53,15 +53,16 @@ class Fact(QAbstractButton):
     def paintEvent(self, event: QPaintEvent) -> None:
         look = theme.current()
         painter = QPainter(self)
+        _focus_ring(painter, self)
+        painter.translate(inset := 2 * _AIR if self.hasFocus() else 0, 0)
         first = look.px(19)
         painter.drawPixmap(0, (first - 16) // 2 + 1, icon_pixmap(self._icon, "text2", 16, self.devicePixelRatioF()))
         token = "accent_text" if self.underMouse() else "text"
-        room = self.width() - _TEXT_AT
+        room = self.width() - _TEXT_AT - inset
         _write(painter, look.font("body"), token, self.text(), QRect(_TEXT_AT, 0, room, first))
         if self._second:
             below = QRect(_TEXT_AT, first - 2, room, self.height() - first + 2)
             _write(painter, look.font("small"), "text2", self._second, below)
-        _focus_ring(painter, self)
         painter.end()
 
 
@@ -111,10 +112,10 @@ class EntryLine(QAbstractButton):
         painter = QPainter(self)
         _focus_ring(painter, self)
         inset = 3 * _AIR if self.hasFocus() else 0
-        painter.translate(inset, _AIR)
+        painter.translate(inset, _AIR // 2)  # the first line has air of its own above its letters
         left, right, height = 0, self.width() - 2 * inset, self.height() - 2 * _AIR
         if entry.avatar:
-            painter.drawPixmap(0, (height - 32) // 2, draw.avatar_pixmap(entry.title, 32, ratio))
+            painter.drawPixmap(0, (height - 32) // 2 + 1, draw.avatar_pixmap(entry.title, 32, ratio))
             left = _AVATAR_TEXT_AT
         elif entry.icon:
             top = (look.px(19) - 16) // 2 + 1
