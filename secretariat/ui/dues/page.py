@@ -59,7 +59,7 @@ class DuesPage(Page):
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
         self._within = ""  # what stands in the place of the chosen part: the pile, the headcounts
         self.tabs.chosen.connect(lambda _key: self._show_part())
-        self.tabs.pointed.connect(self.activate)  # arrows go on from tab to tab; after a click, one is in the part
+        self.tabs.pointed.connect(self._enter_part)
         self._stack.setCurrentWidget(self._current())
         Live(self, context, lambda app: (*app.dues.owing(), len(app.bank.waiting_days())), self._name_parts)
 
@@ -77,6 +77,12 @@ class DuesPage(Page):
     def _show_part(self, within: str = "") -> None:
         self._within = within
         self._stack.setCurrentWidget(self._current())
+
+    def _enter_part(self) -> None:
+        """Arrows go on from tab to tab; after a click, one is in the part."""
+        if isinstance(view := self._current(), (CampaignView, PaymentsView)):
+            view.list.table.setFocus()
+        self.activate()
 
     def _name_parts(self, found: tuple[int, str, int]) -> None:
         """Each tab says what waits behind it, whichever is shown."""

@@ -67,6 +67,7 @@ class MailPage(Page):
         self.split = PanelSplit(self._left, self.panel, below=self.bar)
         self._parts = stacked(self.split)
         self.tabs.chosen.connect(lambda _key: self._show_part())
+        self.tabs.pointed.connect(self.activate)
         self.setLayout(column(self.tabs, (self._parts, 1), spacing=0))
         self.live = Live(self, context, self._read, self._show)
         Live(self, context, lambda app: app.outbox.held_back(), self.begun.follow)
