@@ -1,4 +1,4 @@
-"""A program killed while it sends: each reader has one message, or is shown as uncertain; nobody ever has two."""
+"""Killed or cut while it sends: each reader has one message, or is shown as uncertain; nobody ever has two."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from secretariat.mailing.accounts import Account
 from secretariat.mailing.rules import MessageState
 from secretariat.store.store import Store
 from tests.helpers.at_work import PROCESSES
-from tests.helpers.mail_server import CERTIFICATE, PASSWORD, mail_server
+from tests.helpers.mail_server import CERTIFICATE, PASSWORD, Behaviour, mail_server
 from tests.helpers.proofs import rounds, takes_its_time
 from tests.services.mail_sample import account, company, founded, states, take, to
 
@@ -85,3 +85,28 @@ def test_a_program_killed_while_it_sends_writes_to_nobody_twice_and_forgets_nobo
         assert app.store.integrity() == "ok"
         app.store.close()
     print(f"{KILLED} killed while sending: {dict(became)}, nobody was written to twice")
+
+
+def test_a_line_that_is_cut_again_and_again_writes_to_nobody_twice_and_forgets_nobody(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for name in ("SSL_CERT_FILE", "PYTHON_KEYRING_BACKEND"):
+        monkeypatch.setenv(name, "")
+    monkeypatch.setattr(Postman, "pace_s", 0.0)
+    file, now, count = tmp_path / "amis.secretariat", SystemClock().now(), 3 * KILLED
+    cuts = random.Random(20261226).sample(range(count), KILLED)
+    Store.create(file).close()
+    with mail_server(Behaviour(cuts_in_text=frozenset(cuts[::2]), cuts_before_answer=frozenset(cuts[1::2]))) as server:
+        app = _seat(file, account(server), now)
+        founded(app)
+        mailing = take(app, *(to(0, f"{rank}", f"{rank}@asso.example") for rank in range(count)))
+        app.deliver()
+        app.store.close()
+        app = _seat(file, account(server), now + timedelta(days=1))
+        app.deliver()
+        had, found = Counter(server.readers), states(app.outbox.messages(mailing))
+        app.store.close()
+    assert max(had.values()) == 1
+    assert all(state == MessageState.UNCERTAIN or had[f"{name}@asso.example"] == 1 for name, state in found.items())
+    assert Counter(found.values()) == {MessageState.ACCEPTED: count - KILLED, MessageState.UNCERTAIN: KILLED}
+    print(f"{KILLED} cuts while sending: {dict(Counter(found.values()))}, nobody was written to twice")
