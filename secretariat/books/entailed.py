@@ -21,7 +21,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text, short_date
 from secretariat.base.i18n import N_
 from secretariat.books.rules import Locked, LockedDay
-from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Instalment, Invoice, Payment, Slip
+from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Instalment, Invoice, Payment, Refund, Slip
 from secretariat.store.base import Record
 from secretariat.store.journal import Image, restore
 from secretariat.store.units import WriteUnit
@@ -71,6 +71,9 @@ class _Past:
         if row.deposit_from is not None and row.paid_on <= self.until and self._session.scalar(select(was_received)):
             yield _Fact(row.paid_on, ("waits for its slip", row.deposit_from))
 
+    def refund(self, row: Any) -> Iterator[_Fact]:
+        yield _Fact(row.refunded_on, (row.payment_id, row.amount, row.method), "refunded_on")
+
     def allocation(self, row: Any) -> Iterator[_Fact]:
         if row.begins_on is not None and (row.ends_on is None or row.ends_on > row.begins_on):
             yield _Fact(row.begins_on, (row.payment_id, row.due_id, row.amount), "banked_on")
@@ -89,8 +92,8 @@ class _Past:
 
 FROZEN: dict[type[Record], Callable[[_Past, Any], Iterator[_Fact]]] = {
     Slip: _Past.slip, Payment: _Past.payment, Campaign: _Past.campaign, Due: _Past.due, DueLine: _Past.due_line,
-    Instalment: _Past.instalment, Invoice: _Past.invoice, Allocation: _Past.allocation, BankLine: _Past.bank_line,
-    BankMatch: _Past.bank_match,
+    Instalment: _Past.instalment, Invoice: _Past.invoice, Refund: _Past.refund, Allocation: _Past.allocation,
+    BankLine: _Past.bank_line, BankMatch: _Past.bank_match,
 }  # fmt: skip
 """The tables that a lock holds, and what their rows tell; those whose day is typed come before what follows it."""
 

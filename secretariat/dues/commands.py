@@ -10,7 +10,7 @@ from decimal import Decimal
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.fields import FieldCheck
 from secretariat.base.i18n import N_
-from secretariat.dues.rules import LineKind, PaymentMethod, Prorata
+from secretariat.dues.rules import Ending, LineKind, PaymentMethod, Prorata
 from secretariat.dues.rules.instalments import Part
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.dues.rules.reductions import PARAMETERS, Reduction
@@ -214,16 +214,36 @@ class BankCheque:
 class CancelPayment:
     """Cancel a payment with its reason: it keeps its number and pays nothing any more.
 
-    ``ended_on`` is the day on which the money went back, as the bank says it; today unless told.
+    ``ended_on`` is the day on which the money went back, as the bank says it; today unless told. ``ending`` says
+    how it did, where it was no mistake.
     """
 
     id: int
     version: int
     reason: str
     ended_on: date | None = None
+    ending: Ending | None = None
 
     def __post_init__(self) -> None:
         _check_reason(self)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RefundCredit:
+    """Note that credit of the payment of ``id`` was paid back, on a day and by a means. Raises ``Invalid``."""
+
+    id: int
+    version: int
+    amount: Decimal
+    refunded_on: date
+    method: PaymentMethod = PaymentMethod.TRANSFER
+
+    def __post_init__(self) -> None:
+        check = FieldCheck(self)
+        check.word("method", PaymentMethod)
+        if self.amount <= 0:
+            check.refuse("amount", N_("Type the amount that was paid back, for example 280."))
+        check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from secretariat.dues.rules import LineKind, PaymentMethod, Prorata
+from secretariat.dues.rules import Ending, LineKind, PaymentMethod, Prorata
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.dues.rules.reductions import ReductionKind
 from secretariat.store.base import Record
@@ -75,7 +75,8 @@ class Due(Record):
 
     ``amount`` is what was called; what changed it since are its lines. The first of them may be the reduction that a
     rule of the scale gave, of ``reduction_percent``. ``exchanges`` are what was said with the member while it was the
-    oldest debt: the day, the words, and the day promised or nothing.
+    oldest debt: the day, the words, and the day promised or nothing. ``debited_on`` is the day of a direct debit that
+    is planned.
     """
 
     __tablename__ = "due"
@@ -99,6 +100,7 @@ class Due(Record):
     cancelled_on: Mapped[date | None] = mapped_column(default=None)
     is_disputed: Mapped[bool] = mapped_column(default=False)
     promised_on: Mapped[date | None] = mapped_column(default=None)
+    debited_on: Mapped[date | None] = mapped_column(default=None)
     exchanges: Mapped[list[list[str]] | None] = mapped_column(Json, default=None)
 
 
@@ -194,13 +196,25 @@ class Payment(Record):
     note: Mapped[str] = mapped_column(default="")
     cancelled_on: Mapped[date | None] = mapped_column(default=None)
     cancel_reason: Mapped[str] = mapped_column(default="")
+    ending: Mapped[Ending | None] = mapped_column(Word(Ending), default=None)
+
+
+class Refund(Record):
+    """Credit of a payment that was paid back on a day; the payment stays as it was received."""
+
+    __tablename__ = "refund"
+
+    payment_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), index=True)
+    refunded_on: Mapped[date]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    method: Mapped[PaymentMethod] = mapped_column(Word(PaymentMethod))
 
 
 class Allocation(Record):
     """The part of a payment that goes to one due, or is kept as credit, from a day on and until another.
 
-    On every day on which a payment counts, its allocations add up to it. Those of a cheque that is kept have yet to
-    begin.
+    On every day on which a payment counts, its allocations and its refunds add up to it. Those of a cheque that is
+    kept have yet to begin.
     """
 
     __tablename__ = "allocation"

@@ -17,10 +17,12 @@ from secretariat.application import Application
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
+from secretariat.books.reads.stories import Stories
 from secretariat.books.rules import Locked
+from secretariat.books.rules.chart import Account
 from secretariat.books.rules.periods import Span
 from secretariat.dues import commands
-from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules import Ending, PaymentMethod
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.store.store import Store
 from tests.helpers.proofs import rounds, takes_its_time
@@ -44,7 +46,7 @@ class Treasurer:
         names = [name for name in dir(self) if name.startswith("do_")]
         try:
             with suppress(IndexError):  # there is nothing yet to do it to
-                getattr(self, self.chance.choice([*names, *["do_pay"] * 6, "do_slip"]))()
+                getattr(self, self.chance.choice([*names, *["do_pay"] * 6, "do_slip", "do_refund"]))()
         except Refusal as refusal:
             self.locked_out += isinstance(refusal, Locked)
 
@@ -73,7 +75,18 @@ class Treasurer:
             deposit_from=kept, keep_credit=True, is_another=True)  # fmt: skip
 
     def do_bounce(self) -> None:
-        self.app.dues.cancel_payment(commands.CancelPayment(**self._payment(), reason="Impayé", ended_on=self._day()))
+        told = {"reason": "Impayé", "ended_on": self._day(), "ending": self.chance.choice((*Ending, None))}
+        self.app.dues.cancel_payment(commands.CancelPayment(**self._payment(), **told))
+
+    def do_refund(self) -> None:
+        row = self.chance.choice([row for row in self.app.dues.payments() if row.credit])
+        told = {"amount": min(row.credit, self._amount()), "method": self.chance.choice(list(PaymentMethod))}
+        command = commands.RefundCredit(id=row.id, version=row.version, refunded_on=self._day(), **told)
+        self.app.dues.refund_credit(command)
+
+    def do_withdraw_refund(self) -> None:
+        refunds = [each for row in self.app.dues.payments() for each in row.refunds]
+        self.app.dues.withdraw_refund(self.chance.choice(refunds).id)
 
     def do_share(self) -> None:
         parts = {self._due()["id"]: Decimal(5)}
@@ -169,8 +182,23 @@ def test_whatever_is_done_locked_figures_stay_the_journal_balances_and_all_say_t
         assert before + called_ - received + advances == after
         assert not any(each.difference for each in accounts.totals)
         assert not any(sum(amount for _post, amount in entry.amounts) for entry in accounts.entries)
+    _assert_each_payment_is_somewhere_whole(app)
     _assert_the_file_says_what_the_screens_say(app, tmp_path / "a.zip")
     app.let_go()
+
+
+def _assert_each_payment_is_somewhere_whole(app: Application) -> None:
+    """On every day its allocations and refunds add up to it, or it does not count; the journal has each slip whole."""
+    with app.store.read() as unit:
+        stories = Stories(unit.session)
+    for id_, story in stories.payments.items():
+        days = {day for each in story.shares for day in (each.begins_on, each.ends_on) if day}
+        for day in days | {each.on for each in story.refunds}:
+            row = stories.payment_rows[id_]
+            assert story.amount_on(day) + story.refunded_by(day) in (row.amount, *[0] * bool(row.cancelled_on))
+    entries = app.books.accounts(Span(YEAR.first_on, app.today)).entries
+    banked = {entry.piece: entry.on_account(Account.BANK) for entry in entries if entry.piece.startswith("REM-")}
+    assert banked == {slip.number: slip.total for slip in app.dues.slips() if not slip.cancelled_on}
 
 
 def _assert_the_file_says_what_the_screens_say(app: Application, archive: Path) -> None:

@@ -23,7 +23,7 @@ from secretariat.books.entailed import FROZEN
 from secretariat.books.rules import Locked, LockedDay
 from secretariat.books.service.locking import CannotLock
 from secretariat.dues.commands import AdjustDue, CancelPayment, RecordPayment
-from secretariat.dues.records import Due, DueLine, Instalment, Invoice, Payment, Slip
+from secretariat.dues.records import Due, DueLine, Instalment, Invoice, Payment, Refund, Slip
 from secretariat.dues.rules import LineKind, PaymentMethod
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.store.base import Record
@@ -175,6 +175,7 @@ def _one_of_each(app: Application) -> None:
         unit.add(Invoice(number="FAC", due_id=1, party_id=due.party_id, issued_on=JUNE, due_on=JUNE, net=one, tax=one,
                          taxation=Taxation.VAT, particulars={}))  # fmt: skip
         unit.get(Payment, payment).slip_id = unit.add(Slip(number="R", deposited_on=JUNE, cheque_count=1, total=one)).id
+        unit.add(Refund(payment_id=payment, refunded_on=JUNE, amount=one, method=PaymentMethod.CASH))
         unit.add(BankAccount(name="Banque"))
         unit.add(BankStatement(account_id=1, file_name="", layout="", first_on=JUNE, last_on=JUNE, line_count=1,
                                total=one))  # fmt: skip
@@ -184,7 +185,7 @@ def _one_of_each(app: Application) -> None:
 
 FREE = {
     "campaign": {"ends_on", "due_on", "closed_on", "sent_on"}, "invoice": {"due_on"}, "payment": {"cancelled_on"},
-    "due": {"starts_on", "ends_on", "promised_on", "full_amount"},
+    "due": {"starts_on", "ends_on", "promised_on", "debited_on", "full_amount"},
     "bank_line": {"value_on"}, "bank_match": {"matched_on", "typed_on"},
 }  # fmt: skip
 """Days and amounts from which no figure follows."""
@@ -202,7 +203,7 @@ def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Applicatio
                 with pytest.raises(Locked), app.store.write("Changed") as unit:
                     setattr(unit.session.scalar(select(kind).order_by(kind.id)), column.name, value)
     assert walked > 25
-    for kind in (DueLine, Instalment, Invoice, BankMatch):
+    for kind in (DueLine, Instalment, Invoice, Refund, BankMatch):
         with pytest.raises(Locked), app.store.write("Removed") as unit:
             unit.delete(unit.get(kind, 1))
     with pytest.raises(Locked), app.store.write("Off its slip") as unit:

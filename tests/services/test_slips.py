@@ -171,6 +171,20 @@ def test_a_kept_cheque_is_received_from_its_slip_on_and_kept_again_when_that_is_
     assert tables_of(app.store)["allocation"] == before
 
 
+def test_a_kept_cheque_stays_in_sight_until_its_day_and_tells_what_was_paid_otherwise(
+    app: Application, clock: FixedClock
+) -> None:
+    company = called(app)["Brume"]
+    payment_id = app.dues.record_payment(cheque(company, "500", "7", deposit_from=KEPT_UNTIL))
+    (kept,) = app.dues.pile().waiting.kept
+    assert (kept.name, kept.until, kept.party_ids, kept.spare) == ("Atelier Brume", KEPT_UNTIL, {company}, 0)
+    app.dues.record_payment(RecordPayment(party_id=company, paid_on=TODAY, amount=Decimal(450), is_another=True))
+    assert app.dues.waiting_cheques().kept[0].spare == 350
+    clock.instant = JULY
+    app.dues.make_slip(app.dues.waiting_cheques().ids)
+    assert (kept.id, app.dues.waiting_cheques().kept) == (payment_id, ())
+
+
 def test_what_a_kept_cheque_pays_is_not_paid_again_unasked(app: Application) -> None:
     company = called(app)["Brume"]
     app.dues.call_dues(terms(1, year=2028, called_on=TODAY))

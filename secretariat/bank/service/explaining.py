@@ -30,13 +30,13 @@ from secretariat.dues.reads import open_charges
 from secretariat.dues.reads.calls import Plan
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Campaign, Due, Payment, Slip
-from secretariat.dues.rules import PaymentMethod, TooMuch, allocate
+from secretariat.dues.rules import Ending, PaymentMethod, TooMuch, allocate
 from secretariat.members.records import Party
 from secretariat.store.units import WriteUnit
 
 RaiseDues = Callable[[WriteUnit, Campaign, Plan, date], list[int]]
 RecordPayments = Callable[[WriteUnit, Sequence[RecordPayment], date], list[int]]
-EndPayment = Callable[[WriteUnit, Payment, str, date, date | None], None]
+EndPayment = Callable[[WriteUnit, Payment, str, date, date | None, Ending | None], None]
 
 _BLOCK = 5_000
 
@@ -181,7 +181,8 @@ class Explaining:
         if payment.cancelled_on is not None:
             return False
         reason = _("Returned unpaid by the bank") if share.kind is MatchKind.BOUNCE else _("Refunded")
-        self._end(self._unit, payment, reason, self._today, self._day(line))
+        ending = Ending.BOUNCED if share.kind is MatchKind.BOUNCE else Ending.REFUNDED
+        self._end(self._unit, payment, reason, self._today, self._day(line), ending)
         return True
 
     def _refuse_other(self, share: Share, number: str, amount: Decimal, same: Any, cancelled_on: date | None) -> None:

@@ -7,11 +7,11 @@ from datetime import date
 from decimal import Decimal
 from itertools import chain
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from secretariat.base.i18n import _
-from secretariat.dues.reads import open_charges
-from secretariat.dues.records import Allocation, Due, Payment
+from secretariat.dues.reads import open_charges, refuse_refunded
+from secretariat.dues.records import Allocation, Due, Payment, Refund
 from secretariat.dues.rules import allocate
 from secretariat.store.units import WriteUnit
 
@@ -20,6 +20,8 @@ _BLOCK = 5_000
 
 def redate(unit: WriteUnit, payment: Payment, day: date) -> None:
     """Let a payment have been received on another day; what was done with it since keeps its own day."""
+    first_refund = select(func.min(Refund.refunded_on)).where(Refund.payment_id == payment.id)
+    day = min(day, unit.session.scalar(first_refund) or day)  # nothing goes back before it came
     for each in _allocations(unit, [payment.id]):
         if each.begins_on is not None and each.ends_on != each.begins_on:
             each.begins_on = day if each.begins_on == payment.paid_on else max(each.begins_on, day)
@@ -31,9 +33,11 @@ def void(unit: WriteUnit, payment_ids: Sequence[int], today: date) -> None:
     """Cancel payments that were never made, all at once: they count for no day. A reason that was given stays."""
     for at in range(0, len(payment_ids), _BLOCK):
         ids = payment_ids[at : at + _BLOCK]
+        refuse_refunded(unit.session, ids)
         payments = {each.id: each for each in unit.session.scalars(select(Payment).where(Payment.id.in_(ids)))}
         allocations = _allocations(unit, ids)
         for payment in payments.values():
+            payment.ending = None
             if payment.cancelled_on is None:
                 payment.cancelled_on, payment.cancel_reason = today, _("Entered by mistake")
         for each in allocations:
@@ -50,7 +54,7 @@ def revive(unit: WriteUnit, payment: Payment, amount: Decimal, since: date) -> N
     """
     ended = (each for each in _allocations(unit, [payment.id]) if each.ends_on is not None and each.ends_on >= since)
     due_ids = {each.due_id for each in ended if each.due_id is not None}
-    payment.cancelled_on, payment.cancel_reason = None, ""
+    payment.cancelled_on, payment.cancel_reason, payment.ending = None, "", None
     for due_id, part in allocate(amount, chain(*open_charges(unit.session, (), due_ids).values())).shares:
         unit.add(Allocation(payment_id=payment.id, due_id=due_id, amount=part, begins_on=since))
         if due_id is not None:

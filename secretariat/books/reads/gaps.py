@@ -46,7 +46,7 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
     amounts: dict[Lack, list[Decimal]] = {
         Lack.LATE_LINES: [abs(row.amount) for row in late if span.holds(row.booked_on)],
         Lack.TWICE: [abs(line.amount) for line in twice],
-        Lack.CHEQUES: [story.amount_on(LATEST) for story in in_hand],
+        Lack.CHEQUES: [story.brought_on(LATEST) for story in in_hand],
         Lack.BOUNCES: [-line.amount for line in bounces],
         Lack.GONE_BACK: [row.amount for row in _gone_back(stories, matched) if span.holds(row.cancelled_on)],
         Lack.LINES: [abs(line.amount) for line in waiting if line not in bounces],

@@ -20,12 +20,13 @@ from secretariat.books.rules.entries import (
     DueStory,
     Invoiced,
     LineStory,
+    Outflow,
     PaymentStory,
     Share,
     account_of,
     statement_piece,
 )
-from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Invoice, Payment, Slip
+from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Invoice, Payment, Refund, Slip
 from secretariat.dues.rules import LineKind, PaymentMethod
 from secretariat.members.records import Membership, Party
 
@@ -79,20 +80,31 @@ class Stories:
         slip = self.slip_rows.get(row.slip_id)
         return PaymentStory(
             number=row.number,
+            party_id=row.party_id,
             name=self.members[row.party_id][1] if row.party_id else row.payer,
             held_in=Account.CHEQUES if row.deposit_from else _HELD_IN.get(row.method, Account.BANK),
             banking=Banking(slip.deposited_on, slip.number, Account.BANK) if slip else None,
         )
 
     def _share(self) -> None:
-        ever_counted = Allocation.ends_on.is_(None) | (Allocation.ends_on > Allocation.begins_on)
-        for row in self._rows(Allocation, Allocation.begins_on.is_not(None), ever_counted).values():
+        for row in self._rows(Refund).values():
+            account = _HELD_IN.get(row.method, Account.BANK)
+            self.payments[row.payment_id].refunds.append(Outflow(row.refunded_on, row.amount, account))
+        passing: dict[int, Share] = {}
+        for row in self._rows(Allocation, Allocation.begins_on.is_not(None)).values():
             due = self.dues.get(row.due_id)
             party_id = due.party_id if due else self.payment_rows[row.payment_id].party_id
             share = Share(row.due_id, party_id, row.amount, row.begins_on, row.ends_on)
+            if not share.counts(share.begins_on):
+                passing.setdefault(row.payment_id, share)
+                continue
             self.payments[row.payment_id].shares.append(share)
             if due:
                 due.shares.append(share)
+        for id_, share in passing.items():
+            story, row = self.payments[id_], self.payment_rows[id_]
+            if row.cancelled_on and not story.shares and (row.ending or story.banking):  # else it was never made
+                story.passing = share._replace(amount=row.amount)
 
     def _line_rows(self) -> dict[int, Any]:
         session = self._session

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -39,6 +39,7 @@ class Cause(Labelled):
     AHEAD = "ahead", N_("Advance on dues {about} {name}")
     RECEIVED = "received", N_("Payment {name}")
     RETURNED = "returned", N_("Payment unpaid or given back {name}")
+    REFUNDED = "refunded", N_("Credit refunded {name}")
     MOVED = "moved", N_("Advance used {name}")
     BANKED = "banked", N_("Brought to the bank {about}")
     LINE = "line", N_("Bank: {about}")
@@ -107,6 +108,14 @@ class Banking(NamedTuple):
     account: Account
 
 
+class Outflow(NamedTuple):
+    """Money of a payment that went back to who paid it, on a day and out of an account."""
+
+    on: date
+    amount: Decimal
+    account: Account
+
+
 @dataclass(slots=True, kw_only=True)
 class DueStory:
     """All that happened to a due; ``year_on`` is the first day of the year that it is for."""
@@ -131,16 +140,31 @@ class DueStory:
 
 @dataclass(slots=True, kw_only=True)
 class PaymentStory:
-    """All that happened to a payment; its money is ``held_in`` an account until it is banked."""
+    """All that happened to a payment; its money is ``held_in`` an account until it is banked.
+
+    One that came and went on the same day counted for no day, and has no shares: it is ``passing``.
+    """
 
     number: str
     name: str
     held_in: Account
     banking: Banking | None = None
     shares: list[Share] = field(default_factory=list)
+    party_id: int | None = None
+    refunds: list[Outflow] = field(default_factory=list)
+    passing: Share | None = None
 
     def amount_on(self, on: date) -> Decimal:
         return sum((share.amount for share in self.shares if share.counts(on)), ZERO)
+
+    def refunded_by(self, on: date) -> Decimal:
+        return sum((each.amount for each in self.refunds if each.on <= on), ZERO)
+
+    def brought_on(self, on: date) -> Decimal:
+        """What goes to the bank on a day: all of it, also where some was refunded, or it comes back that very day."""
+        if self.passing is not None and self.passing.begins_on == on:
+            return self.passing.amount
+        return max(self.amount_on(day) + self.refunded_by(day) for day in (on, on - timedelta(days=1)))
 
 
 @dataclass(slots=True, kw_only=True)
@@ -223,15 +247,28 @@ def _of_due(due: DueStory) -> Iterator[Entry]:
 
 
 def _of_payment(payment: PaymentStory) -> Iterator[Entry]:
-    def given(on: date) -> Position:
-        return _added((_post_of(share), -share.amount) for share in payment.shares if share.counts(on))
+    credit = Post(Account.WAITING) if payment.party_id is None else Post(Account.ADVANCES, payment.party_id)
 
-    for on, moved in _moves(_days(payment.shares), given):
+    def given(on: date) -> Position:  # a refund has an entry of its own, which takes it out of the credit
+        counted = [(_post_of(share), -share.amount) for share in payment.shares if share.counts(on)]
+        return _added([*counted, (credit, -payment.refunded_by(on))])
+
+    def entry(on: date, cause: Cause, account: Account, moved: Position) -> Entry:
+        came = -sum(moved.values(), ZERO)
+        book = Book.OTHER if not came else Book.CASH if account is Account.CASH else Book.BANK
+        return Entry(on, book, payment.number, cause, _sides({Post(account): came, **moved}), name=payment.name)
+
+    moves = list(_moves({*_days(payment.shares), *(each.on for each in payment.refunds)}, given))
+    if (passing := payment.passing) is not None:
+        moves += [(passing.begins_on, ((_post_of(passing), sign * passing.amount),)) for sign in (-1, 1)]
+    for on, moved in moves:
         came, banking = -sum((amount for _post, amount in moved), ZERO), payment.banking
-        held_in = banking.account if banking is not None and banking.on < on else payment.held_in
+        # On the day of its slip a cheque is first received, then brought, and only then comes back.
+        is_banked = banking is not None and (banking.on < on or (banking.on == on and came < 0))
         cause = Cause.RECEIVED if came > 0 else Cause.RETURNED if came else Cause.MOVED
-        book = Book.OTHER if not came else Book.CASH if held_in is Account.CASH else Book.BANK
-        yield Entry(on, book, payment.number, cause, _sides({Post(held_in): came, **dict(moved)}), name=payment.name)
+        yield entry(on, cause, banking.account if banking and is_banked else payment.held_in, dict(moved))
+    for each in payment.refunds:
+        yield entry(each.on, Cause.REFUNDED, each.account, {credit: each.amount})
 
 
 def _post_of(share: Share) -> Post:
@@ -245,7 +282,7 @@ def _bankings(payments: Iterable[PaymentStory]) -> Iterator[Entry]:
     together: dict[Banking, list[tuple[Post, Decimal]]] = {}
     for payment in payments:
         if (banking := payment.banking) is not None:
-            amount = payment.amount_on(banking.on)
+            amount = payment.brought_on(banking.on)
             together.setdefault(banking, []).extend(((Post(banking.account), amount), (Post(payment.held_in), -amount)))
     for banking, amounts in together.items():
         if moved := _sides(_added(amounts)):

@@ -59,21 +59,18 @@ def dues_table(dues: Sequence[DueRow], currency: str) -> Table:
 
 
 def payments_table(payments: Sequence[PaymentRow], currency: str) -> Table:
-    """One line for each payment with its number, which is that of the receipt."""
-    total = sum((payment.amount for payment in payments), ZERO)
+    """One line for each payment with its number, which is that of the receipt, and one for each of its refunds."""
+    total = sum((payment.received for payment in payments), ZERO)
+    rows: list[tuple[str, ...]] = []
+    for each in payments:
+        rows.append((each.number, short_date(each.paid_on), means_text(each.method, each.cheque_number),
+                     each.allocated_to or NOTHING, money(each.amount, currency)))  # fmt: skip
+        rows += [(each.number, short_date(back.refunded_on), means_text(back.method, ""), _("Refunded"),
+                  money(-back.amount, currency)) for back in each.refunds]  # fmt: skip
     return Table(
         titles=(_("Receipt no."), _("Date"), _("Means"), _("For"), _("Amount")),
-        rows=tuple(
-            (
-                payment.number,
-                short_date(payment.paid_on),
-                means_text(payment.method, payment.cheque_number),
-                payment.allocated_to or NOTHING,
-                money(payment.amount, currency),
-            )
-            for payment in payments
-        ),
-        total=(_("Total"), "", "", "", money(total, currency)) if len(payments) > 1 else (),
+        rows=tuple(rows),
+        total=(_("Total"), "", "", "", money(total, currency)) if len(rows) > 1 else (),
         figures=frozenset({4}),
     )
 

@@ -17,7 +17,7 @@ from secretariat.dues.reads.debts import dues_paid_by
 from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import payments_rows
-from secretariat.dues.records import Allocation, Due, Invoice, Payment
+from secretariat.dues.records import Allocation, Due, Invoice, Payment, Refund
 from secretariat.dues.rows import Debtor, DueRow, Payer
 from secretariat.dues.rules.headcounts import CORRECTION
 from secretariat.dues.rules.invoices import INVOICE
@@ -127,12 +127,13 @@ def owed_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -
 
 
 def unpaid_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
-    """Whether a mailing acknowledges money, and a payment by or for these members was cancelled since."""
+    """Whether a mailing acknowledges money, and a payment by or for these members went back since."""
     if mailing.kind not in (RECEIPT.name, CERTIFICATE.name):
         return False
     for_them = select(Allocation.payment_id).join(Due).where(Due.party_id.in_(party_ids))
     theirs = Payment.party_id.in_(party_ids) | Payment.id.in_(for_them)
-    return _changed_since(session, mailing.id, Payment, theirs & Payment.cancelled_on.is_not(None))
+    went_back = Payment.cancelled_on.is_not(None) | Payment.id.in_(select(Refund.payment_id))
+    return _changed_since(session, mailing.id, Payment, theirs & went_back)
 
 
 def acknowledged(

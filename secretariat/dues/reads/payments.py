@@ -12,14 +12,15 @@ from sqlalchemy import ColumnElement, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.errors import NotFound
+from secretariat.base.fields import made_from
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
 from secretariat.base.text import search_key, sort_name
 from secretariat.dues.reads.ledger import LATEST, Ledger, counts, is_kept, stands
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Allocation, Campaign, Due, Payment, Slip
-from secretariat.dues.rows import OpenDue, PayerRow, PaymentDraft, PaymentRow
-from secretariat.dues.rules import ZERO, Charge
+from secretariat.dues.records import Allocation, Campaign, Due, Payment, Refund, Slip
+from secretariat.dues.rows import OpenDue, PayerRow, PaymentDraft, PaymentRow, RefundRow
+from secretariat.dues.rules import ZERO, Charge, PartRefunded
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import ENDED
 from secretariat.store.types import Cents
@@ -28,7 +29,7 @@ _MOST_BANKS, _RECENT = 12, 2_000  # of so many payments
 _PAYMENT_COLUMNS = (
     Payment.id, Payment.version, Payment.party_id, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
     Payment.cheque_number, Payment.bank, Payment.reference, Payment.note, Payment.cancelled_on, Payment.cancel_reason,
-    Payment.payer, Payment.deposit_from, Payment.slip_id,
+    Payment.payer, Payment.deposit_from, Payment.slip_id, Payment.ending,
 )  # fmt: skip
 
 
@@ -97,10 +98,20 @@ def credits_of(session: Session, party_ids: Collection[int] | None = None) -> di
     return found
 
 
+def refuse_refunded(session: Session, payment_ids: Collection[int]) -> None:
+    """Raise ``PartRefunded`` where a refund was taken from one of these payments."""
+    query = select(Refund.amount, Refund.refunded_on, Payment.number).join(Payment).where(Payment.id.in_(payment_ids))
+    if (found := session.execute(query.limit(1)).first()) is not None:
+        raise PartRefunded(
+            N_("{amount} of the payment {number} were refunded on {date}: first take that refund away."),
+            amount=money(found.amount, currency_of(session)), number=found.number, date=short_date(found.refunded_on),
+        )  # fmt: skip
+
+
 def payments_rows(
     session: Session, since: date | None = None, ids: Collection[int] | None = None
 ) -> tuple[PaymentRow, ...]:
-    """The payments received since a day (or these), the latest first, cancelled ones included. Four statements."""
+    """The payments received since a day (or these), the latest first, cancelled ones included. Five statements."""
     currency = currency_of(session)
     query = (
         select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, Slip.number)
@@ -121,9 +132,12 @@ def payments_rows(
         parts = parts.where(Payment.paid_on >= since)
     if ids is not None:
         query, parts = query.where(Payment.id.in_(ids)), parts.where(Allocation.payment_id.in_(ids))
+    refunds: dict[int, tuple[RefundRow, ...]] = {}
+    for refund in session.scalars(select(Refund).order_by(Refund.refunded_on, Refund.id)):
+        refunds[refund.payment_id] = (*refunds.get(refund.payment_id, ()), made_from(RefundRow, refund))
     references: dict[int, dict[str, None]] = {}
     credits: dict[int, Decimal] = {}
-    received: set[int] = set()
+    received = set(refunds)
     for payment_id, due, amount, begins_on in session.execute(parts.order_by(Allocation.id)):
         if begins_on is not None:
             received.add(payment_id)
@@ -135,7 +149,7 @@ def payments_rows(
     rows = []
     for (
         id_, version, party_id, number, paid_on, amount, method, cheque_number, bank, reference, note, cancelled_on,
-        cancel_reason, payer, deposit_from, slip_id, name, sort_key, slip,
+        cancel_reason, payer, deposit_from, slip_id, ending, name, sort_key, slip,
     ) in session.execute(query):  # fmt: skip
         member_number = number_of.get(party_id or 0, "")
         name = name or payer
@@ -163,6 +177,8 @@ def payments_rows(
                 slip=slip or "",
                 cancelled_on=cancelled_on,
                 cancel_reason=cancel_reason,
+                ending=ending,
+                refunds=refunds.get(id_, ()),
                 search_key=search_key(
                     name, member_number, number, cheque_number, bank, reference, named, short_date(paid_on),
                     money(amount, currency), slip or "",

@@ -7,16 +7,17 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import ColumnElement, Subquery, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
-from secretariat.dues.reads.ledger import LATEST, Ledger
-from secretariat.dues.reads.payments import bank_names
+from secretariat.dues.reads.ledger import LATEST, Ledger, is_kept
+from secretariat.dues.reads.payments import bank_names, open_charges
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Campaign, Due, Payment, Slip
-from secretariat.dues.rows.piles import PileLine, PileSheet, Share, SlipRow, Waiting
+from secretariat.dues.rows.piles import KeptCheque, PileLine, PileSheet, Share, SlipRow, Waiting
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.members.records import Party
 
@@ -57,7 +58,34 @@ def waiting_cheques(session: Session, matches: Subquery, on: date, but: Collecti
         total=sum((each.amount for each in found), ZERO),
         since=min((each.deposit_from for each in found), default=None),
         currency=currency_of(session).code,
+        kept=tuple(each for each in kept_cheques(session) if each.id not in but),
     )
+
+
+def kept_cheques(session: Session) -> tuple[KeptCheque, ...]:
+    """The cheques that are kept, the first to go to the bank first. Two statements, one where there is none."""
+    query = (
+        select(Payment, func.coalesce(Party.name, Payment.payer), Allocation.due_id, Allocation.amount, Due.party_id)
+        .join(Allocation, Allocation.payment_id == Payment.id)
+        .outerjoin(Party, Party.id == Payment.party_id)
+        .outerjoin(Due, Due.id == Allocation.due_id)
+        .where(is_kept())
+        .order_by(Payment.deposit_from, Payment.id)
+    )
+    if not (parts := session.execute(query).all()):
+        return ()
+    charges = open_charges(session, (), {part.due_id for part in parts if part.due_id})
+    left: dict[int | None, Decimal] = {each.id: each.balance for theirs in charges.values() for each in theirs}
+    found: dict[int, KeptCheque] = {}
+    for payment, name, due_id, amount, party_id in parts:
+        so_far, room = found.get(payment.id), left.get(due_id, ZERO)
+        left[due_id] = max(room - amount, ZERO)
+        found[payment.id] = made_from(
+            KeptCheque, payment, name=name, until=payment.deposit_from,
+            party_ids=frozenset(filter(None, (payment.party_id, party_id, *(so_far.party_ids if so_far else ())))),
+            spare=(so_far.spare if so_far else ZERO) + (max(amount - room, ZERO) if due_id else ZERO),
+        )  # fmt: skip
+    return tuple(found.values())
 
 
 def pile_lines(session: Session, on: date, *which: ColumnElement[bool]) -> tuple[PileLine, ...]:

@@ -10,7 +10,7 @@ from fractions import Fraction
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import pgettext
-from secretariat.dues.rules import ZERO, Charge, LineKind, PaymentMethod, Prorata, Standing
+from secretariat.dues.rules import ZERO, Charge, Ending, LineKind, PaymentMethod, Prorata, Standing
 from secretariat.dues.rules.instalments import Part
 from secretariat.dues.rules.reductions import Reduction
 from secretariat.dues.rules.reminders import PATIENCE, STEP, Held, Written, left_out, reminders_of
@@ -218,6 +218,16 @@ class Debtor:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class RefundRow:
+    """Credit that was paid back."""
+
+    id: int
+    refunded_on: date
+    amount: Decimal
+    method: PaymentMethod
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentRow:
     """One payment as the list of payments shows it; a cancelled one stays with its number."""
 
@@ -243,11 +253,20 @@ class PaymentRow:
     search_key: str
     slip_id: int | None = None
     slip: str = ""  # its number
+    ending: Ending | None = None
+    refunds: tuple[RefundRow, ...] = ()
+
+    @property
+    def received(self) -> Decimal:
+        """What the association has of it: nothing of a cheque that is kept, nor of what was cancelled or refunded."""
+        if self.cancelled_on or self.kept_until:
+            return ZERO
+        return self.amount - sum(each.amount for each in self.refunds) if self.refunds else self.amount
 
     @property
     def is_received(self) -> bool:
-        """Neither cancelled, nor a cheque that is still kept."""
-        return self.cancelled_on is None and self.kept_until is None
+        """Whether it has anything of it."""
+        return bool(self.received)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

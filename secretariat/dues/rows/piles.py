@@ -88,13 +88,34 @@ class SlipRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class KeptCheque:
+    """A cheque that is not received yet, for it was to be kept ``until`` a day, which may have come.
+
+    ``party_ids`` are who gave it and whose dues it is for; ``spare`` is what of it these dues no longer owe.
+    """
+
+    id: int
+    number: str  # of the payment
+    name: str
+    amount: Decimal
+    paid_on: date
+    until: date
+    party_ids: frozenset[int]
+    spare: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Waiting:
-    """The cheques that may go to the bank and are on no slip, the first of them ``since`` a day."""
+    """The cheques that may go to the bank and are on no slip, the first of them ``since`` a day.
+
+    Of those that are ``kept``, the ones whose day has come are among them.
+    """
 
     ids: tuple[int, ...] = ()
     total: Decimal = ZERO
     since: date | None = None
     currency: str = "EUR"
+    kept: tuple[KeptCheque, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

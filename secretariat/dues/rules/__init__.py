@@ -35,6 +35,13 @@ class PaymentMethod(enum.StrEnum):
     """Of what a list says was paid without saying how; no form offers it."""
 
 
+class Ending(enum.StrEnum):
+    """How the money of a payment went back; one that was cancelled without any was a mistake."""
+
+    BOUNCED = "bounced"
+    REFUNDED = "refunded"
+
+
 class LineKind(enum.StrEnum):
     """What is added to the dues that were called, or taken off them."""
 
@@ -58,6 +65,10 @@ class Standing(enum.StrEnum):
     def is_up_to_date(self) -> bool:
         """Whether nothing is past its due date: a call whose term has not come makes nobody late (AG-12)."""
         return self is not Standing.LATE
+
+
+class PartRefunded(Refusal):
+    """Credit of the payment was paid back: the payment stands as long as that does."""
 
 
 class TooMuch(Refusal):

@@ -3,13 +3,16 @@
 from secretariat.dues.service.campaigns import CampaignActions
 from secretariat.dues.service.headcounts import HeadcountActions
 from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, keep_numbered
+from secretariat.dues.service.refunds import RefundActions
 from secretariat.dues.service.scales import ScaleActions
 from secretariat.dues.service.single import DueActions
 from secretariat.dues.service.slips import SlipActions
 from secretariat.store.undo import UndoLog
 
 
-class DuesService(CampaignActions, DueActions, HeadcountActions, InvoiceActions, ScaleActions, SlipActions):
+class DuesService(
+    CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, ScaleActions, SlipActions
+):
     """Calls dues, receives payments and keeps scales; each public method is one action or one read."""
 
     def register_counters(self, log: UndoLog) -> None:

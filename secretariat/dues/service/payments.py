@@ -22,7 +22,7 @@ from secretariat.dues.commands import CancelPayment, RecordPayment, SharePayment
 from secretariat.dues.reads.payments import credits_of
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment, Slip
-from secretariat.dues.rules import ZERO, Allotment, Charge, PaymentMethod, TooMuch, after, allocate
+from secretariat.dues.rules import ZERO, Allotment, Charge, Ending, PaymentMethod, TooMuch, after, allocate
 from secretariat.dues.service.doubles import beside_kept, payer_of, refuse_same
 from secretariat.members.records import Party
 from secretariat.store.undo import NothingToUndo, UndoLog
@@ -144,20 +144,22 @@ class PaymentActions(Actions):
                 select(Allocation).where(
                     Allocation.payment_id == payment.id, Allocation.due_id.is_(None), Allocation.ends_on.is_(None)
                 )
-            ).first()
-            if held is None:
+            ).all()
+            if not held:
                 raise NothingLeft(N_("Nothing is left of the payment {number}."), number=payment.number)
             try:
-                shared = allocate(held.amount, charges, command.allocation)
+                shared = allocate(sum((each.amount for each in held), ZERO), charges, command.allocation)
             except TooMuch as refusal:
                 raise Invalid({"allocation": refusal}) from refusal
-            move(unit, held, shared.parts, self._today(unit))
+            for other in held[1:]:  # credit that came at several times goes on as one
+                other.ends_on = max(self._today(unit), other.begins_on or date.min)
+            move(unit, held[0], shared.parts, self._today(unit), shared.rest)
             unit.touch(payment)
 
     def cancel_payment(self, command: CancelPayment) -> None:
         """Cancel a payment; it keeps its number, and its dues are owed again from the day on which it came back.
 
-        Raises ``PaymentCancelled``, and ``Invalid`` for a day before the payment or still to come.
+        Raises ``PaymentCancelled``, ``PartRefunded``, and ``Invalid`` for a day before the payment or still to come.
         """
         with self._store.write(N_("Payment cancelled")) as unit:
             payment = unit.load(Payment, command.id, command.version)
@@ -170,7 +172,7 @@ class PaymentActions(Actions):
                 refusal = Refusal(N_("The payment was received on {date}: type a day from then until today."),
                                   date=short_date(payment.paid_on))  # fmt: skip
                 raise Invalid({"ended_on": refusal})
-            self._cancel(unit, payment, command.reason, ended_on)
+            end_payment(unit, payment, command.reason, today, ended_on, command.ending)
 
     def _counter_payments(self, unit: WriteUnit, values: Mapping[str, Any]) -> None:
         rows = unit.session.scalars(
@@ -182,16 +184,21 @@ class PaymentActions(Actions):
             raise NothingToUndo(N_("This payment was cancelled already."))
         for payment in rows:
             refuse_gone(unit, payment)
-            self._cancel(unit, payment, _("Entered by mistake"))
-
-    def _cancel(self, unit: WriteUnit, payment: Payment, reason: str, ended_on: date | None = None) -> None:
-        end_payment(unit, payment, reason, self._today(unit), ended_on)
+            end_payment(unit, payment, _("Entered by mistake"), self._today(unit))
 
 
-def end_payment(unit: WriteUnit, payment: Payment, reason: str, today: date, ended_on: date | None = None) -> None:
-    """Give back what a payment paid since a day; one that was never made counts for no day at all."""
-    payment.cancelled_on = today
-    payment.cancel_reason = reason
+def end_payment(
+    unit: WriteUnit, payment: Payment, reason: str, today: date, ended_on: date | None = None,
+    ending: Ending | None = None,
+) -> None:  # fmt: skip
+    """Give back what a payment paid since a day; one that was never made counts for no day at all.
+
+    A cheque does not come back before the day of its slip. Raises ``PartRefunded``.
+    """
+    reads.refuse_refunded(unit.session, [payment.id])
+    payment.cancelled_on, payment.cancel_reason, payment.ending = today, reason, ending
+    if ended_on is not None and payment.slip_id is not None:
+        ended_on = max(ended_on, unit.get(Slip, payment.slip_id).deposited_on)
     for each in unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id)).all():
         if ended_on is None or each.begins_on is None:
             each.ends_on = each.begins_on or payment.paid_on
@@ -220,11 +227,13 @@ def allocate_to(unit: WriteUnit, payment_id: int, shared: Allotment, on: date | 
             unit.touch(unit.get(Due, due_id))
 
 
-def move(unit: WriteUnit, held: Allocation, parts: Mapping[int, Decimal], on: date) -> None:
+def move(
+    unit: WriteUnit, held: Allocation, parts: Mapping[int, Decimal], on: date, rest: Decimal | None = None
+) -> None:
     """Let money go elsewhere from a day on; until then it stays where it was. What waits for its cheque waits on."""
     is_kept = held.begins_on is None
     held.ends_on = max(on, held.begins_on or on)
-    shared = Allotment(parts=parts, rest=held.amount - sum(parts.values(), ZERO))
+    shared = Allotment(parts=parts, rest=held.amount - sum(parts.values(), ZERO) if rest is None else rest)
     allocate_to(unit, held.payment_id, shared, None if is_kept else held.ends_on)
 
 

@@ -24,7 +24,7 @@ from secretariat.dues.records import Allocation, Due, Payment, Slip
 from secretariat.dues.rows.piles import Owing, PileLine, PileSheet, SlipRow, Waiting
 from secretariat.dues.rules import ZERO
 from secretariat.dues.service.doubles import payer_of
-from secretariat.dues.service.payments import NothingLeft, PaymentActions, move, refuse_gone
+from secretariat.dues.service.payments import NothingLeft, PaymentActions, end_payment, move, refuse_gone
 from secretariat.store.store import Store
 from secretariat.store.undo import UndoLog
 from secretariat.store.units import WriteUnit
@@ -97,6 +97,7 @@ class SlipActions(PaymentActions):
         """
         with self._store.write(N_("Payment corrected")) as unit:
             payment = self._at_hand(unit, command.id, command.version)
+            reads.refuse_refunded(unit.session, [payment.id])
             for each in _allocations(unit, payment):
                 unit.delete(each)
                 if each.due_id is not None:
@@ -111,7 +112,7 @@ class SlipActions(PaymentActions):
         with self._store.write(N_("Payment cancelled")) as unit:
             payment = self._at_hand(unit, payment_id)
             unit.label(N_("Payment of {name} taken away"), name=payer_of(unit, payment))
-            self._cancel(unit, payment, _("Entered by mistake"))
+            end_payment(unit, payment, _("Entered by mistake"), self._today(unit))
 
     def make_slip(self, payment_ids: Collection[int]) -> SlipRow:
         """Put cheques on the next slip, dated today, all or none; those that were kept are received from now on.
@@ -213,6 +214,7 @@ class SlipActions(PaymentActions):
 
 def _keep_again(unit: WriteUnit, cheque: Payment) -> None:
     """A cheque that was kept until its slip was never received."""
+    reads.refuse_refunded(unit.session, [cheque.id])
     for each in _allocations(unit, cheque):
         if each.ends_on is None:
             each.begins_on = None

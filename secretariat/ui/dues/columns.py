@@ -123,7 +123,7 @@ def payment_columns(setting: Setting) -> tuple[Column, ...]:
     cheque = Column(key="cheque_number", title=lambda: _("Cheque n°"))
     reference = Column(key="reference", title=lambda: _("Reference"))
     received = Column(key="amount", title=lambda: pgettext("payment", "Amount"),
-                      value=lambda row: row.amount if row.is_received else ZERO)  # fmt: skip
+                      value=lambda row: row.received)  # fmt: skip
     return (
         Column(key="paid_on", title=lambda: pgettext("payment", "Date"), text=lambda row: short_date(row.paid_on),
                value=lambda row: row.paid_on, width=104, tone=tone, is_brief=True),

@@ -263,5 +263,5 @@ class PaymentsView(QWidget):
         self.list.footer.say(said, self._received(rows))
 
     def _received(self, rows: Sequence[PaymentRow]) -> str:
-        received = sum((each.amount for each in rows if each.is_received), start=ZERO)
+        received = sum((each.received for each in rows), start=ZERO)
         return _("received {amount}", amount=money(received, self.setting.currency))
