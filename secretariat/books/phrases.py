@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from datetime import date
+from decimal import Decimal
 
 from secretariat.association.rules import Territory
-from secretariat.base.formats import date_text, full_day_month, money, short_date
+from secretariat.base.formats import date_text, enumeration, full_day_month, money, short_date
 from secretariat.base.i18n import _, ngettext
-from secretariat.books.rows import Accounts, Gap, Lack, Total
+from secretariat.books.rows import Accounts, Called, Gap, Lack, Total
 from secretariat.books.rules.chart import Account
 from secretariat.books.rules.periods import Span, receipts_declared_by
 from secretariat.books.rules.totals import Term
@@ -35,14 +37,25 @@ def term_words(accounts: Accounts, total: Total) -> tuple[str, str, str]:
         case Term.CALLED:
             name = _("Called in {year}", year=year) if year else _("Called in the period")
             name = name if total.amount >= 0 else _("Cancelled or reduced, beyond what was called")
-            return plus, name, ngettext("{count} call for dues", "{count} calls for dues", count) if count else ""
+            calls = ngettext("{count} call for dues", "{count} calls for dues", count) if count else ""
+            return plus, name, _with_later(accounts, calls, lambda due: due.called)
         case Term.RECEIVED:
             name = _("Received in {year}", year=year) if year else _("Received in the period")
             name = name if total.amount >= 0 else _("Unpaid or given back, beyond what was received")
             return minus, name, ngettext("{count} payment", "{count} payments", count) if count else ""
         case Term.ADVANCES:
             return plus, _("Received in advance") if total.amount >= 0 else _("Paid by earlier advances"), ""
-    return "=", _("Owed on {date}", date=date_text(span.last_on)), members
+    return "=", _("Owed on {date}", date=date_text(span.last_on)), _with_later(accounts, members, lambda due: due.owed)
+
+
+def _with_later(accounts: Accounts, count: str, part: Callable[[Called], Decimal]) -> str:
+    """« 351 appels, dont 121 240,00 € pour 2027 »: what is called ahead is owed already, and no income yet."""
+    later = [due for due in accounts.dues if due.starts_on > accounts.span.last_on and part(due) > 0]
+    if not (count and later):
+        return count
+    amount = money(sum(map(part, later), Decimal(0)), accounts.association.currency)
+    years = enumeration(sorted({due.year for due in later}))
+    return _("{count}, with {amount} for {years}", count=count, amount=amount, years=years)
 
 
 def difference_text(accounts: Accounts, total: Total) -> str:
@@ -53,8 +66,10 @@ def difference_text(accounts: Accounts, total: Total) -> str:
 
 def gap_words(gap: Gap, code: str) -> tuple[str, str]:
     """What is missing, and what becomes of it in the accounts."""
-    count, amount = gap.count, money(gap.amount, code)
+    count, amount = gap.count, _both_ways(gap, code) if gap.spent else money(gap.amount, code)
     match gap.lack:
+        case Lack.NO_STATEMENT:
+            return _("No bank statement"), _("Nothing was checked against the bank")
         case Lack.STATEMENT:
             assert gap.days is not None
             said = _("Statement from {first} to {last}", first=short_date(gap.days[0]), last=short_date(gap.days[1]))
@@ -90,8 +105,17 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
         case Lack.CREDITS:
             said = ngettext("{count} payment with money left", "{count} payments with money left", count)
             return said, _("{amount}, given to no dues", amount=amount)
-    said = ngettext("{count} due of a member who left", "{count} dues of members who left", count)
-    return said, _("{amount}, still counted as owed", amount=amount)
+        case Lack.LEFT:
+            said = ngettext("{count} due of a member who left", "{count} dues of members who left", count)
+            return said, _("{amount}, still counted as owed", amount=amount)
+
+
+def _both_ways(gap: Gap, code: str) -> str:
+    """« 250,00 € reçus et 900,00 € dépensés »: added up they would be the balance of no account."""
+    came, spent = gap.spent + (gap.amount or 0), money(gap.spent, code)
+    if not came:
+        return _("{spent} spent", spent=spent)
+    return _("{came} received and {spent} spent", came=money(came, code), spent=spent)
 
 
 def gifts_text(accounts: Accounts) -> str:

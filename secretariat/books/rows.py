@@ -33,6 +33,7 @@ class Piece(enum.StrEnum):
 class Lack(enum.StrEnum):
     """What may be missing; none of them keeps the file from being made."""
 
+    NO_STATEMENT = "no_statement"
     STATEMENT = "statement"
     DISAGREEING = "disagreeing"
     LATE_LINES = "late_lines"
@@ -48,11 +49,15 @@ class Lack(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Gap:
-    """So many things of one kind that are missing; of a statement, its ``days`` and the name of its ``account``."""
+    """So many things of one kind that are missing; of a statement, its ``days`` and the name of its ``account``.
+
+    Of lines of the bank, ``amount`` is what came in less what was ``spent``.
+    """
 
     lack: Lack
     count: int = 1
     amount: Decimal | None = None
+    spent: Decimal = Decimal(0)
     days: Span | None = None
     account: str = ""
 
@@ -100,6 +105,7 @@ class Called:
     name: str
     reference: str
     year: str
+    starts_on: date
     due_on: date
     owed_before: Decimal
     called: Decimal

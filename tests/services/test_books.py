@@ -180,8 +180,9 @@ def test_a_payment_that_is_cancelled_although_the_bank_has_it_is_told(app: Appli
 
 def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: FixedClock) -> None:
     members = called(app)
-    assert lacking(app) == {}, "without any account, no statement is missing"
+    assert lacking(app) == {}, "without any money, no statement is missing"
     app.dues.make_slip((cheque(app, members["Brume"], 600),))
+    assert lacking(app).keys() == {Lack.NO_STATEMENT}
     waiting = cheque(app, members["Nacelle"], 1200)
     pay(app, None, 25, payer="SARL Untel")
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=JUNE))
@@ -198,7 +199,7 @@ def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: Fi
     assert lacking(app).keys() & {Lack.STATEMENT, Lack.CHEQUES, Lack.LATE_LINES} == {Lack.LATE_LINES}
     assert app.books.accounts(YEAR).entries == before
     app.books.unlock(Unlock(first_on=YEAR.first_on, reason="Le relevé de décembre"))
-    assert (lacking(app)[Lack.LINES], Lack.LATE_LINES in lacking(app)) == ((2, 48), False)
+    assert (lacking(app)[Lack.LINES], Lack.LATE_LINES in lacking(app)) == ((2, 42), False)
 
 
 @on_a_file

@@ -12,7 +12,8 @@ import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.base.formats import money, short_date
-from secretariat.books.rows import Piece
+from secretariat.books.phrases import gap_words
+from secretariat.books.rows import Gap, Lack, Piece
 from secretariat.books.rules.periods import Span
 from secretariat.books.rules.totals import Term
 from secretariat.directory.places import Accountant, Payments
@@ -94,6 +95,16 @@ def test_the_totals_are_those_of_the_screens_and_lead_to_them(opened: MainWindow
     assert (view.empty.isVisible(), view.make.isEnabled()) == (True, False)
 
 
+def test_whatever_may_be_missing_has_its_own_words_and_its_button(opened: MainWindow) -> None:
+    view, year = shown(opened), last_year(opened)
+    assert view.accounts is not None
+    gaps = tuple(Gap(lack=lack, count=2, amount=Decimal(5), days=year, account="Compte") for lack in Lack)
+    view.gaps.show_accounts(replace(view.accounts, gaps=gaps), can_write=True)
+    settle(opened)
+    assert len({gap_words(gap, "EUR")[0] for gap in gaps}) == len(Lack)
+    assert len([each for each in view.gaps.findChildren(QPushButton) if each.isVisible()]) == len(Lack)
+
+
 def test_two_ways_of_counting_that_differ_say_so_in_the_place_of_the_link(
     opened: MainWindow, hands: Hands, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -114,8 +125,8 @@ def test_what_is_missing_comes_first_when_narrow_and_each_button_leads_somewhere
     assert view.gaps.x() == view.totals.x()
     assert view.gaps.y() < view.totals.y() < view.pieces.y() < view.locking.y()
     assert view.gaps.height() >= view.gaps.minimumSizeHint().height()
-    assert view.pill.text == "2 points à régler"
-    for at in range(2):
+    assert view.pill.text == "3 points à régler"
+    for at in range(3):
         hands.click([each for each in view.gaps.findChildren(QPushButton) if each.isVisible()][at])
         settle(opened)
         assert not view.isVisible()

@@ -133,7 +133,7 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
         campaigns={2026: ["4050 (8) | 1000 (24 % 2) | 3050 (6) | 0 (0)", "– | 600 | – | 500 | 600 | 300 | 900 | 150",
                           "8 cotisations · appelé 4050 · reçu 1000 · reste 3050"]},
         payments="3 paiements · reçu 1000",
-        accounts={2026: ["0 + 4050 (8) − 1000 (3) + 0 = 3050 (6)"]},
+        accounts={2026: ["0 + 4050 (8) − 1000 (3) + 0 = 3050 (6)", "Aucun relevé de banque"]},
     )  # fmt: skip
 
 

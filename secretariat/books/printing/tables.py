@@ -164,10 +164,13 @@ def _slips(accounts: Accounts) -> Table:
 
 
 def _lines(accounts: Accounts) -> Table:
-    count = len(accounts.lines)
+    count, waiting = len(accounts.lines), sum(each.is_waiting for each in accounts.lines)
+    detail = ngettext("{count} line, with what it is", "{count} lines, each with what it is", count)
+    if waiting:
+        detail = ngettext("{count} line, not explained", "{count} lines, {some} not explained", count, some=waiting)
     return Table(
         title=_("Bank statements"),
-        detail=ngettext("{count} line, with what it is", "{count} lines, each with what it is", count),
+        detail=detail,
         headers=((_("Date"), 2), (pgettext("books", "Account"), 2.6), (pgettext("books", "Statement"), 3),
                  (pgettext("books", "Wording"), 7), (pgettext("payment", "Amount"), 2.2), (_("Explained by"), 4)),
         rows=[

@@ -22,7 +22,7 @@ from secretariat.books.rules.periods import DAY, Span
 from secretariat.dues.reads import debts
 from secretariat.dues.reads.ledger import LATEST
 from secretariat.dues.records import Due
-from secretariat.dues.rules import ZERO
+from secretariat.dues.rules import ZERO, PaymentMethod
 
 _QUIET = timedelta(days=7)
 """A file begins with its first movement: so many days before it may have had none."""
@@ -44,12 +44,12 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
     received = [story for story in stories.payments.values() if story.amount_on(span.last_on)]
     in_hand = [story for story in received if story.held_in is Account.CHEQUES and story.banking is None]
     amounts: dict[Lack, list[Decimal]] = {
-        Lack.LATE_LINES: [abs(row.amount) for row in late if span.holds(row.booked_on)],
-        Lack.TWICE: [abs(line.amount) for line in twice],
+        Lack.LATE_LINES: [row.amount for row in late if span.holds(row.booked_on)],
+        Lack.TWICE: [line.amount for line in twice],
         Lack.CHEQUES: [story.brought_on(LATEST) for story in in_hand],
         Lack.BOUNCES: [-line.amount for line in bounces],
         Lack.GONE_BACK: [row.amount for row in _gone_back(stories, matched) if span.holds(row.cancelled_on)],
-        Lack.LINES: [abs(line.amount) for line in waiting if line not in bounces],
+        Lack.LINES: [line.amount for line in waiting if line not in bounces],
         Lack.SLIPS: [row.total for row in slips if lines and row.deposited_on <= told_until],
         Lack.CREDITS: [
             sum((share.amount for share in each.shares if share.due_id is None and share.ends_on is None), ZERO)
@@ -58,8 +58,20 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
         Lack.LEFT: [row.balance for row in debts(session, today, Due.called_on <= span.last_on) if row.has_left],
     }  # fmt: skip
     counted = {lack: [amount for amount in each if amount] for lack, each in amounts.items()}
-    others = (Gap(lack=lack, count=len(each), amount=sum(each, ZERO)) for lack, each in counted.items() if each)
-    return (*_statements(session, span, today), *others)
+    others = (
+        Gap(lack=lack, count=len(each), amount=sum(each, ZERO), spent=-sum((one for one in each if one < 0), ZERO))
+        for lack, each in counted.items()
+        if each
+    )
+    return (*_no_statement(session, stories, span), *_statements(session, span, today), *others)
+
+
+def _no_statement(session: Session, stories: Stories, span: Span) -> Iterator[Gap]:
+    """Money came through a bank of which no file tells anything by the end of the period."""
+    if any(span.holds(row.paid_on) and row.method is not PaymentMethod.CASH for row in stories.payment_rows.values()):
+        told = (bank.statements(session, account.id) for account in bank.accounts(session) if not account.is_online)
+        if not any(each and each[0].first_on <= span.last_on for each in told):
+            yield Gap(lack=Lack.NO_STATEMENT)
 
 
 def _gone_back(stories: Stories, slip_ids: Container[int | None]) -> Iterator[Any]:

@@ -36,6 +36,7 @@ def dues_over(session: Session, span: Span) -> tuple[Called, ...]:
                 Called(
                     party_id=row.party_id, name=row.name, reference=row.reference, year=row.label, due_on=row.due_on,
                     owed_before=owed_before, called=now - was, settled=owed_before + now - was - owed, owed=owed,
+                    starts_on=row.starts_on,
                 )
             )  # fmt: skip
     return tuple(found)

@@ -44,6 +44,7 @@ _RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
     """The pictogram of what is missing, the verb that sees to it, and where; nowhere for unlocking."""
     return {
+        Lack.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLines()),
         Lack.STATEMENT: ("bank", pgettext("books", "Import"), BankLines()),
         Lack.DISAGREEING: ("alert", _("See to it"), BankLines()),
         Lack.TWICE: ("link", pgettext("books", "Match"), BankLines()),
@@ -96,14 +97,14 @@ class GapsCard(Card):
             self._shown = (gaps, is_locked)
             clear(self._lines)
             for gap in gaps:
-                is_open = not is_locked or gap.lack not in (Lack.STATEMENT, Lack.DISAGREEING)
+                is_open = not is_locked or gap.lack not in (Lack.NO_STATEMENT, Lack.STATEMENT, Lack.DISAGREEING)
                 self._lines.addWidget(self._line(gap, accounts.association.currency, can_write and is_open))
             show_added(self._lines)
 
     def _line(self, gap: Gap, code: str, has_remedy: bool) -> QWidget:
         (icon, verb, place), (said, detail) = _remedy(gap.lack), gap_words(gap, code)
         words = column(_wrapped(said, "medium"), _wrapped(detail, "small"), spacing=0)
-        made = row(Tile(icon, "bad" if gap.lack is Lack.STATEMENT else "warn", 32), (words, 1), spacing=10)
+        made = row(Tile(icon, "bad" if icon == "bank" else "warn", 32), (words, 1), spacing=10)
         if has_remedy:
             remedy = button(verb, compact=True, on=partial(self.remedy_asked.emit, place))
             made.addWidget(named(remedy, f"{verb}, {said}"))
