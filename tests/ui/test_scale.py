@@ -15,13 +15,14 @@ from secretariat.directory.places import Dues, Headcounts, Scales
 from secretariat.dues.commands import NoteHeadcounts, SaveScale
 from secretariat.dues.records import Campaign
 from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.ui.dues.calling import CallYearDialog
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.dues.scale import ScaleView
 from secretariat.ui.dues.scale_forecast import ComparedDialog
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from tests.documents.papers import flat
-from tests.services.dues_sample import called, prepare
+from tests.services.dues_sample import add_member, called, prepare
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.screens import an_app
@@ -82,6 +83,34 @@ def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView
     hands.type("5")
     hands.wait(300)
     assert (total(view), set(beside(view))) == ("— Corrigez d’abord les tranches.", {""})
+
+
+def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, hands: Hands) -> None:
+    first, second, *_others = view.cards[0].rows
+    hands.click(first.to_edit)
+    hands.press("Ctrl+A")
+    hands.type("14")
+    hands.wait(300)
+    assert second.from_edit.text() == "15"
+    assert beside(view)[:2] == ["2 adhérents −300,00 €", "0 adhérent"]
+
+
+def test_an_amount_that_is_not_understood_is_marked_once_it_is_left(view: ScaleView, hands: Hands) -> None:
+    first = view.cards[0].rows[0]
+    hands.type("1.600")
+    assert not first.message.isVisible()
+    hands.press("Tab")
+    assert "de deux façons" in first.message.text()
+    assert first.amount.property("state") == "error"
+
+
+def test_the_year_before_says_why_it_is_not_what_was_called(view: ScaleView, hands: Hands) -> None:
+    assert not view.frame.panel.basis.isVisible()
+    add_member(view._app, "Nouvelle", headcount=3)
+    hands.wait(300)
+    assert flat(view.frame.panel.basis.text()) == (
+        "Les adhérents d’aujourd’hui, pour une année entière. L’appel de 2027 a fait 2 100,00 €."
+    )
 
 
 def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: Hands) -> None:
@@ -158,6 +187,11 @@ def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(ope
 
     latest, before, *_others = an_app(opened).dues.campaign_sheet().campaigns
     assert is_offered()
+    page.campaign.card.years_menu().actions()[-1].trigger()
+    hands.wait(200)
+    (dialog,) = opened.findChildren(CallYearDialog)
+    assert dialog.ahead.isVisible()
+    dialog.reject()
     page.campaign.card.year_chosen.emit(before.year)
     assert not is_offered()
     with an_app(opened).store.write("Sample") as unit:

@@ -8,6 +8,7 @@ from decimal import Decimal
 from secretariat.base.formats import NOTHING, money, percent
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.dues.phrases import signed_money
+from secretariat.dues.rows.scales import ForecastSheet
 from secretariat.dues.rules import Prorata
 from secretariat.dues.rules.forecast import Effect, Forecast
 from secretariat.dues.rules.scales import bracket_text
@@ -63,6 +64,15 @@ def sums(found: Forecast, currency: str) -> list[tuple[str, ...]]:
         *([said(_("Reductions"), taken_off)] if taken_off.before or taken_off.after else []),
         said(members_text(found.total.count), found.total),
     ]
+
+
+def basis_text(sheet: ForecastSheet) -> str:
+    """Why the year before is not the figure of its campaign; nothing where it is."""
+    found, called = sheet.forecast, sheet.called_before
+    if found.former is None or called is None or called == found.total.before:
+        return ""
+    return _("The members of today, for a whole year. The call of {year} came to {amount}.", year=found.former.label,
+             amount=money(called, sheet.currency))  # fmt: skip
 
 
 def left_out_texts(found: Forecast) -> Iterator[str]:

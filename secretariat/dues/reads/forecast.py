@@ -34,8 +34,11 @@ def forecast_sheet(session: Session, tried: TryScale, on: date) -> ForecastSheet
     scales, campaigns = scale_sheet(session), campaign_rows(session)
     over = [each for each in campaigns if each.ends_on < on or not each.is_open][:2]
     past = (_result(session, each, min(each.ends_on, on)) for each in reversed(over))
+    tariff, former = _tariffs(scales, tried)
+    before = next((each for each in campaigns if former is not None and each.starts_on == former.starts_on), None)
     return ForecastSheet(
-        forecast=forecast(_liable(session, on), *_tariffs(scales, tried), currency(scales.currency)),
+        forecast=forecast(_liable(session, on), tariff, former, currency(scales.currency)),
+        called_before=_result(session, before, on).called if before else None,
         served=tuple(_result(session, each, on) for each in campaigns if each.scale_id == tried.id),
         past=tuple(year for year in past if year.called),
         silent_count=headcount_tally(session, campaigns[0], on).silent_count if campaigns else 0,

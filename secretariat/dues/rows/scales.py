@@ -49,12 +49,14 @@ class YearResult:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ForecastSheet:
     """``served`` are the years called with this scale, as of today; ``past`` the last two that are over, as of their
-    last day. ``silent_count`` members did not give their headcount again for the latest campaign."""
+    last day. ``silent_count`` members did not give their headcount again for the latest campaign; ``called_before``
+    is what was really called in the year that it is held against, if that was."""
 
     forecast: Forecast
     served: tuple[YearResult, ...]
     past: tuple[YearResult, ...]
     silent_count: int
+    called_before: Decimal | None = None
     currency: str
 
     @property

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from decimal import Decimal
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QIntValidator
+from PySide6.QtCore import QRegularExpression, Qt, Signal
+from PySide6.QtGui import QRegularExpressionValidator
 from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.base.errors import Refusal
@@ -23,7 +23,6 @@ from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.values import MoneyEdit, TypedOver
 
 LEAD_WIDTH, AMOUNT_WIDTH = 256, 112
-_MOST = 9_999_999
 
 
 class Consequence(QWidget):
@@ -46,6 +45,7 @@ class BracketRow(QWidget):
     """One bracket: from, to (empty: no upper bound), amount; and what is wrong with it."""
 
     edited = Signal()
+    ended_at = Signal(int)
     remove_asked = Signal()
 
     def __init__(self, line: ScaleLineRow | None, currency: Currency, parent: QWidget | None = None) -> None:
@@ -70,8 +70,15 @@ class BracketRow(QWidget):
         buttons = row(self.remove, self.split, spacing=0)
         cells = row(self._all, self._bounds, self.amount, buttons, None, self.consequence)
         self.setLayout(column(cells, self.message, spacing=2))
+        self.to_edit.textEdited.connect(lambda text: self.ended_at.emit(int(text)) if text else None)
         for edit in (self.from_edit, self.to_edit, self.amount):
             edit.textEdited.connect(lambda _text: self.edited.emit())
+        self.amount.editingFinished.connect(lambda: self.edited.emit() if self.is_left_unread else None)
+
+    @property
+    def is_left_unread(self) -> bool:
+        """Whether the keyboard has left an amount that is not understood."""
+        return bool(self.amount.text().strip()) and self.amount.value() is None and not self.amount.hasFocus()
 
     def line(self, category: CategoryChoice) -> ScaleLineRow:
         """The bracket as typed; an amount that is missing counts as −1, which is refused beside it."""
@@ -177,9 +184,14 @@ class CategoryCard(Card):
         made.split.clicked.connect(self.add_row)
         made.set_read_only(self._is_read_only)
         made.edited.connect(self.changed)
+        made.ended_at.connect(lambda count: self._begin_after(made, count))
         made.remove_asked.connect(lambda: self._remove(made))
         self.rows.append(made)
         self._box.addWidget(made)
+
+    def _begin_after(self, before: BracketRow, count: int) -> None:
+        for following in self.rows[self.rows.index(before) + 1 :][:1]:
+            following.from_edit.setText(str(count + 1))
 
     def _remove(self, gone: BracketRow) -> None:
         at = self.rows.index(gone)
@@ -214,7 +226,7 @@ class CategoryCard(Card):
 
 def _number(name: str, value: int | None) -> TypedOver:
     made = TypedOver("" if value is None else str(value))
-    made.setValidator(QIntValidator(0, _MOST, made))
+    made.setValidator(QRegularExpressionValidator(QRegularExpression("[0-9]{0,7}"), made))
     made.setFixedWidth(70)
     made.setAccessibleName(name)
     return made

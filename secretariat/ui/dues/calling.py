@@ -225,6 +225,9 @@ class CallYearDialog(CallDialog):
         self._draft = draft
         form = self.form
         self.add_days(draft.called_on, draft.due_on)
+        self.ahead = label("", "small", wrap=True)
+        form.add_widget(self.ahead)
+        form.changed.connect(lambda _key: self._say_ahead())
         scales = ComboField([(scale.id, scale.name) for scale in draft.scales])
         form.add("scale_id", _("Scale"), scales)
         form.add("prorata", _("Who joins during the year pays"), ComboField(
@@ -233,6 +236,13 @@ class CallYearDialog(CallDialog):
         dues = context.opened.dues
         self.build(Calling(command=self._command, preview=dues.campaign_preview, carry_out=dues.call_dues),
                    f"call:{draft.year}")
+        self._say_ahead()
+
+    def _say_ahead(self) -> None:
+        draft, day = self._draft, self.form.values()["called_on"]
+        self.ahead.setVisible(day is not None and day < draft.starts_on)
+        self.ahead.setText(_("Called before {day}, these dues are in the accounts of the year before: as owed, and set "
+                             "apart as income of {year}.", day=date_text(draft.starts_on), year=draft.label))
 
     def _command(self) -> CallDues:
         draft, values = self._draft, self.form.values()

@@ -95,7 +95,7 @@ class CampaignCard(Card):
             self.pill.set_state(pgettext("campaign", "Open"), "info", "wait")
         else:
             self.pill.set_state(pgettext("campaign", "Closed"), "neutral", "done")
-        self.years.setVisible(len(sheet.campaigns) > 1)
+        self.years.setVisible(len(sheet.campaigns) > 1 or _is_next_near(sheet))
         self.detail.setText(_detail(campaign, sheet.figures.called.count))
         count = sheet.uncalled_count
         self.missing.setVisible(bool(count))
@@ -156,21 +156,26 @@ class CampaignCard(Card):
             figure.set_compact(is_compact)
 
     def _show_years(self) -> None:
-        if self._sheet is None:
-            return
-        menu = PlainMenu(self)
-        for campaign in self._sheet.campaigns:
+        self.years_menu().popup(self.years.mapToGlobal(self.years.rect().bottomLeft()))
+
+    def years_menu(self) -> QMenu:
+        """The years that were called, then the one to come."""
+        menu, sheet = PlainMenu(self), self._sheet
+        for campaign in sheet.campaigns if sheet is not None else ():
             action = menu.addAction(_("Campaign {year}", year=campaign.label))
             action.triggered.connect(lambda _checked=False, year=campaign.year: self.year_chosen.emit(year))
-        menu.popup(self.years.mapToGlobal(self.years.rect().bottomLeft()))
+        if sheet is not None and _is_next_near(sheet):
+            menu.addSeparator()
+            menu.addAction(_("Call the next year"), self.next_asked.emit)
+        return menu
 
     def more_menu(self) -> QMenu:
         """The second-rank actions that make sense for the campaign as it stands."""
         menu = PlainMenu(self)
         sheet = self._sheet
         campaign = sheet.campaign if sheet is not None else None
-        if sheet is not None and campaign in sheet.campaigns[:1] and sheet.campaigns[0].starts_on <= sheet.on:
-            menu.addAction(_("Call the next year"), self.next_asked.emit)  # else it is called, or far away
+        if sheet is not None and campaign in sheet.campaigns[:1] and _is_next_near(sheet):
+            menu.addAction(_("Call the next year"), self.next_asked.emit)
         menu.addAction(_("Print the list"), self.print_asked.emit)
         if self._has_headcounts:
             menu.addAction(self.headcounts.text(), lambda: self.write_asked.emit(Headcounts()))
@@ -194,6 +199,11 @@ class CampaignCard(Card):
 
     def _show_more(self) -> None:
         self.more_menu().popup(self.more.mapToGlobal(self.more.rect().bottomLeft()))
+
+
+def _is_next_near(sheet: CampaignSheet) -> bool:
+    """Whether the latest year that was called has begun: else the next one is far away."""
+    return any(latest.starts_on <= sheet.on for latest in sheet.campaigns[:1])
 
 
 def _detail(campaign: CampaignRow, count: int) -> str:

@@ -1,4 +1,4 @@
-"""The scale's part of the tab: the scales voted so far, the amounts of one of them, and what they bring."""
+"""The scale's part of the tab: the scales so far, the amounts of one of them, and what they bring."""
 
 from __future__ import annotations
 
@@ -192,7 +192,7 @@ class ScaleView(QWidget):
             years = ", ".join(str(year) for year in scale.years)
             self.strip.set_result(
                 "info",
-                _("This scale served to call {years}: it stays as it was voted.", years=years),
+                _("This scale served to call {years}: its amounts no longer change.", years=years),
                 _("Duplicate it to prepare the amounts of another year."),
             )
 

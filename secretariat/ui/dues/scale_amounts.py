@@ -74,7 +74,7 @@ class ScaleAmounts(QWidget):
         """Say what is wrong beside each bracket; the first box to correct, if there is one."""
         faults, first = bracket_faults(self.value()[0]), None
         for index, each in enumerate(self.rows()):
-            fault = faults.get(index) or (each.amount_fault() if with_amounts else None)
+            fault = faults.get(index) or (each.amount_fault() if with_amounts or each.is_left_unread else None)
             each.say(fault)
             first = first or (each.wrong if fault is not None else None)
         return first

@@ -11,7 +11,15 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 from secretariat.base.formats import NOTHING, enumeration, money, percent, short_money
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.dues.phrases import signed_money
-from secretariat.dues.phrases.scales import against_text, change_text, left_out_texts, members_text, shares_texts, sums
+from secretariat.dues.phrases.scales import (
+    against_text,
+    basis_text,
+    change_text,
+    left_out_texts,
+    members_text,
+    shares_texts,
+    sums,
+)
 from secretariat.dues.rows.scales import ForecastSheet
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.forecast import Compared, Forecast, probable
@@ -105,7 +113,7 @@ class ForecastPanel(SidePanel):
         self.set_head(4, self.title, None, self.pill, self.shut, can_close=False)
         self.head.setContentsMargins(12, 12, 12, 0)
         self.total, self.left_out = Total(is_line=False), label("", "small", tone="warn", wrap=True)
-        self.figures, self.movers = Figures(), Figures()
+        self.figures, self.movers, self.basis = Figures(), Figures(), label("", "small", wrap=True)
         self.see = button(pgettext("task", "See"), "link", on=self.list_asked.emit, compact=True)
         self._who, self.bar, self.legend = label("", "strong"), StackBar(thickness=8), Legend()
         self.probable, self._why = label("", "strong"), label("", "small")
@@ -114,7 +122,7 @@ class ForecastPanel(SidePanel):
         kept = label(_("The figures keep the former ones"), "small", wrap=True)
         self._part(column(self.total, self.left_out), is_first=True)
         self._parts = (
-            self._part(column(self.figures)),
+            self._part(column(self.figures, self.basis)),
             self._part(column(row(self._who, None, self.see), self.bar, self.legend)),
             self._part(column(self.movers)),
             self._part(_noted("info", self.probable, self._why)),
@@ -138,6 +146,8 @@ class ForecastPanel(SidePanel):
         self.total.show_sheet(sheet)
         self.left_out.setText("\n".join(left_out_texts(sheet.forecast)) if sheet and not is_used else "")
         self.left_out.setVisible(bool(self.left_out.text()))
+        self.basis.setText(basis_text(sheet) if sheet and not is_used else "")
+        self.basis.setVisible(bool(self.basis.text()))
         shown = [False] * len(self._parts)
         if sheet is not None and is_used:
             years = [(each.label, money(each.called, sheet.currency), money(each.received, sheet.currency))
