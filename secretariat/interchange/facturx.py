@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
-from html import escape
+from xml.etree.ElementTree import Element, indent, tostring
 
 from secretariat.base.i18n import _
 
@@ -19,6 +19,8 @@ _SPACES = {
     "ram": "ReusableAggregateBusinessInformationEntity",
 }  # fmt: skip
 _NOT_IN_XML = re.compile("[\x00-\x1f\ud800-\udfff\ufffe\uffff]")
+_Part = Element | None
+"""Nothing stands for an element that would be empty, which the norm refuses."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,6 +37,12 @@ class Trader:
     vat_number: str
     email: str
     is_person: bool = False
+
+    @property
+    def siren(self) -> str:
+        """Its SIRET begins with it, and a French VAT number ends with it; empty without both."""
+        french = re.fullmatch(r"FR\w\w(\d{9})", self.vat_number)
+        return self.siret[:9] or (french[1] if french else "")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,7 +78,7 @@ class Bill:
 
 def bill_xml(bill: Bill) -> bytes:
     """The file ``factur-x.xml``, in UTF-8; the same bytes for the same bill."""
-    spaces = (f'xmlns:{key}="urn:un:unece:uncefact:data:standard:{name}:100"' for key, name in _SPACES.items())
+    spaces = {f"xmlns:{key}": f"urn:un:unece:uncefact:data:standard:{name}:100" for key, name in _SPACES.items()}
     context = _group(
         "rsm:ExchangedDocumentContext",
         _group("BusinessProcessSpecifiedDocumentContextParameter", _text("ID", "S1" if bill.left else "S2")),
@@ -88,27 +96,29 @@ def bill_xml(bill: Bill) -> bytes:
             _trader("BuyerTradeParty", bill.buyer),
             _group("BuyerOrderReferencedDocument", _text("IssuerAssignedID", bill.order_reference)),
         ),
-        "<ram:ApplicableHeaderTradeDelivery/>",
+        Element("ram:ApplicableHeaderTradeDelivery"),
         _settlement(bill),
     )  # fmt: skip
-    whole = f"<rsm:CrossIndustryInvoice {' '.join(spaces)}>\n{context}{document}{trade}</rsm:CrossIndustryInvoice>\n"
-    return f'<?xml version="1.0" encoding="UTF-8"?>\n{whole}'.encode()
+    whole = Element("rsm:CrossIndustryInvoice", spaces)
+    whole.extend(each for each in (context, document, trade) if each is not None)
+    indent(whole)
+    return bytes(tostring(whole, encoding="UTF-8", xml_declaration=True))
 
 
-def _notes(bill: Bill) -> Iterable[str]:
+def _notes(bill: Bill) -> Iterable[_Part]:
     """The three mentions of BR-FR-05, and the way that a platform is to take (BR-FR-20) where that is known."""
     buyer = bill.buyer
     said = {
         "PMT": _("Between professionals, a fixed indemnity of €40 for the costs of recovery is owed when late."),
         "PMD": _("Between professionals, late penalties are three times the legal rate of interest."),
         "AAB": _("No discount for early payment."),
-        "BAR": "B2B" if buyer.siret else "B2C" if buyer.is_person else "",
+        "BAR": "B2B" if buyer.siren else "B2C" if buyer.is_person else "",
     }
     return (_group("IncludedNote", _text("Content", text), _text("SubjectCode", code))
             for code, text in said.items() if text)  # fmt: skip
 
 
-def _line(rank: int, text: str, amount: Decimal, rate: Decimal) -> str:
+def _line(rank: int, text: str, amount: Decimal, rate: Decimal) -> _Part:
     """No price is below zero: what is taken off has a quantity that is."""
     price = _group("NetPriceProductTradePrice", _amount("ChargeAmount", abs(amount)))
     tax = (_text("TypeCode", "VAT"), _text("CategoryCode", "S"), _amount("RateApplicablePercent", rate))
@@ -123,11 +133,11 @@ def _line(rank: int, text: str, amount: Decimal, rate: Decimal) -> str:
     )
 
 
-def _trader(name: str, trader: Trader) -> str:
+def _trader(name: str, trader: Trader) -> _Part:
     """Its electronic address is its SIREN (BR-FR-12), else its e-mail."""
-    siren = trader.siret[:9]
+    siren = trader.siren
     first, second = (trader.street, trader.locality) if trader.street else (trader.locality, "")
-    reached = _text("URIID", siren, schemeID="0225") or _text("URIID", trader.email, schemeID="EM")
+    reached = _text("URIID", siren or trader.email, schemeID="0225" if siren else "EM")
     return _group(
         name, _text("GlobalID", trader.siret, schemeID="0009"), _text("Name", trader.name),
         _group("SpecifiedLegalOrganization", _text("ID", siren, schemeID="0002")),
@@ -138,14 +148,14 @@ def _trader(name: str, trader: Trader) -> str:
     )  # fmt: skip
 
 
-def _settlement(bill: Bill) -> str:
+def _settlement(bill: Bill) -> _Part:
     """What is paid already is due on the day of its payment (BR-FR-CO-09)."""
     account = _group("PayeePartyCreditorFinancialAccount", _text("IBANID", bill.iban))
-    means = _group("SpecifiedTradeSettlementPaymentMeans", _text("TypeCode", "30"), account) if account else ""
-    due_on, earlier = bill.due_on if bill.left else bill.paid_on or bill.due_on, ""
+    means = _group("SpecifiedTradeSettlementPaymentMeans", _text("TypeCode", "30"), account) if bill.iban else None
+    due_on, earlier = bill.due_on if bill.left else bill.paid_on or bill.due_on, list[_Part]()
     if bill.cancels:
         number, day = bill.cancels
-        earlier = _text("IssuerAssignedID", number) + _day("FormattedIssueDateTime", day, "qdt")
+        earlier = [_text("IssuerAssignedID", number), _day("FormattedIssueDateTime", day, "qdt")]
     return _group(
         "ApplicableHeaderTradeSettlement", _text("PaymentReference", bill.number), _text("InvoiceCurrencyCode", "EUR"),
         means,
@@ -158,24 +168,29 @@ def _settlement(bill: Bill) -> str:
                _amount("TaxBasisTotalAmount", bill.net), _amount("TaxTotalAmount", bill.tax, currencyID="EUR"),
                _amount("GrandTotalAmount", bill.net + bill.tax), _amount("TotalPrepaidAmount", bill.paid),
                _amount("DuePayableAmount", bill.left)),
-        _group("InvoiceReferencedDocument", earlier),
+        _group("InvoiceReferencedDocument", *earlier),
     )  # fmt: skip
 
 
-def _group(name: str, *within: str, **attributes: str) -> str:
-    """An element around what is XML already; nothing around nothing, which the norm refuses."""
-    name, inside = name if ":" in name else f"ram:{name}", "".join(within)
-    told = "".join(f' {key}="{value}"' for key, value in attributes.items())
-    return f"<{name}{told}>{inside}</{name}>\n" if inside else ""
+def _tag(name: str) -> str:
+    return name if ":" in name else f"ram:{name}"
 
 
-def _text(name: str, text: str, **attributes: str) -> str:
-    return _group(name, escape(_NOT_IN_XML.sub(" ", text).strip(), quote=False), **attributes)
+def _group(name: str, *within: _Part) -> _Part:
+    made = Element(_tag(name))
+    made.extend(each for each in within if each is not None)
+    return made if len(made) else None
 
 
-def _amount(name: str, amount: Decimal, **attributes: str) -> str:
+def _text(name: str, text: str, **attributes: str) -> _Part:
+    made = Element(_tag(name), attributes)
+    made.text = _NOT_IN_XML.sub(" ", text).strip()
+    return made if made.text else None
+
+
+def _amount(name: str, amount: Decimal, **attributes: str) -> _Part:
     return _text(name, f"{amount:.2f}", **attributes)
 
 
-def _day(name: str, day: date, space: str = "udt") -> str:
+def _day(name: str, day: date, space: str = "udt") -> _Part:
     return _group(name, _text(f"{space}:DateTimeString", f"{day:%Y%m%d}", format="102"))

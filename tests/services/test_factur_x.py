@@ -12,6 +12,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.base.i18n import _
 from secretariat.dues.commands import AdjustDue, CreditInvoice
+from secretariat.dues.phrases.invoices import unaddressed_text
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.mailing.printing import LETTER
 from secretariat.members.records import Party
@@ -95,6 +96,18 @@ def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, memb
         letters = app.dues_letters.invoices(some)
         letters.write_pages(printed := io.BytesIO(), letters.addressees, ())
         assert (held(printed.getvalue()) is not None) == has_data
+
+
+def test_a_buyer_is_reached_by_its_siren_or_the_treasurer_is_told(app: Application, members: dict[str, int]) -> None:
+    """BR-FR-12."""
+    dues = [due_of(app, members[name]) for name in ("Écume", "Awa", "Nuage")]
+    assert ": Nuage IA. " in unaddressed_text(dues, app.dues.invoices(), Taxation.VAT)
+    assert not unaddressed_text(dues, app.dues.invoices(), Taxation.OUTSIDE)
+    with app.store.write("Sample") as unit:
+        unit.load(Party, members["Nuage"]).vat_number = "FR44732829320"
+    assert not unaddressed_text(dues, app.dues.invoices(), Taxation.VAT)
+    made = [files(app, *issue(app, due.party_id, taxation=Taxation.VAT))[0] for due in dues]
+    assert [said(pdf, "URIID")[1] for pdf in made] == [BUYER[:9], "awa@exemple.fr", BUYER[:9]]
 
 
 def test_who_is_concerned_by_electronic_invoicing_is_told_from_when(app: Application) -> None:

@@ -231,6 +231,26 @@ def test_an_invoice_that_was_credited_while_it_waited_does_not_leave(app: Applic
     assert [row.reply for row in app.outbox.messages(mailing)] == [Moot.OWED]
 
 
+def test_an_invoice_that_is_credited_before_it_is_posted_is_pointed_out(
+    app: Application, members: dict[str, int]
+) -> None:
+    ids = issue(app, members["Écume"])
+    mailing = app.write_out(app.dues_letters.invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[])
+    assert not app.outbox.untrue_letters(mailing)
+    app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    app.outbox.keep_letters(app.outbox.untrue_letters(mailing))
+    assert [row.state for row in app.outbox.messages(mailing)] == [MessageState.WITHDRAWN]
+
+
+def test_an_invoice_printed_months_later_reads_the_same(
+    app: Application, members: dict[str, int], clock: FixedClock
+) -> None:
+    ids = issue(app, members["Horizon"])
+    before = read(app.dues_letters.invoices(ids), members["Horizon"])
+    clock.instant += timedelta(days=400)
+    assert read(app.dues_letters.invoices(ids), members["Horizon"]) == before
+
+
 def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(
     app: Application, members: dict[str, int], clock: FixedClock
 ) -> None:

@@ -13,6 +13,8 @@ from secretariat.base.fields import made_from
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Invoice
 from secretariat.dues.rows.invoices import InvoiceBook, InvoiceRow
+from secretariat.members.records import Party
+from secretariat.members.rules import PartyKind
 from secretariat.store.statements import alias
 
 
@@ -47,4 +49,9 @@ def invoice_rows(
 
 def invoice_book(session: Session) -> InvoiceBook:
     """All invoices and credit notes, with what says which taxes there are and how amounts are written."""
-    return InvoiceBook(rows=invoice_rows(session), territory=territory(session), currency=currency_of(session).code)
+    unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
+    unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
+    return InvoiceBook(
+        unaddressed=frozenset(unaddressed), rows=invoice_rows(session), territory=territory(session),
+        currency=currency_of(session).code,
+    )  # fmt: skip

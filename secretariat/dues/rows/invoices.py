@@ -47,8 +47,13 @@ class InvoiceRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InvoiceBook:
-    """All invoices and credit notes, in the order of their issue."""
+    """All invoices and credit notes, in the order of their issue.
+
+    The Factur-X of the ``unaddressed`` parties would lack its buyer's electronic address (BR-FR-12): organisations
+    with neither SIRET nor VAT number, persons without e-mail either.
+    """
 
     rows: tuple[InvoiceRow, ...]
     territory: Territory
     currency: str
+    unaddressed: frozenset[int] = frozenset()

@@ -13,6 +13,7 @@ from secretariat.base.formats import money
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import Invoicing
 from secretariat.dues.commands import CreditInvoice, IssueInvoices
+from secretariat.dues.phrases.invoices import unaddressed_text
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rows.invoices import InvoiceBook, InvoiceRow
 from secretariat.dues.rules import ZERO
@@ -61,9 +62,12 @@ def issue_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: Drafts) -> Sid
     if len(dues) == 1:
         form.add("order_reference", _("Member’s order number"), QLineEdit(), help=_("If the member gave you one."))
     form.add_widget(reform := label("", "small", wrap=True))
+    form.add_widget(lacking := label("", "small", tone="warn", wrap=True))
 
     def say_reform() -> None:
-        reform.setText(_(Taxation(taxes.currentData()).reform) if taxes.currentIndex() >= 0 else "")
+        taxation = Taxation(taxes.currentData()) if taxes.currentIndex() >= 0 else None
+        reform.setText(_(taxation.reform) if taxation else "")
+        lacking.setText(unaddressed_text(dues, book, taxation) if taxation else "")
 
     taxes.currentIndexChanged.connect(lambda _index: say_reform())
     say_reform()
