@@ -27,7 +27,7 @@ def add_matching(bank: Any) -> None:
     matching = command(bank, "match", match, _("say what a line is: a proposal, or these dues"), has_json=True)
     classing = command(bank, "class", classify, _("class a line that is no dues"), has_json=True)
     ignoring = command(bank, "ignore", ignore, _("leave a line aside; it stays in the list"), has_json=True)
-    reopening = command(bank, "reopen", reopen, _("let a line that was explained be decided again"))
+    reopening = command(bank, "reopen", reopen, _("let a line that was explained be decided again"), has_json=True)
     for each in (matching, classing, ignoring, reopening):
         each.add_argument("line", type=whole_number, metavar="N")
     which = matching.add_mutually_exclusive_group()
@@ -104,7 +104,10 @@ def ignore(context: CommandContext, arguments: Any) -> None:
 def reopen(context: CommandContext, arguments: Any) -> None:
     """``bank reopen``."""
     context.app.bank.unmatch(arguments.line)
-    say(_("Bank line to be decided again"))
+    if arguments.json:
+        say_json({"line": arguments.line, "waiting": True})
+    else:
+        say(_("Bank line to be decided again"))
 
 
 def explained(context: CommandContext, arguments: Any) -> None:

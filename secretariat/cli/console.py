@@ -13,6 +13,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
+from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
 
 
@@ -39,6 +40,14 @@ def _write(stream: Any, text: str) -> None:
 def say_json(content: Any) -> None:
     """A structure with stable English keys."""
     say(json.dumps(content, ensure_ascii=False, indent=2, default=_plain))
+
+
+def say_saved(target: Path, *, as_json: bool) -> None:
+    """That a file was written."""
+    if as_json:
+        say_json({"file": target})
+    else:
+        say(_("“{name}” saved", name=target))
 
 
 def say_rows(rows: Iterable[object], keys: str) -> None:

@@ -148,8 +148,8 @@ def pay(context: CommandContext, arguments: Any) -> None:
     unit = currency(app.association.sheet().currency)
     today = app.today
     amount = parse_amount(arguments.amount, unit)
-    party_id = None if arguments.unknown else _member(app, arguments.number)
-    debtors = [_member(app, number) for number in arguments.debtors]
+    party_id = None if arguments.unknown else member_numbered(app, arguments.number)
+    debtors = [member_numbered(app, number) for number in arguments.debtors]
     charges = [due.charge for debtor in debtors for due in app.dues.payment_draft(debtor).dues]
     command = RecordPayment(
         party_id=party_id,
@@ -209,7 +209,8 @@ def agree_instalments(context: CommandContext, arguments: Any) -> None:
     _say_due(app, arguments.reference)
 
 
-def _member(app: Application, number: str) -> int:
+def member_numbered(app: Application, number: str) -> int:
+    """The party id of a member's number. Raises ``NotFound``."""
     found = next((row.id for row in app.directory.rows() if row.number == number), None)
     if found is None:
         raise NotFound(N_("No member has the number “{number}”: look at “members list”."), number=number)

@@ -11,7 +11,7 @@ from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.base.money import EUR, currency
-from secretariat.cli.console import ConsoleProgress, say, say_rows, say_table
+from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_rows, say_saved, say_table
 from secretariat.cli.context import CommandContext, calendar_year, command, document, group
 from secretariat.cli.dues import due_called
 from secretariat.dues.commands import CreditInvoice, IssueInvoices
@@ -38,6 +38,8 @@ def add_commands(commands: Any) -> None:
     printing = command(invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"))
     charging = command(invoices, "penalty", penalty, _("work out what being late costs today; nothing is recorded"))
     charging.add_argument("--rate", required=True, metavar="R", help=_("the yearly rate, in hundredths"))
+    for each in (printing, charging):
+        each.add_argument("--json", action="store_true")
     for each in (crediting, printing, charging):
         each.add_argument("number", metavar="FAC-…")
     printing.add_argument("target", metavar="TARGET.pdf")
@@ -51,13 +53,18 @@ def list_invoices(context: CommandContext, arguments: Any) -> None:
 
 def issue(context: CommandContext, arguments: Any) -> None:
     """``invoices issue``: a due that has its invoice keeps it."""
+    from secretariat.dues.phrases.invoices import unaddressed_text
+
     app = context.app
-    due_ids = tuple(due_called(app, reference).id for reference in arguments.references)
+    dues = [due_called(app, reference) for reference in arguments.references]
+    due_ids = tuple(due.id for due in dues)
     taxation = arguments.tax or next((row.taxation for row in reversed(app.dues.invoices().rows)), None)
     if taxation is None:
         raise Refusal(N_("Say with --tax how dues are taxed: your accountant knows."))
     command = IssueInvoices(due_ids=due_ids, taxation=Taxation(taxation), order_reference=arguments.order)
     _say(app, app.dues.issue_invoices(command), arguments)
+    if said := unaddressed_text(dues, app.dues.invoices(), command.taxation):
+        complain(said)
 
 
 def credit(context: CommandContext, arguments: Any) -> None:
@@ -71,7 +78,7 @@ def print_invoice(context: CommandContext, arguments: Any) -> None:
     target = document(arguments.target, ending=".pdf")
     letters = context.app.dues_letters.invoices((_invoice(context.app, arguments.number).id,))
     letters.write_pages(target, letters.addressees, (), ConsoleProgress())
-    say(_("“{name}” saved", name=target))
+    say_saved(target, as_json=arguments.json)
 
 
 def penalty(context: CommandContext, arguments: Any) -> None:
@@ -84,6 +91,9 @@ def penalty(context: CommandContext, arguments: Any) -> None:
         raise Refusal(N_("Nothing is late of {number}."), number=invoice.number)
     unit = currency(app.dues.invoices().currency)
     amount = late_penalty(due.balance, Decimal(arguments.rate.replace(",", ".")), days, unit)
+    if arguments.json:
+        say_json({"owed": due.balance, "days": days, "penalty": amount, "fee": RECOVERY_FEE if unit is EUR else None})
+        return
     say(_("Penalty on {owed} since {day}: {amount}", owed=money(due.balance, unit), day=short_date(invoice.due_on),
           amount=money(amount, unit)))  # fmt: skip
     if unit is EUR:

@@ -27,6 +27,7 @@ from secretariat.cli import (
     meetings,
     members,
     payments,
+    scales,
     slips,
 )
 from secretariat.cli.console import complain
@@ -79,7 +80,7 @@ def build_parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
-    money = (dues, payments, slips, bank, invoices, accounts)
+    money = (dues, scales, payments, slips, bank, invoices, accounts)
     for part in (files, members, *money, events, meetings, assemblies, mail, letters):
         part.add_commands(commands)
     return parser

@@ -18,6 +18,11 @@ from secretariat.dues.rules import allocate
 if TYPE_CHECKING:
     from secretariat.application import Application
 
+_KEYS = (
+    "number paid_on member=member_number name amount method cheque_number bank reference dues=allocated_to credit "
+    "kept_until slip cancelled_on cancel_reason"
+)
+
 
 def add_commands(commands: Any) -> None:
     """Declare the commands of this module."""
@@ -28,6 +33,7 @@ def add_commands(commands: Any) -> None:
     cancelling = command(payments, "cancel", cancel, _("cancel a payment: its dues are owed again"))
     for each in (sharing, banking, cancelling):
         each.add_argument("number", metavar="PAI-…")
+        each.add_argument("--json", action="store_true")
     sharing.add_argument("references", nargs="+", metavar="COT-…")
     cancelling.add_argument("--reason", required=True, metavar="TEXT")
     for each in (banking, cancelling):
@@ -38,8 +44,7 @@ def list_payments(context: CommandContext, arguments: Any) -> None:
     """``payments list``."""
     rows, code = context.app.dues.payments(), context.app.association.sheet().currency
     if arguments.json:
-        say_rows(rows, "number paid_on member=member_number name amount method cheque_number bank reference "
-                       "dues=allocated_to credit kept_until slip cancelled_on cancel_reason")  # fmt: skip
+        say_rows(rows, _KEYS)
         return
     fates = (_("Cancelled") if row.cancelled_on else row.allocated_to for row in rows)
     say_table(
@@ -56,7 +61,7 @@ def share(context: CommandContext, arguments: Any) -> None:
     charges = [due.charge for due in dues if due.reference in arguments.references]
     parts = allocate(row.credit, charges).parts
     app.dues.share_payment(SharePayment(id=row.id, version=row.version, allocation=parts))
-    _say(app, arguments.number)
+    _say(app, arguments)
 
 
 def bank(context: CommandContext, arguments: Any) -> None:
@@ -64,7 +69,7 @@ def bank(context: CommandContext, arguments: Any) -> None:
     app, row = context.app, payment_numbered(context.app, arguments.number)
     on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else app.today
     app.dues.bank_cheque(BankCheque(id=row.id, version=row.version, banked_on=on))
-    _say(app, arguments.number)
+    _say(app, arguments)
 
 
 def cancel(context: CommandContext, arguments: Any) -> None:
@@ -72,7 +77,7 @@ def cancel(context: CommandContext, arguments: Any) -> None:
     app, row = context.app, payment_numbered(context.app, arguments.number)
     on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else None
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason=arguments.reason, ended_on=on))
-    say(_("Payment {number} cancelled", number=row.number))
+    _say(app, arguments, _("Payment {number} cancelled", number=row.number))
 
 
 def payment_numbered(app: Application, number: str) -> PaymentRow:
@@ -83,7 +88,11 @@ def payment_numbered(app: Application, number: str) -> PaymentRow:
     return found
 
 
-def _say(app: Application, number: str) -> None:
-    row, code = payment_numbered(app, number), app.association.sheet().currency
-    say(_("{number} went to {references}; {credit} kept as credit.", number=number,
-          references=row.allocated_to or "—", credit=money(row.credit, code)))  # fmt: skip
+def _say(app: Application, arguments: Any, done: str = "") -> None:
+    """The payment as it now is: where it went, unless something else was ``done``."""
+    row, code = payment_numbered(app, arguments.number), app.association.sheet().currency
+    if arguments.json:
+        say_rows([row], _KEYS)
+        return
+    say(done or _("{number} went to {references}; {credit} kept as credit.", number=row.number,
+                  references=row.allocated_to or "—", credit=money(row.credit, code)))  # fmt: skip

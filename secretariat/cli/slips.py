@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.base.errors import NotFound
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
-from secretariat.cli.console import say, say_json, say_rows, say_table
+from secretariat.cli.console import say, say_json, say_rows, say_saved, say_table
 from secretariat.cli.context import CommandContext, command, document, group
 from secretariat.cli.payments import payment_numbered
 
@@ -22,8 +22,8 @@ def add_commands(commands: Any) -> None:
     command(slips, "list", list_slips, _("the slips, the latest first"), has_json=True)
     making = command(slips, "make", make, _("put cheques on a slip: all that wait, unless named"), has_json=True)
     making.add_argument("numbers", nargs="*", metavar="PAI-…")
-    printing = command(slips, "print", write, _("write the two copies of a slip"))
-    undoing = command(slips, "undo", undo, _("let the cheques of a slip wait again"))
+    printing = command(slips, "print", write, _("write the two copies of a slip"), has_json=True)
+    undoing = command(slips, "undo", undo, _("let the cheques of a slip wait again"), has_json=True)
     for each in (printing, undoing):
         each.add_argument("number", metavar="REM-…")
     printing.add_argument("target", metavar="TARGET.pdf")
@@ -59,13 +59,16 @@ def write(context: CommandContext, arguments: Any) -> None:
     """``slips print``."""
     app, target = context.app, document(arguments.target, ending=".pdf")
     app.dues.write_slip(_slip(app, arguments.number).id, target, app.association.logo())
-    say(_("“{name}” saved", name=target.name))
+    say_saved(target, as_json=arguments.json)
 
 
 def undo(context: CommandContext, arguments: Any) -> None:
     """``slips undo``."""
     context.app.dues.undo_slip(_slip(context.app, arguments.number).id)
-    say(_("Slip {number} undone", number=arguments.number))
+    if arguments.json:
+        say_json({"number": arguments.number, "cancelled_on": _slip(context.app, arguments.number).cancelled_on})
+    else:
+        say(_("Slip {number} undone", number=arguments.number))
 
 
 def _slip(app: Application, number: str) -> SlipRow:
