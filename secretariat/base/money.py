@@ -29,6 +29,11 @@ class Currency:
     decimals: int
     symbol: str
 
+    @property
+    def example(self) -> str:
+        """An amount as it may be typed."""
+        return "1250,50" if self.decimals else "12500"
+
 
 EUR = Currency(code="EUR", decimals=2, symbol="€")
 XPF = Currency(code="XPF", decimals=0, symbol="FCFP")
@@ -90,14 +95,14 @@ def parse_amount(text: str, currency: Currency) -> Decimal:
         return check_amount(Decimal(text.replace(",", ".")), currency)
     cleaned = " ".join(_SYMBOLS[currency.code].sub(" ", _joined(text)).split())
     if not cleaned:
-        raise WrongAmount(N_("Type an amount, for example 1250,50."))
+        raise WrongAmount(N_("Type an amount, for example {example}."), example=currency.example)
     cleaned = re.sub(r"(?<=\d)[,.] ?-+$", "", cleaned)  # « 12,- », as it is written by hand
     is_negative = cleaned[0] == "-" or cleaned[-1] == "-"
     if is_negative:
         cleaned = (cleaned[1:] if cleaned[0] == "-" else cleaned[:-1]).strip()
     elif cleaned[0] == "+":
         cleaned = cleaned[1:].strip()
-    amount = check_amount(_unsigned(cleaned, text), currency)
+    amount = check_amount(_unsigned(cleaned, text, currency), currency)
     return -amount if is_negative and amount else amount
 
 
@@ -107,19 +112,21 @@ def _joined(text: str) -> str:
     return re.sub(r"(?i)\bf\.? cfp\b", "fcfp", text)
 
 
-def _unsigned(cleaned: str, typed: str) -> Decimal:
+def _unsigned(cleaned: str, typed: str, currency: Currency) -> Decimal:
     mark = max(cleaned.rfind(","), cleaned.rfind("."))
     whole, fraction = (cleaned[:mark], cleaned[mark + 1 :]) if mark >= 0 else (cleaned, "")
     if mark >= 0 and re.fullmatch(r"\d{3}", fraction, re.ASCII) and re.fullmatch(r"[\d.,]+", whole, re.ASCII):
         raise WrongAmount(
-            N_("“{text}” may be read in two ways: type it without thousands separators, for example 1250,50."),
+            N_("“{text}” may be read in two ways: type it without thousands separators, for example {example}."),
             text=typed,
+            example=currency.example,
         )
     separator = next((sign for sign in " .," if sign in whole), "")
     whole = whole or "0"
     is_number = _GROUPED[separator].fullmatch(whole) and re.fullmatch(r"\d*", fraction, re.ASCII)
     if not is_number or cleaned in {",", "."} or (mark >= 0 and separator == cleaned[mark]):
-        raise WrongAmount(N_("“{text}” is not an amount: type for example 1250,50."), text=typed)
-    if len(fraction) > 2:
+        said = N_("“{text}” is not an amount: type for example {example}.")
+        raise WrongAmount(said, text=typed, example=currency.example)
+    if len(fraction) > 2 and currency.decimals:
         raise WrongAmount(N_("An amount has two decimals at most: type for example 1250,50."))
     return Decimal(f"{whole.replace(separator, '') if separator else whole}.{fraction or '0'}")

@@ -175,7 +175,7 @@ class RecordPayment:
         check.squeeze_all()
         check.word("method", PaymentMethod)
         if self.amount <= 0:
-            check.refuse("amount", N_("Type the amount received, for example 1250,50."))
+            check.refuse("amount", N_("Type the amount received."))
         if self.party_id is None and not self.payer:
             check.refuse("party_id", N_("Choose who pays."))
         if self.deposit_from is not None and self.method is not PaymentMethod.CHEQUE:

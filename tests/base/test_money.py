@@ -94,6 +94,12 @@ def test_a_fraction_of_a_franc_is_refused() -> None:
         parse_amount("480,50 XPF", XPF)
 
 
+@pytest.mark.parametrize("typed", ["", "15.000", "12 34", "1,2345", "x"])
+def test_no_refusal_gives_an_example_of_francs_with_decimals(typed: str) -> None:
+    with pytest.raises(WrongAmount, match=r"exemple 12500\.|nombre entier"):
+        parse_amount(typed, XPF)
+
+
 def test_a_wrong_amount_says_what_to_type() -> None:
     with pytest.raises(WrongAmount) as caught:
         parse_amount("12 34", EUR)

@@ -128,7 +128,7 @@ class PileTotal(QObject):
         total, typed = self.total(), total_of(counted)
         state, said = tally_text(total, counted, typing, code)
         if total is None and self.machine.text().strip():
-            state, said = "error", _("Type an amount, for example 1250,50.")
+            state, said = "error", _("Type an amount, for example {example}.", example=currency(code).example)
         if len(counted) < len(lines):
             said = _("It adds up, without the cheques that were joined")
         self.field.set_state(state, said)
