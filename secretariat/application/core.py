@@ -103,6 +103,8 @@ class Application:
         call="dues.service.campaigns:raise_dues",
         record="dues.service.payments:insert_payments",
         end="dues.service.payments:end_payment",
+        give_back="dues.service.refunds:give_back",
+        withdraw="dues.service.refunds:take_back",
         tickets="application.matches:tickets",
     )
     books: BooksService = _service("books.service:BooksService")
@@ -154,9 +156,11 @@ class Application:
             _later("meetings.voting.entailed:votes_entailed"),
             _later("bodies.entailed:mandates_entailed"),
             _later("dues.entailed:dues_entailed"),
+            _later("application.matches:lines_entailed"),
             _later("members.entailed:members_entailed"),
             _later("mailing.entailed:mailings_entailed"),
         )
+        store.sequels = (_later("application.matches:follow_payments"),)
         store.checks = (_later("books.entailed:refuse_locked"),)
         self.copies = Copies(
             store,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
@@ -10,9 +11,13 @@ from sqlalchemy.orm import Session
 
 from secretariat.bank.records import BankMatch
 from secretariat.bank.rules.known import Ticket
+from secretariat.base.formats import short_date
+from secretariat.base.i18n import _
+from secretariat.dues.records import Payment
 from secretariat.events.records import Event, Registration
 from secretariat.events.rules import RegistrationState
 from secretariat.members.records import Party
+from secretariat.store.units import WriteUnit
 
 
 def matches() -> Subquery:
@@ -30,3 +35,18 @@ def tickets(session: Session, since: date) -> list[Ticket]:
         for email, own, price, title, starts_at in session.execute(query.where(*paying))
         if (email or own) and starts_at.date() >= since
     ]
+
+
+def follow_payments(unit: WriteUnit) -> None:
+    """Let the lines of the payments that a unit cancelled wait again. Raises ``HeldByLine``."""
+    cancelled = {id_ for id_, (_was, now) in unit.changed(Payment, "cancelled_on").items() if now["cancelled_on"]}
+    if cancelled:
+        from secretariat.bank.service.releasing import release_lines  # every action comes here, and few need it
+
+        unit.session.info["released"] = release_lines(unit, cancelled)
+
+
+def lines_entailed(unit: WriteUnit) -> Iterator[str]:
+    """What is to be read of those lines after the action."""
+    for day in unit.session.info.get("released", ()):
+        yield _("The bank line of {day} is to be decided again.", day=short_date(day))

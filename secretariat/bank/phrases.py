@@ -115,6 +115,8 @@ def share_texts(share: Share) -> tuple[str, str]:
         return _("Slip {number}", number=share.number), _("Cheques brought to the bank")
     if share.kind is MatchKind.IGNORED:
         return pgettext("bank line", "Ignored"), ""
+    if share.kind is MatchKind.CREDIT:
+        return share.name, _("Credit of {number} refunded", number=share.number)
     if share.kind is not MatchKind.PAYMENT:
         said = _("{number} came back unpaid") if share.kind is MatchKind.BOUNCE else _("{number} refunded")
         return share.name, said.format(number=share.number)

@@ -83,7 +83,7 @@ class _Past:
         yield _Fact(Lock.day_of_line(self._locks, row.id, row.booked_on), (row.account_id, row.amount))
 
     def bank_match(self, row: Any) -> Iterator[_Fact]:
-        said = (row.line_id, row.kind, row.amount, row.payment_id, row.slip_id, row.heading)
+        said = (row.line_id, row.kind, row.amount, row.payment_id, row.slip_id, row.refund_id, row.heading)
         yield _Fact(row.counts_on or self._day(BankLine.booked_on, row.line_id), said)
 
     def _day(self, column: Any, row_id: int | None) -> date | None:

@@ -65,6 +65,8 @@ class Store:
         self.changes = ChangeFeed()
         # Each looks at an action about to be committed, and tells what follows from it for others.
         self.consequences: tuple[Callable[[WriteUnit], Iterable[str]], ...] = ()
+        # Each writes what an action means for the rows of a feature above the one that made it, before the checks.
+        self.sequels: tuple[Callable[[WriteUnit], None], ...] = ()
         # Each looks at whatever is about to be committed, an undoing too, and refuses what must not be.
         self.checks: tuple[Callable[[WriteUnit], None], ...] = ()
         self.has_written = False
@@ -172,8 +174,8 @@ class Store:
             if not unit.images and unit.kind == "do" and unit.counter is None:
                 session.commit()
                 return
-            for check in self.checks:
-                check(unit)
+            for step in (*self.sequels, *self.checks):
+                step(unit)
             entailed = tuple(text for look in self.consequences for text in look(unit)) if unit.kind != "undo" else ()
             entry_id = unit.journaled_as or unit.write_journal()
             if not self._commit(session, operation, number):

@@ -11,6 +11,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.bank.phrases import finding_text, taken_text
+from secretariat.bank.records import BankStatement
 from secretariat.bank.rows import TakenFile
 from secretariat.bank.rules import is_same_account
 from secretariat.bank.rules.kinds import MatchKind
@@ -19,6 +20,7 @@ from secretariat.bank.service.files import SharedLines, StillExplained
 from secretariat.bank.transfer import Unanswered, WhichAccount
 from secretariat.base.errors import Cancelled, Refusal
 from secretariat.base.progress import Progress
+from secretariat.interchange.foreign import open_statement
 from secretariat.interchange.shapes import UnreadableFile
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
@@ -297,3 +299,19 @@ def test_a_total_is_no_movement_and_a_fuller_file_contradicts_nothing(bank: Appl
     take(bank, WHOLE)
     taken = take(bank, WHOLE + "18/03/2026;TOTAL ENERGIES;-60,00\n18/03/2026;Total des mouvements;2040,00\n")
     assert (taken.added_count, len(taken.findings)) == (1, 0)
+
+
+@pytest.mark.parametrize("encoding", ["cp1252", "utf-16", "utf-8-sig"])
+def test_neither_the_encoding_nor_the_name_of_a_file_changes_what_it_tells(bank: Application, encoding: str) -> None:
+    text = MUTUEL.replace("CHEQUES", "CHÈQUES")
+    assert bank.bank.import_file(text.encode(encoding), file_name="releve.pdf").added_count == 4
+    assert (bank.bank.lines()[-1].text, take(bank, text, "releve.ofx").added_count) == ("REMISE 3 CHÈQUES", 0)
+
+
+def test_a_long_file_comes_in_block_by_block_and_a_longer_one_keeps_few_words_of_it(bank: Application) -> None:
+    """What lets a million lines through."""
+    text = "Date;Libellé;Débit;Crédit\n" + "".join(f"17/03/2026;VIR {number};;1,00\n" for number in range(4_100))
+    assert [len(lines) for _at, lines in open_statement(text.encode()).blocks] == [2_000, 2_000, 100]
+    assert [take(bank, each).added_count for each in (text, text + "18/03/2026;FRAIS;2,00;\n")] == [4_100, 1]
+    with bank.store.read() as unit:
+        assert unit.get(BankStatement, 2).shared == {"runs": [[1, 4_100]], "prints": {}}

@@ -8,11 +8,16 @@ from decimal import Decimal
 import pytest
 
 from secretariat.application import Application
+from secretariat.bank.commands import MatchLine
 from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.service.explaining import MatchedMeanwhile
+from secretariat.bank.service.releasing import HeldByLine
+from secretariat.base.errors import Invalid
 from secretariat.books.rows import Lack
 from secretariat.books.rules import Locked
 from secretariat.books.rules.chart import Account
 from secretariat.books.rules.periods import Span
+from secretariat.dues.commands import CancelPayment, RefundCredit
 from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.rules.reminders import Hold
 from tests.helpers.tables import assert_undoable
@@ -118,3 +123,57 @@ def test_a_part_of_the_dues_that_waits_at_the_bank_holds_the_reminder_too(app: A
 def test_the_payment_of_a_group_bears_the_name_of_its_payer(app: Application, brume: int) -> None:
     take(app, *arrive(app, "03/05/2027;VIR SEPA RECU CASSIN SA COT-2027-0001 COT-2027-0002;;900,00"))
     assert app.dues.payments()[0].name == "CASSIN SA"
+
+
+def cancel(app: Application) -> None:
+    (row,) = app.dues.payments()
+    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Mauvais adhérent"))
+
+
+@pytest.mark.parametrize("is_typed", [False, True])
+def test_a_payment_that_is_cancelled_lets_its_line_wait_again(app: Application, brume: int, is_typed: bool) -> None:
+    if is_typed:
+        pay(app, brume, 600, date(2027, 5, 14))
+    take(app, *arrive(app, BRUME))
+    assert_undoable(app, lambda: cancel(app))
+    assert (len(app.bank.waiting()), app.dues.payments()[0].cancel_reason) == (1, "Mauvais adhérent")
+    assert balances(app) == balances(app, Span(YEAR.first_on, date(2027, 5, 20))) == (600, -600, 2100)
+
+
+def test_a_matched_payment_is_neither_undone_nor_cancelled_under_a_lock(app: Application, brume: int) -> None:
+    pay(app, brume, 600, date(2027, 5, 3))
+    entry_id = app.history(limit=1)[0].id
+    take(app, *arrive(app, BRUME))
+    with pytest.raises(HeldByLine, match="décider"):
+        app.undo(entry_id)
+    app.books.lock(LOCKED.last_on)
+    with pytest.raises(HeldByLine, match="verrouillée"):
+        cancel(app)
+    assert balances(app) == (600, 0, 1500)
+
+
+@pytest.mark.parametrize(("amount", "is_typed"), [(280, False), (100, False), (280, True)])
+def test_money_out_pays_a_credit_back_once(app: Application, brume: int, amount: int, is_typed: bool) -> None:
+    take(app, *arrive(app, BRUME.replace("600", "880")))
+    (paid,) = app.dues.payments()
+    if is_typed:
+        day = date(2027, 5, 18)
+        app.dues.refund_credit(RefundCredit(id=paid.id, version=paid.version, amount=Decimal(amount), refunded_on=day))
+    (row,) = arrive(app, f"19/05/2027;VIR EMIS ATELIER BRUME;{amount},00;")
+    assert (Lack.TWICE in {gap.lack for gap in app.books.accounts(YEAR).gaps}, row.is_certain) == (is_typed, False)
+    assert_undoable(app, lambda: take(app, row))
+    assert (app.dues.payment_draft(brume).credit, balances(app)) == (280 - amount, (880 - amount, 0, 1500))
+    assert app.books.accounts(YEAR).lines[-1].pieces == (paid.number,)
+    assert app.bank.explained()[-1].shares[0].name == "Atelier Brume"
+    (other,) = arrive(app, "20/05/2027;VIR EMIS;281,00;")
+    again = row.proposals[0].shares[0]._replace(amount=other.line.amount)
+    with pytest.raises(MatchedMeanwhile if is_typed else Invalid):
+        app.bank.match([MatchLine(line_id=other.id, shares=(again,))])
+    assert_undoable(app, lambda: app.bank.unmatch(row.id))
+    assert app.dues.payment_draft(brume).credit == (0 if is_typed else 280)
+
+
+def test_a_cheque_that_is_kept_is_said_on_the_transfer_of_its_member(app: Application, brume: int) -> None:
+    pay(app, brume, 200, method=PaymentMethod.CHEQUE, cheque_number="1", deposit_from=date(2027, 9, 1))
+    (row,) = arrive(app, BRUME)
+    assert (row.is_certain, row.proposals[0].clues[-1].values) == (False, {"amount": 200, "day": date(2027, 9, 1)})

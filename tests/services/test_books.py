@@ -24,7 +24,7 @@ from secretariat.books.rules.entries import Cause
 from secretariat.books.rules.periods import Span, receipts_declared_by
 from secretariat.books.service import NothingHappened
 from secretariat.dues.commands import AddLines, CancelDue, CancelPayment, CreditInvoice, IssueInvoices
-from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules import Ending, PaymentMethod
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.members.commands import ChangeState
 from secretariat.members.records import Party
@@ -168,11 +168,12 @@ def test_once_all_lines_are_explained_the_bank_account_moves_as_the_statement_an
     }  # fmt: skip
 
 
-def test_a_payment_that_is_cancelled_although_the_bank_has_it_is_told(app: Application) -> None:
+def test_a_payment_that_is_refunded_although_no_line_takes_it_out_is_told(app: Application) -> None:
     payment_id = pay(app, called(app)["Brume"], 600)
     explain(app, statement(app, (JUNE, "VIR BRUME", 600)), MatchKind.PAYMENT, payment_id=payment_id)
     assert Lack.GONE_BACK not in lacking(app)
-    app.dues.cancel_payment(CancelPayment(id=payment_id, version=app.dues.payments()[0].version, reason="Erreur"))
+    version = app.dues.payments()[0].version
+    app.dues.cancel_payment(CancelPayment(id=payment_id, version=version, reason="Doublon", ending=Ending.REFUNDED))
     assert lacking(app)[Lack.GONE_BACK] == (1, 600)
     explain(app, statement(app, (JUNE, "VIR EMIS BRUME", -600)), MatchKind.REFUND, payment_id=payment_id)
     assert Lack.GONE_BACK not in lacking(app)

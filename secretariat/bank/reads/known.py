@@ -14,13 +14,26 @@ from sqlalchemy.orm import Session
 from secretariat.association.reads import first_open_day
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid, Ticket, Uncalled
+from secretariat.bank.rules.known import (
+    Credit,
+    Deposit,
+    Kept,
+    Known,
+    Lesson,
+    Member,
+    Movement,
+    Owed,
+    Paid,
+    Ticket,
+    Uncalled,
+)
 from secretariat.bank.rules.owing import FAR
 from secretariat.base.fields import made_from
 from secretariat.dues.reads.calls import Plan, Terms, plan_calls
 from secretariat.dues.reads.invoices import is_credited
-from secretariat.dues.reads.ledger import LATEST, Ledger, plans, stands
-from secretariat.dues.records import Allocation, Campaign, Due, Invoice, Payment, Slip
+from secretariat.dues.reads.ledger import LATEST, Ledger, counts, plans, stands
+from secretariat.dues.reads.slips import kept_cheques
+from secretariat.dues.records import Allocation, Campaign, Due, Invoice, Payment, Refund, Slip
 from secretariat.dues.rules import PaymentMethod
 from secretariat.members.records import Contact, Membership, Party
 
@@ -53,6 +66,8 @@ def known(session: Session, since: date, today: date | None = None, tickets: Tic
         payments=list(_payments(session, early, open_on)),
         slips=[Deposit(*row) for row in session.execute(slips)], tickets=tickets(session, early) if tickets else (),
         lessons=list(_lessons(session, since - _REMEMBERED)), online=online_days(session), uncalled=newcomers,
+        credits=list(_credits(session, early)),
+        kept=[Kept(party_id, each.amount, each.until) for each in kept_cheques(session) for party_id in each.party_ids],
     )  # fmt: skip
 
 
@@ -100,10 +115,10 @@ def _dues(session: Session) -> Iterator[Owed]:
 
 
 def _payments(session: Session, since: date, open_on: date) -> Iterator[Paid]:
-    """Those that counted for a day at least, and that no line took back."""
+    """Those that were truly received, and that no line took back."""
     gone = exists().where(BankMatch.payment_id == Payment.id, BankMatch.kind != MatchKind.PAYMENT)
     counted = Allocation.begins_on.is_not(None) & (
-        Allocation.ends_on.is_(None) | (Allocation.ends_on > Allocation.begins_on)
+        Allocation.ends_on.is_(None) | (Allocation.ends_on > Allocation.begins_on) | Payment.ending.is_not(None)
     )
     where: defaultdict[int, dict[int, int]] = defaultdict(dict)
     parts = select(Allocation.payment_id, Due.id, Due.party_id).select_from(Allocation).join(Payment).outerjoin(Due)
@@ -124,6 +139,19 @@ def _payments(session: Session, since: date, open_on: date) -> Iterator[Paid]:
                 is_awaited=bool(is_free) and (is_cheque or cancelled_on is None), is_spare=not where[id_],
                 is_movable=method is PaymentMethod.TRANSFER and paid_on >= open_on,
             )  # fmt: skip
+
+
+def _credits(session: Session, since: date) -> Iterator[Credit]:
+    """Those that members hold, the oldest first; then the refunds that wait for their line."""
+    whose = (Payment.id, Payment.number, Payment.party_id)
+    held = select(*whose, func.sum(Allocation.amount)).join(Allocation).where(Allocation.due_id.is_(None), counts())
+    typed = select(*whose, Refund.amount, Refund.id, Refund.refunded_on).join(Refund).where(
+        Refund.refunded_on >= since, Refund.method != PaymentMethod.CASH,
+        ~exists().where(BankMatch.refund_id == Refund.id),
+    )  # fmt: skip
+    for query in (held.group_by(*whose), typed):
+        found = session.execute(query.where(Payment.party_id.is_not(None)).order_by(Payment.id))
+        yield from (Credit(*row) for row in found)
 
 
 def _lessons(session: Session, since: date) -> Iterator[Lesson]:

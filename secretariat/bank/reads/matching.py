@@ -20,7 +20,7 @@ from secretariat.bank.rules.known import Movement
 from secretariat.bank.rules.matching import Payouts, propose, propose_for
 from secretariat.bank.rules.proposals import NAMED, Proposal, Share
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Payment, Slip
+from secretariat.dues.records import Payment, Refund, Slip
 from secretariat.dues.rules import ZERO
 from secretariat.members.records import Party
 
@@ -70,7 +70,8 @@ def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, 
     """The lines that were matched, classed or ignored, the oldest first."""
     query = (
         select(BankMatch, func.coalesce(Party.name, Payment.payer, ""), func.coalesce(Payment.number, Slip.number, ""))
-        .join(BankLine).outerjoin(Payment, Payment.id == BankMatch.payment_id)
+        .join(BankLine).outerjoin(Refund, Refund.id == BankMatch.refund_id)
+        .outerjoin(Payment, Payment.id == func.coalesce(BankMatch.payment_id, Refund.payment_id))
         .outerjoin(Party, Party.id == Payment.party_id).outerjoin(Slip, Slip.id == BankMatch.slip_id)
     )  # fmt: skip
     shares: defaultdict[int, list[Share]] = defaultdict(list)
@@ -81,7 +82,7 @@ def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, 
         shares[match.line_id].append(
             Share(
                 match.kind, match.amount, payment_id=match.payment_id, slip_id=match.slip_id, heading=match.heading,
-                label=match.label, name=name, number=number,
+                label=match.label, name=name, number=number, refund_id=match.refund_id,
             )
         )  # fmt: skip
     return tuple(
@@ -135,16 +136,16 @@ def at_the_bank(session: Session) -> dict[int, date]:
 
 
 def typed_already(session: Session) -> set[int]:
-    """The lines that wait although the accounts seem to hold their money: by a payment, a slip or a cancellation."""
-    cancelled = set(session.scalars(select(Payment.id).where(Payment.cancelled_on.is_not(None))))
+    """The lines that wait although the accounts seem to hold their money: by a payment, slip, refund or bounce."""
+    gone = set(session.scalars(select(Payment.id).where(Payment.cancelled_on.is_not(None))))
     first = ((row.id, row.proposals[0]) for row in waiting(session) if row.proposals)
     return {
         id_
         for id_, each in first
         for share in each.shares
-        if each.score >= NAMED and (share.slip_id or share.payment_id)
-        and (share.amount > 0 or share.payment_id in cancelled)
-    }  # fmt: skip
+        if each.score >= NAMED
+        and ((share.slip_id or share.payment_id) if share.amount > 0 else share.refund_id or share.payment_id in gone)
+    }
 
 
 def _fees(session: Session, told: StatementRow) -> tuple[Decimal, ...]:

@@ -20,6 +20,8 @@ class MatchKind(enum.StrEnum):
     """A payment that the bank took back."""
     REFUND = "refund"
     """A payment that the association gave back."""
+    CREDIT = "credit"
+    """Credit that was paid back; its payment stays."""
 
 
 class Heading(Labelled):

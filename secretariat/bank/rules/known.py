@@ -88,6 +88,25 @@ class Deposit(NamedTuple):
     cheque_count: int
 
 
+class Credit(NamedTuple):
+    """What a payment holds for its payer; or what was typed as ``refunded_on`` a day, and no line stands for yet."""
+
+    payment_id: int
+    number: str
+    party_id: int
+    amount: Decimal
+    refund_id: int | None = None
+    refunded_on: date | None = None
+
+
+class Kept(NamedTuple):
+    """A cheque for a member that waits ``until`` a day to be banked."""
+
+    party_id: int
+    amount: Decimal
+    until: date
+
+
 class Ticket(NamedTuple):
     """What somebody who is registered pays for an event."""
 
@@ -117,6 +136,8 @@ class Known:
     uncalled: Sequence[Uncalled] = ()
     payments: Sequence[Paid] = ()
     slips: Sequence[Deposit] = ()
+    credits: Sequence[Credit] = ()
+    kept: Sequence[Kept] = ()
     tickets: Sequence[Ticket] = ()
     lessons: Sequence[Lesson] = ()
     online: Sequence[tuple[date, Decimal]] = ()

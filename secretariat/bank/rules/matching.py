@@ -13,6 +13,7 @@ from decimal import Decimal
 from itertools import accumulate
 from operator import attrgetter
 
+from secretariat.bank.rules.credits import Credits
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Deposit, Known, Lesson, Movement, Paid, Ticket
 from secretariat.bank.rules.owing import FAR, NEAR, Owing, typed_clue, typed_share
@@ -66,6 +67,7 @@ class _Matcher:
     def __init__(self, known: Known) -> None:
         self._payers, self._open_on = Payers(known), known.open_on
         self._owing = Owing(known, self._payers)
+        self._credits = Credits(known)
         self._payouts = Payouts(known.online) if known.online else None
         self._slips: defaultdict[Decimal, list[Deposit]] = defaultdict(list)
         self._awaited: defaultdict[Decimal, list[Paid]] = defaultdict(list)
@@ -198,7 +200,7 @@ class _Matcher:
                 yield Proposal((share,), CERTAIN if said.hint else _HINTED, (clue,))
 
     def _gone_back(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
-        """A payment that the bank took back, or that was given back: never certain."""
+        """A payment that the bank took back, or money that was given back: never certain."""
         line, is_bounce = said.line, bool(BOUNCED.search(said.folded))
         found: list[tuple[Paid, int, tuple[Clue, ...]]] = []
         for word in _figures(said) if is_bounce else ():
@@ -208,6 +210,8 @@ class _Matcher:
         for lead in leads:
             theirs = self._paid.get((lead.party_id, -line.amount), [])[: -_FEW - 1 : -1]
             theirs.sort(key=lambda paid: not (paid.is_cheque if is_bounce else paid.is_spare))
+            if not (is_bounce or any(paid.is_spare for paid in theirs)):  # a whole payment too many is given back whole
+                yield from self._credits.proposals(line, lead, self._payers.members[lead.party_id].name)
             found += ((paid, lead.score - less - rank, lead.clues) for rank, paid in enumerate(theirs))
         if is_bounce:
             last = _between(self._cheques.get(-line.amount, []), line.booked_on, FAR, 0)
@@ -242,9 +246,9 @@ def _claims(line: Movement, proposal: Proposal) -> list[object]:
     if proposal.proof is Proof.TICKET:
         return [(mark(line.email), proposal.shares[0].label)]
     return [
-        (each.kind, each.party_id, each.due_id, each.payment_id, each.slip_id)
+        (each.kind, each.party_id, each.due_id, each.payment_id, each.slip_id, each.refund_id)
         for each in proposal.shares
-        if each.left == 0 or each.payment_id or each.slip_id
+        if each.left == 0 or each.payment_id or each.slip_id or each.refund_id
     ]
 
 

@@ -33,6 +33,7 @@ class Owing:
         self._by_amount: defaultdict[Decimal, list[Owed]] = defaultdict(list)
         self._typed: defaultdict[tuple[int, Decimal], list[Paid]] = defaultdict(list)
         self._uncalled = {each.party_id: each for each in known.uncalled}
+        self._kept = {each.party_id: each for each in reversed(known.kept)}
         for due in known.dues:
             if due.left > 0 and due.party_id in self._members:
                 self._open[due.party_id][due.id] = due
@@ -48,7 +49,17 @@ class Owing:
             del self._uncalled[share.party_id or 0]
 
     def proposals(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
-        """All that money which came in may be for members."""
+        """All that money which came in may be for members; nothing is certain of one whose cheque is kept."""
+        for each in self._possible(said, leads):
+            theirs = (self._kept.get(share.party_id or 0) for share in each.shares) if self._kept else ()
+            if (kept := next(filter(None, theirs), None)) is None:
+                yield each
+            else:
+                message = N_("a cheque of {amount} is kept for it until {day}")
+                clue = Clue(About.AMOUNT, "against", message, {"amount": kept.amount, "day": kept.until})
+                yield each._replace(clues=(*each.clues[:3], clue), proof=None)
+
+    def _possible(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
         for lead in leads:
             yield from self._typed_before(said, lead)
             if lead.party_id in self._uncalled and not self._open[lead.party_id]:

@@ -29,7 +29,7 @@ from secretariat.dues.commands import RecordPayment
 from secretariat.dues.reads import open_charges
 from secretariat.dues.reads.calls import Plan
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Campaign, Due, Payment, Slip
+from secretariat.dues.records import Campaign, Due, Payment, Refund, Slip
 from secretariat.dues.rules import Ending, PaymentMethod, TooMuch, allocate
 from secretariat.members.records import Party
 from secretariat.store.units import WriteUnit
@@ -37,6 +37,7 @@ from secretariat.store.units import WriteUnit
 RaiseDues = Callable[[WriteUnit, Campaign, Plan, date], list[int]]
 RecordPayments = Callable[[WriteUnit, Sequence[RecordPayment], date], list[int]]
 EndPayment = Callable[[WriteUnit, Payment, str, date, date | None, Ending | None], None]
+GiveBack = Callable[[WriteUnit, int, Decimal, date, PaymentMethod], Refund]
 
 _BLOCK = 5_000
 
@@ -78,7 +79,7 @@ class Explaining:
             unit.session.execute(select(Due.id).where(among).order_by(Due.id).with_for_update())
         self._charges = open_charges(unit.session, parties if len(parties) < _BLOCK else None)
 
-    def matches(self, record: RecordPayments) -> list[dict[str, Any]]:
+    def matches(self, record: RecordPayments, give_back: GiveBack) -> list[dict[str, Any]]:
         """Record and end payments; the rows of the matches that say so."""
         rows: list[dict[str, Any]] = []
         new: list[tuple[dict[str, Any], RecordPayment]] = []
@@ -91,7 +92,10 @@ class Explaining:
                 rows.append(self._row(line, 0, Share(MatchKind.PAYMENT, payment.amount), is_recorded=True))
                 new.append((rows[-1], payment))
             for share in command.shares:
-                if share not in paying:
+                if share.kind is MatchKind.CREDIT:
+                    refunded = share._replace(payment_id=None, refund_id=self._refund(line, share, give_back))
+                    rows.append(self._row(line, len(rows) - first, refunded, is_recorded=share.refund_id is None))
+                elif share not in paying:
                     rows.append(self._row(line, len(rows) - first, share, is_recorded=self._apply(line, share)))
                     rows[-1]["typed_on"] = self._redate(line, share)
         ids = record(self._unit, [payment for _row, payment in new], self._today) if new else []
@@ -111,6 +115,18 @@ class Explaining:
     def _day(self, line: Movement) -> date:
         """The day of what a line records: its own, or the first one that is open."""
         return min(max(line.booked_on, self._open_on), self._today)
+
+    def _refund(self, line: Movement, share: Share, give_back: GiveBack) -> int:
+        """The id of the refund that was typed, or of the one that is recorded now."""
+        if share.refund_id is not None:
+            refund, same = self._unit.get(Refund, share.refund_id), BankMatch.refund_id == share.refund_id
+            self._refuse_other(share, self._unit.get(Payment, refund.payment_id).number, -refund.amount, same, None)
+            return refund.id
+        method = PaymentMethod.CARD if line.is_online else PaymentMethod.TRANSFER
+        try:
+            return give_back(self._unit, share.payment_id or 0, -share.amount, self._day(line), method).id
+        except Invalid as refusal:
+            raise Invalid({"shares": refusal.errors["amount"]}) from refusal
 
     def _redate(self, line: Movement, share: Share) -> date | None:
         """A transfer was received when the bank says so; the day that had been typed, if it was another."""
@@ -186,7 +202,7 @@ class Explaining:
         return True
 
     def _refuse_other(self, share: Share, number: str, amount: Decimal, same: Any, cancelled_on: date | None) -> None:
-        key = (number, share.kind in self.ENDING)
+        key = (number, share.kind in self.ENDING, share.refund_id)
         if key in self._named or self._unit.session.scalar(select(BankMatch.id).where(same).limit(1)):
             raise MatchedMeanwhile(N_("{number} has its line already: look at the list again."), number=number)
         self._named.add(key)

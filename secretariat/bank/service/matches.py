@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -19,7 +19,7 @@ from secretariat.bank.records import BankLine, BankMatch
 from secretariat.bank.rows import BankSheet, MatchRow
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.proposals import Proposal
-from secretariat.bank.service.explaining import EndPayment, Explaining, RaiseDues, RecordPayments
+from secretariat.bank.service.explaining import EndPayment, Explaining, GiveBack, RaiseDues, RecordPayments
 from secretariat.bank.service.payments import redate, revive, void
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import money, short_date
@@ -42,13 +42,15 @@ class CameBack(Refusal):
 
 
 class MatchActions(Actions):
-    """What the lines of the bank are. ``call``, ``record`` and ``end`` are how dues do so for dues and payments."""
+    """What the lines of the bank are. ``call``, ``record`` and the other verbs are how dues do these things."""
 
     def __init__(
-        self, store: Store, *, call: RaiseDues, record: RecordPayments, end: EndPayment, tickets: Tickets
-    ) -> None:
+        self, store: Store, *, call: RaiseDues, record: RecordPayments, end: EndPayment, tickets: Tickets,
+        give_back: GiveBack, withdraw: Callable[[WriteUnit, int], None],
+    ) -> None:  # fmt: skip
         super().__init__(store)
         self._call, self._record, self._end, self._tickets = call, record, end, tickets
+        self._give_back, self._withdraw = give_back, withdraw
 
     def register_counters(self, log: UndoLog) -> None:
         """Undoing lets lines wait again; the payments that they recorded have numbers, and are cancelled."""
@@ -87,7 +89,7 @@ class MatchActions(Actions):
                 line = work.lines[commands[0].line_id]
                 shown = money(line.amount, currency_of(unit.session))
                 unit.label(N_("Bank line of {day} explained: {amount}"), day=short_date(line.booked_on), amount=shown)
-            rows = work.matches(self._record)
+            rows = work.matches(self._record, self._give_back)
             ids = unit.insert_rows(BankMatch, rows)
             if any(row["is_recorded"] and row["kind"] is MatchKind.PAYMENT for row in rows):
                 unit.countered_by(_COUNTER, first_id=ids[0], last_id=ids[-1])
@@ -100,7 +102,7 @@ class MatchActions(Actions):
         """
         with self._store.write(N_("Bank line to be decided again")) as unit:
             _wait_for_others(unit)
-            _take_back(unit, _matches_of(unit, line_id), self._today(unit))
+            self._take_back(unit, _matches_of(unit, line_id))
 
     def forget(self, line_id: int) -> None:
         """No longer propose what a line was for the same payer or text. Raises ``NotMatched``."""
@@ -113,10 +115,17 @@ class MatchActions(Actions):
         query = select(BankMatch).where(BankMatch.id.between(values["first_id"], values["last_id"]))
         if not (matches := unit.session.scalars(query).all()):
             raise NothingToUndo(N_("These lines wait again already."))
-        _take_back(unit, matches, self._today(unit))
+        self._take_back(unit, matches)
+
+    def _take_back(self, unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
+        refund_ids = [match.refund_id for match in matches if match.refund_id and match.is_recorded]
+        take_back(unit, matches, self._today(unit))
+        unit.session.flush()
+        for refund_id in refund_ids:
+            self._withdraw(unit, refund_id)
 
 
-def _take_back(unit: WriteUnit, matches: Sequence[BankMatch], today: date) -> None:
+def take_back(unit: WriteUnit, matches: Sequence[BankMatch], today: date) -> None:
     """Undo all that these matches did to payments, and forget them."""
     back = select(BankMatch.id, BankMatch.payment_id, BankLine.booked_on).join(BankLine)
     endings = unit.session.execute(back.where(BankMatch.kind.in_(Explaining.ENDING))).all()

@@ -94,7 +94,8 @@ def lines_over(stories: Stories, span: Span) -> tuple[Booked, ...]:
     for id_, row in stories.line_rows.items():
         if span.holds((story := stories.lines[id_]).on):
             matches = () if story.waits(span.last_on) else stories.matches[id_]
-            papers = (stories.payment_rows.get(each.payment_id) or stories.slip_rows.get(each.slip_id)
+            paid = {each.id: each.payment_id or stories.refunded.get(each.refund_id) for each in matches}
+            papers = (stories.payment_rows.get(paid[each.id] or 0) or stories.slip_rows.get(each.slip_id)
                       for each in matches)  # fmt: skip
             found.append(
                 Booked(

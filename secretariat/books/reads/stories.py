@@ -49,6 +49,7 @@ class Stories:
         self.payment_rows = self._rows(Payment)
         self.dues = self._dues()
         self.payments = {id_: self._payment(row) for id_, row in self.payment_rows.items()}
+        self.refunded: dict[int, int] = {}  # the payment of each refund
         self._share()
         self._locks, self.line_rows = standing_locks(session), self._line_rows()
         self.matches: dict[int, list[Any]] = {}
@@ -88,7 +89,7 @@ class Stories:
 
     def _share(self) -> None:
         for row in self._rows(Refund).values():
-            account = _HELD_IN.get(row.method, Account.BANK)
+            account, self.refunded[row.id] = _HELD_IN.get(row.method, Account.BANK), row.payment_id
             self.payments[row.payment_id].refunds.append(Outflow(row.refunded_on, row.amount, account))
         passing: dict[int, Share] = {}
         for row in self._rows(Allocation, Allocation.begins_on.is_not(None)).values():

@@ -90,8 +90,8 @@ def _title(shares: Sequence[Share]) -> str:
         return ngettext("Paid for {count} member", "Paid at once for {count} members", len(members))
     if first.kind is MatchKind.BOUNCE:
         return _("The payment of {name} came back", name=first.name)
-    if first.kind is MatchKind.REFUND:
+    if first.kind in (MatchKind.REFUND, MatchKind.CREDIT) and first.refund_id is None:
         return _("Refund to {name}", name=first.name)
-    if first.payment_id is not None:
+    if first.payment_id or first.refund_id:
         return _("Typed already: nothing is recorded twice")
     return " + ".join(dict.fromkeys(share_texts(each)[0] for each in shares))

@@ -14,6 +14,7 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 def upgrade() -> None:
     _bank()
     _refunds()
+    _refunded_lines()
     op.add_column("due", sa.Column("debited_on", sa.Date(), nullable=True))
 
 
@@ -22,6 +23,13 @@ def _bank() -> None:
     op.add_column("bank_match", sa.Column("typed_on", sa.Date(), nullable=True))
     op.add_column("bank_statement", sa.Column("unread_count", sa.Integer(), nullable=True))
     op.add_column("bank_statement", sa.Column("shared", sa.Text(), nullable=True))
+
+
+def _refunded_lines() -> None:
+    with op.batch_alter_table("bank_match", table_kwargs={"sqlite_autoincrement": True}) as batch:
+        batch.add_column(sa.Column("refund_id", _ID, nullable=True))
+        batch.create_foreign_key("fk_bank_match_refund_id", "refund", ["refund_id"], ["id"])
+    op.create_index("ix_bank_match_refund_id", "bank_match", ["refund_id"])
 
 
 def _refunds() -> None:
