@@ -123,8 +123,8 @@ class Archive:
         parts = (
             Part(
                 title=_("Dues"), rows=sums,
-                columns=(Column(title=_("Line"), width=4.6), Column(title=_("How many"), width=2.2), amount,
-                         Column(title=_("In the journal"), width=2.4, align=Align.RIGHT)),
+                columns=(Column(title=_("Line"), width=4.2), Column(title=_("How many"), width=5), amount,
+                         Column(title=_("In the journal"), width=2.2, align=Align.RIGHT)),
             ),
             Part(
                 title=_("What is missing"), rows=[gap_words(gap, code) for gap in accounts.gaps],
