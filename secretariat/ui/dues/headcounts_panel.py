@@ -58,8 +58,10 @@ class CorrectionPanel(SidePanel):
         rows, code = sheet.to_correct, sheet.currency
         count, change = len(rows), sum((each.change for each in rows), ZERO)
         more, fewer = sum(each.change > 0 for each in rows), sum(each.change < 0 for each in rows)
-        self.title.setText(ngettext("{count} changes bracket", "{count} change bracket", count) if count
-                           else correcting(0))  # fmt: skip
+        title = ngettext("{count} changes bracket", "{count} change bracket", count)
+        if count != sum(bool(each.change) for each in sheet.rows):  # the list counts those corrected too
+            title = ngettext("{count} call to correct", "{count} calls to correct", count)
+        self.title.setText(title if count else correcting(0))
         self.figure.setText(signed_money(change, code))
         self.figure.setVisible(bool(count))
         shares = (ngettext("{count} will pay more", "{count} will pay more", more) if more else "",
