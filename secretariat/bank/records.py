@@ -31,6 +31,7 @@ class BankStatement(Record):
 
     ``layout`` names the format, or the headers, that the file was read by. ``shared`` are its lines that earlier files
     had brought: the ``runs`` of their ids, first and last, and its own ``prints`` of those that it words otherwise.
+    ``digest`` names the attachment that is the file itself, unless that was too large to be kept.
     """
 
     __tablename__ = "bank_statement"
@@ -47,6 +48,7 @@ class BankStatement(Record):
     closing_on: Mapped[date | None] = mapped_column(default=None)
     unread_count: Mapped[int | None] = mapped_column(default=None)
     shared: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    digest: Mapped[str | None] = mapped_column(default=None)
 
 
 class BankLine(Record):

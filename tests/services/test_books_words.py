@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from decimal import Decimal
+from pathlib import Path
 
 import pytest
 
@@ -15,7 +16,8 @@ from secretariat.books.rules.chart import Account
 from secretariat.books.rules.totals import Term
 from secretariat.dues.rules import PaymentMethod
 from tests.documents.papers import flat
-from tests.services.books_sample import YEAR, pay, statement
+from tests.services.bank_sample import statement as bank_file
+from tests.services.books_sample import YEAR, files_in, pay, statement
 from tests.services.dues_sample import called, terms
 
 pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
@@ -43,6 +45,24 @@ def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> No
     assert flat(gap_words(gap, "EUR")[1]) == "250,00 € reçus et 900,00 € dépensés, en compte d’attente"
     assert gap.amount == -sum(entry.on_account(Account.WAITING) for entry in accounts.entries) == Decimal(-650)
     assert flat(tables(accounts)[Piece.LINES].detail) == "2 lignes, dont 2 sans explication"
+
+
+def test_the_file_holds_the_statements_of_its_period_as_they_came(app: Application, tmp_path: Path) -> None:
+    called(app)
+    sent = [bank_file(f"{day};VIR BRUME;;600,00") for day in ("15/12/2026", "15/03/2027", "15/04/2027")]
+    for content in (*sent, sent[1]):
+        app.bank.import_file(content, file_name="../export.csv")
+
+    def originals(*pieces: Piece) -> list[bytes]:
+        app.books.make_file(tmp_path / "a.zip", YEAR, pieces)
+        held = {name: content for name, content in files_in(tmp_path / "a.zip").items() if "/" in name}
+        assert all(name.count("/") == 1 for name in held)
+        return list(held.values())
+
+    assert (originals(Piece.LINES), originals(Piece.DUES)) == (sent[1:], [])
+    for _step in ("an archive", "the other one", "the import of April"):
+        app.undo()
+    assert originals(Piece.LINES) == sent[1:2]
 
 
 def test_what_is_called_for_next_year_is_told_apart(app: Application) -> None:

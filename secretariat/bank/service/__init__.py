@@ -74,17 +74,21 @@ class BankService(MatchActions):
 
         Raises :class:`Unanswered`, ``WhichAccount``, ``UnreadableFile``, ``EnvironmentFault`` and ``Cancelled``.
         """
+        from secretariat.interchange.tables import read_bytes
+
         progress = progress or Progress()
         name = file_name or (source.name if isinstance(source, Path) else "?")
         with self._store.read() as unit:
             remembered = reads.answers(unit.session)
-        file = open_statement(source, file_name=name, answers=answers, remembered=remembered, progress=progress)
+        content = read_bytes(source, progress) if isinstance(source, Path) else source
+        file = open_statement(content, file_name=name, answers=answers, remembered=remembered, progress=progress)
         if file.question is not None:
             raise Unanswered(file.question)
         try:
             with self._store.write(N_("Bank statement “{file}” imported"), file=name) as write:
                 arrival = Arrival(write, file, name, account_id=account_id, adds=adds_account)
                 taken = arrival.take(progress, (answers or {}).get("twins", ""))
+                arrival.keep(content)
                 arrival.remember(answers or {})
                 write.session.flush()
                 found = tuple(reads.missing(write.session))

@@ -19,6 +19,7 @@ from secretariat.base.formats import enumeration
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
 from secretariat.interchange.statements.shapes import Question, Section, StatementFile, StatementLine
+from secretariat.store.attachments import LARGEST, keep
 from secretariat.store.units import WriteUnit
 
 _SHOWN = 4
@@ -91,6 +92,14 @@ class Arrival:
             rows = [line._asdict() | whose | {"amount": _amount(line.amount)} for line in lines]
             self._unit.insert_rows(BankLine, rows)
             self._added[at] += len(lines)
+
+    def keep(self, content: bytes) -> None:
+        """Keep the file as it came, for the accountant, if it told anything new."""
+        if self._statements and len(content) <= LARGEST:
+            kind = "application/octet-stream"
+            digest = keep(self._unit.session, content, file_name=self._file_name, media_type=kind)
+            for statement in self._statements.values():
+                statement.digest = digest
 
     def remember(self, answers: Mapping[str, str]) -> None:
         """Keep what was answered for the next file of the same layout, and whose it is if the file does not say it."""

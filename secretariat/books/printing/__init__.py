@@ -5,14 +5,14 @@ from __future__ import annotations
 import hashlib
 import io
 import zipfile
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
 from secretariat.base.formats import date_text, money, short_date
-from secretariat.base.i18n import N_, _
+from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.money import currency
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
@@ -70,32 +70,45 @@ def write_piece(
 
 
 class Archive:
-    """The pieces that are wanted and hold something, behind the first page; ``names`` are those of all its files."""
+    """The pieces that are wanted and hold something, behind the first page; ``names`` are those of their files.
 
-    def __init__(self, accounts: Accounts, pieces: Collection[Piece], head: Letterhead) -> None:
+    The ``originals``, names and bytes of what the banks sent, lie in a folder, numbered: banks give all one name.
+    """
+
+    def __init__(
+        self, accounts: Accounts, pieces: Collection[Piece], head: Letterhead, originals: Iterable[tuple[str, bytes]]
+    ) -> None:
         self._accounts, self._head = accounts, head
+        self._folder = safe_file_name(_("Original statements"))
+        self._originals = {
+            f"{self._folder}/{safe_file_name(f'{rank:02} {name}')}": content
+            for rank, (name, content) in enumerate(originals, start=1)
+        }
         chosen = {piece: table for piece, table in tables(accounts).items() if piece in pieces}
         self._tables = {name_of(accounts, piece, table): table for piece, table in chosen.items()}
         self.names = (safe_file_name("0 " + _("Overview") + ".pdf"), *self._tables)
 
     def words(self) -> str:
         """The fingerprint of all that it says, but the day on which it is made."""
-        said = (replace(self._summary(), notes=()), self._accounts.is_over, self._tables)
+        said = (replace(self._summary(), notes=()), self._accounts.is_over, self._tables, *self._originals)
         return hashlib.sha256(repr(said).encode()).hexdigest()
 
     def content(self, folder: Path, progress: Progress) -> bytes:
         """The archive; workbooks pass through ``folder``. Raises ``Cancelled`` and ``EnvironmentFault``."""
         made, stamp = io.BytesIO(), (*self._accounts.today.timetuple()[:3], 12, 0, 0)
+        names = (*self.names, *self._originals)
         with zipfile.ZipFile(made, "w") as archive:
-            for done, name in enumerate(self.names):
-                progress.update(done, len(self.names), name)
+            for done, name in enumerate(names):
+                progress.update(done, len(names), name)
                 entry = zipfile.ZipInfo(name, stamp)
                 entry.external_attr = 0o644 << 16
                 archive.writestr(entry, self._file(name, folder, progress), zipfile.ZIP_DEFLATED)
-        progress.update(len(self.names), len(self.names))
+        progress.update(len(names), len(names))
         return made.getvalue()
 
     def _file(self, name: str, folder: Path, progress: Progress) -> bytes:
+        if name in self._originals:
+            return self._originals[name]
         accounts, table, paper = self._accounts, self._tables.get(name), io.BytesIO()
         if table is None:
             write_summary(paper, self._summary())
@@ -120,6 +133,10 @@ class Archive:
             sign, name, count = term_words(accounts, total)
             agreed = difference_text(accounts, total) or _("the same")
             sums.append((f"{sign} {name}".strip(), count, money(abs(total.amount), code), agreed))
+        held = [(name, table.detail, money(table.total, code)) for name, table in self._tables.items()]
+        if count := len(self._originals):
+            sent = ngettext("{count} file, as the bank sent it", "{count} files, as the bank sent them", count)
+            held.append((self._folder, sent, ""))
         parts = (
             Part(
                 title=_("Dues"), rows=sums,
@@ -134,7 +151,7 @@ class Archive:
             Part(
                 title=_("In the file"),
                 columns=(Column(title=_("File"), width=4.6), Column(title=_("What it holds"), width=4.6), amount),
-                rows=[(name, table.detail, money(table.total, code)) for name, table in self._tables.items()],
+                rows=held,
             ),
             Part(title=_("How the entries are made"), texts=(*map(_, _RULES), *filter(None, [gifts_text(accounts)]))),
         )  # fmt: skip

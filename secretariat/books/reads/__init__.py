@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.reads import association_sheet, standing_locks
 from secretariat.association.rules import membership_period
+from secretariat.bank.records import BankStatement
 from secretariat.base.fields import made_from
 from secretariat.books.reads.gaps import gaps
 from secretariat.books.reads.lists import cheques_over, dues_over, lines_over, payments_over, totals_twice
@@ -21,6 +22,7 @@ from secretariat.books.rules.chart import Account
 from secretariat.books.rules.entries import Entry, journal, of_period
 from secretariat.books.rules.periods import Span, last_quarters, year_in_hand, years_since
 from secretariat.dues.reads import invoice_rows
+from secretariat.store.attachments import content_of
 
 
 def accounts(session: Session, span: Span | None, today: date) -> Accounts:
@@ -57,6 +59,14 @@ def files_of(session: Session, span: Span) -> list[Handover]:
     """The files that were made of just this period, the latest first."""
     query = select(Handover).where(Handover.first_on == span.first_on, Handover.last_on == span.last_on)
     return list(session.scalars(query.order_by(Handover.id.desc())))
+
+
+def originals(session: Session, span: Span) -> list[tuple[str, bytes]]:
+    """The name and the bytes of each file of a bank that tells of a period, as it came; the earliest first."""
+    told = (BankStatement.first_on <= span.last_on, BankStatement.last_on >= span.first_on)
+    query = select(BankStatement.digest, BankStatement.file_name).where(*told)
+    names = {row[0]: row[1] for row in session.execute(query.order_by(BankStatement.first_on, BankStatement.id))}
+    return [(name, content_of(session, digest)) for digest, name in names.items() if digest]
 
 
 def _fingerprint(entries: Sequence[Entry], numbers: Mapping[Account, str]) -> str:

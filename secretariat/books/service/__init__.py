@@ -65,7 +65,8 @@ class BooksService(LockActions):
             accounts = reads.accounts(unit.session, span, self._today(unit))
             if accounts.is_empty:
                 raise NothingHappened(N_("Nothing happened {span}: choose another period."), span=span_text(span))
-            archive = Archive(accounts, pieces, letterhead(accounts.association, logo(unit.session)))
+            originals = reads.originals(unit.session, span) if Piece.LINES in pieces else ()
+            archive = Archive(accounts, pieces, letterhead(accounts.association, logo(unit.session)), originals)
             contents, words = "/".join(archive.names), archive.words()
             kept = _made_before(unit.session, accounts, contents, words)
         with replacing(target) as partial, TemporaryDirectory(prefix=partial.stem, dir=partial.parent) as folder:

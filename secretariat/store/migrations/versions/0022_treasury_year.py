@@ -15,6 +15,7 @@ def upgrade() -> None:
     _bank()
     _refunds()
     _refunded_lines()
+    op.add_column("bank_statement", sa.Column("digest", sa.String(), nullable=True))
     op.add_column("due", sa.Column("debited_on", sa.Date(), nullable=True))
 
 
