@@ -75,8 +75,9 @@ def _disagreeing(session: Session, account: AccountRow, finding: Finding) -> Acc
     files = {each.id: each for each in session.scalars(query)}
     held = {id_: shared_ids(each) for id_, each in files.items()}
     lines = select(BankLine.statement_id, BankLine.id, BankLine.booked_on, BankLine.amount, BankLine.text)
-    for own, *told in session.execute(lines.where(BankLine.statement_id.in_(files)).order_by(BankLine.id.desc())):
-        line = Movement(*told)
+    lines = lines.where(BankLine.statement_id.in_(files))
+    for own, id_, day, amount, text in session.execute(lines.order_by(BankLine.id.desc())):
+        line = Movement(id_, day, amount, text)
         for other in files.values():
             if other.id != own and other.first_on <= line.booked_on <= other.last_on and line.id not in held[other.id]:
                 names = (files[own].file_name, other.file_name)
