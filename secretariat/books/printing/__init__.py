@@ -134,8 +134,8 @@ class Archive:
             agreed = difference_text(accounts, total) or _("the same")
             sums.append((f"{sign} {name}".strip(), count, money(abs(total.amount), code), agreed))
         held = [(name, table.detail, money(table.total, code)) for name, table in self._tables.items()]
-        if count := len(self._originals):
-            sent = ngettext("{count} file, as the bank sent it", "{count} files, as the bank sent them", count)
+        if files := len(self._originals):
+            sent = ngettext("{count} file, as the bank sent it", "{count} files, as the bank sent them", files)
             held.append((self._folder, sent, ""))
         parts = (
             Part(
