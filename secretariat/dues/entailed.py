@@ -11,8 +11,10 @@ from sqlalchemy import select
 from secretariat.association.reads import time_zone
 from secretariat.base.formats import money
 from secretariat.base.i18n import _, ngettext
-from secretariat.dues.records import Due
+from secretariat.dues.records import Due, Invoice
 from secretariat.dues.rules import ZERO
+from secretariat.mailing.records import Message
+from secretariat.mailing.rules import MessageState
 from secretariat.members.records import Headcount, Party
 from secretariat.store.units import WriteUnit
 
@@ -21,6 +23,7 @@ def dues_entailed(unit: WriteUnit) -> Iterator[str]:
     """What is to be read after an action, sentence by sentence."""
     yield from _still_owed(unit)
     yield from _other_brackets(unit)
+    yield from _not_to_post(unit)
 
 
 def _today(unit: WriteUnit) -> date:
@@ -48,6 +51,19 @@ def _other_brackets(unit: WriteUnit) -> Iterator[str]:
         )  # fmt: skip
     elif rows:
         yield _("{count} members change bracket: correct their calls in “Dues”, “Headcounts”.", count=len(rows))
+
+
+def _not_to_post(unit: WriteUnit) -> Iterator[str]:
+    """Only a person knows whether a printed invoice is still here once a credit note cancels it."""
+    if not any(image.table == Invoice.__tablename__ for image in unit.images):
+        return
+    from secretariat.dues.reads.invoices import is_credited
+
+    printed = select(Message.paper).where(Message.state == MessageState.PRINTED)
+    query = select(Invoice.number).where(Invoice.number.in_(printed), is_credited()).order_by(Invoice.id)
+    if numbers := unit.session.scalars(query).all():
+        yield _("Cancelled, but still to be posted: {numbers}. Take the letter out in “Mail”.",
+                numbers=" … ".join(sorted({numbers[0], numbers[-1]})))  # fmt: skip
 
 
 def _still_owed(unit: WriteUnit) -> Iterator[str]:

@@ -24,6 +24,7 @@ from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rules import MessageState, Moot
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import Channel
+from secretariat.store.changes import Changes
 from secretariat.store.undo import NothingToUndo
 from tests.documents.papers import flat
 from tests.helpers.mail_server import USER
@@ -237,7 +238,10 @@ def test_an_invoice_that_is_credited_before_it_is_posted_is_pointed_out(
     ids = issue(app, members["Écume"])
     mailing = app.write_out(app.dues_letters.invoices(ids), {members["Écume"]: (Channel.PAPER,)}, enclosures=[])
     assert not app.outbox.untrue_letters(mailing)
+    told: list[Changes] = []
+    app.changes.subscribe(told.append)
     app.dues.credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
+    assert "à poster : FAC-2027-0001." in flat(told[0].entailed[0])
     app.outbox.keep_letters(app.outbox.untrue_letters(mailing))
     assert [row.state for row in app.outbox.messages(mailing)] == [MessageState.WITHDRAWN]
 
