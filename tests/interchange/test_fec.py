@@ -32,6 +32,7 @@ OPENING = FecLine(
 
 
 def test_tv_fec_01_is_written_byte_for_byte() -> None:
+    """TV-FEC-01."""
     call = replace(OPENING, book="CO", book_name="Cotisations", number=2, on=CALLED, piece="COT-2026-0042",
                    piece_on=CALLED, label="Cotisation 2026 ACME NUMERIQUE SAS", debit=Decimal(480))  # fmt: skip
     paid = replace(call, book="BQ", book_name="Banque", number=3, on=PAID, piece="REL-2026-09", piece_on=PAID,

@@ -76,6 +76,17 @@ def test_a_cfonb_file_says_who_paid_and_why() -> None:
     assert (first[7], str(lines[1][8])) == ("COT-2026-0042", "2026-09-03")
 
 
+@pytest.mark.parametrize(("decimals", "written", "hundredths"), [
+    (2, "0000000004800{", 480_00), (2, "0000000000129}", -12_90), (2, "0000000000478Q", -47_88),
+    (2, "0000012345678I", 1_234_567_89), (2, "0000000000000J", -1), (2, "0000000001904}", -190_40),
+    (2, "0000000000322J", -32_21), (2, "0000000166956E", 16_695_65), (2, "0000000000227R", -22_79),
+    (2, "0000000166728F", 16_672_86), (0, "0000000166587J", -1_665_871_00),
+])  # fmt: skip
+def test_the_last_sign_of_a_cfonb_amount_is_a_figure_and_a_sign(decimals: int, written: str, hundredths: int) -> None:
+    """TV-CFB-01"""
+    assert read(CFONB.replace("0000000004800{", written).replace("EUR2", f"EUR{decimals}"))[1][0][2] == hundredths
+
+
 def test_a_cfonb_file_in_francs_has_no_decimals() -> None:
     """TV-CFB-03"""
     (section,) = read(CFONB_FRANCS)[0]["sections"]

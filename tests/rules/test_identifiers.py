@@ -105,6 +105,7 @@ def test_a_ridet_is_padded_to_ten_digits() -> None:
     ],
 )
 def test_valid_ibans_are_kept_without_spaces(iban: str) -> None:
+    """TV-PAY-01."""
     assert check_iban(iban) == iban.replace("IBAN :", "").replace(" ", "").upper()
 
 
