@@ -217,7 +217,7 @@ class MailPage(Page):
         wanted, self._wanted = self._wanted, None
         if wanted is not None:
             self._open(wanted)
-        elif self.split.is_panel_shown and not rows:
+        elif self.split.is_panel_shown and (not rows or (self.search.text() and self.table.current_row() is None)):
             self.split.hide_panel()
         elif self.split.is_panel_shown and self.panel.search != self.search.text().strip():
             self._open_row(self.table.current_row())
