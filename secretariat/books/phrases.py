@@ -89,6 +89,9 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
         case Lack.CHEQUES:
             said = ngettext("{count} cheque not brought to the bank", "{count} cheques not brought to the bank", count)
             return said, _("{amount}, noted as “to be banked”", amount=amount)
+        case Lack.KEPT:
+            said = ngettext("{count} cheque kept for later", "{count} cheques kept for later", count)
+            return said, _("{amount}, counted as received once brought to the bank", amount=amount)
         case Lack.GONE_BACK:
             said = ngettext("{count} cancelled payment is still at the bank",
                             "{count} cancelled payments are still at the bank", count)  # fmt: skip

@@ -39,6 +39,7 @@ class Lack(enum.StrEnum):
     LATE_LINES = "late_lines"
     TWICE = "twice"
     CHEQUES = "cheques"
+    KEPT = "kept"
     BOUNCES = "bounces"
     GONE_BACK = "gone_back"
     LINES = "lines"

@@ -1,4 +1,4 @@
-"""Commands on payments: payments list, share, bank, cancel."""
+"""Commands on payments: payments list, share, bank, cancel, refund."""
 
 from __future__ import annotations
 
@@ -8,10 +8,11 @@ from secretariat.base.dates import Tense, parse_date
 from secretariat.base.errors import NotFound
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _
+from secretariat.base.money import currency, parse_amount
 from secretariat.cli.console import say, say_rows, say_table
 from secretariat.cli.context import CommandContext, command, group
 from secretariat.cli.dues import due_called
-from secretariat.dues.commands import BankCheque, CancelPayment, SharePayment
+from secretariat.dues.commands import BankCheque, CancelPayment, RefundCredit, SharePayment
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rules import allocate
 
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 
 _KEYS = (
     "number paid_on member=member_number name amount method cheque_number bank reference dues=allocated_to credit "
-    "kept_until slip cancelled_on cancel_reason"
+    "kept_until slip cancelled_on cancel_reason ending received"
 )
 
 
@@ -31,12 +32,14 @@ def add_commands(commands: Any) -> None:
     sharing = command(payments, "share", share, _("give what a payment has left to dues, of any member"))
     banking = command(payments, "bank", bank, _("note that a cheque went to the bank without a slip of ours"))
     cancelling = command(payments, "cancel", cancel, _("cancel a payment: its dues are owed again"))
-    for each in (sharing, banking, cancelling):
+    refunding = command(payments, "refund", refund, _("note that credit of a payment was paid back by transfer"))
+    for each in (sharing, banking, cancelling, refunding):
         each.add_argument("number", metavar="PAI-…")
         each.add_argument("--json", action="store_true")
     sharing.add_argument("references", nargs="+", metavar="COT-…")
     cancelling.add_argument("--reason", required=True, metavar="TEXT")
-    for each in (banking, cancelling):
+    refunding.add_argument("amount", metavar=_("AMOUNT"))
+    for each in (banking, cancelling, refunding):
         each.add_argument("--on", metavar=_("DATE"), default="")
 
 
@@ -78,6 +81,15 @@ def cancel(context: CommandContext, arguments: Any) -> None:
     on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else None
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason=arguments.reason, ended_on=on))
     _say(app, arguments, _("Payment {number} cancelled", number=row.number))
+
+
+def refund(context: CommandContext, arguments: Any) -> None:
+    """``payments refund``."""
+    app, row = context.app, payment_numbered(context.app, arguments.number)
+    on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else app.today
+    amount = parse_amount(arguments.amount, currency(app.association.sheet().currency))
+    app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=amount, refunded_on=on))
+    _say(app, arguments)
 
 
 def payment_numbered(app: Application, number: str) -> PaymentRow:

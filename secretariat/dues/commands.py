@@ -239,11 +239,8 @@ class RefundCredit:
     method: PaymentMethod = PaymentMethod.TRANSFER
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.word("method", PaymentMethod)
         if self.amount <= 0:
-            check.refuse("amount", N_("Type the amount that was paid back, for example 280."))
-        check.finish()
+            raise Invalid({"amount": Refusal(N_("Type the amount that was paid back, for example 280."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -260,12 +257,13 @@ class CancelDue:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AdjustDue:
-    """Change what one member owes, with its reason: a reduction, or a waiver of what is left."""
+    """Change what one member owes, with its reason: a reduction, or a waiver. What was paid above may be kept."""
 
     id: int
     version: int
     amount: Decimal
     reason: str
+    keep_credit: bool = False
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
@@ -310,12 +308,13 @@ class AgreeInstalments:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FollowDue:
-    """Note a dispute or the day on which the member promised to pay; nothing is reminded meanwhile (COT-8)."""
+    """Note a dispute, the day promised or that of a direct debit; nothing is reminded meanwhile (COT-8)."""
 
     id: int
     version: int
     is_disputed: bool = False
     promised_on: date | None = None
+    debited_on: date | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -26,6 +26,8 @@ def test_debts_and_payments_are_listed_moved_and_cancelled(run: Run, demo: Path)
     assert (other["dues"], unknown["name"], unknown["credit"]) == (second["reference"], "SARL Untel", "25.00")
     assert first["reference"] in said("payments", "share", unknown["number"], first["reference"])
     assert unknown["number"] in said("payments", "cancel", unknown["number"], "--reason", "Erreur")
+    said("dues", "pay", "SARL Autre", "40", "--unknown")
+    assert "15,00" in said("payments", "refund", json.loads(said("payments", "list", "--json"))[0]["number"], "25")
     said("dues", "change", first["reference"], "--entry-fee", "50", "--reason", "Oubli")
     owed = next(row for row in json.loads(said("debts", "--json")) if row["reference"] == first["reference"])
     assert float(owed["balance"]) == float(first["balance"]) + 50

@@ -76,6 +76,8 @@ def test_reminders_of_earlier_dues_do_not_count() -> None:
         ({"is_disputed": True}, "conteste ce qui est demandé"),
         ({"promised_on": date(2027, 3, 20)}, "règlement promis pour le 20 mars 2027"),
         ({"promised_on": date(2027, 3, 14)}, ""),  # the day has passed
+        ({"debited_on": date(2027, 3, 1)}, "un prélèvement est prévu le 1er mars 2027"),
+        ({"debited_on": date(2027, 2, 28)}, ""),  # a statement would have told of it by now
         ({"kept_until": date(2027, 3, 30)}, "chèque gardé jusqu’au 30 mars 2027"),
     ],
 )

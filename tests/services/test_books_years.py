@@ -96,7 +96,8 @@ class Treasurer:
         self.app.dues.use_credit(self.chance.choice(self.members))
 
     def do_adjust(self) -> None:
-        self.app.dues.adjust_due(commands.AdjustDue(**self._due(), amount=3 * self._amount(), reason="Accord"))
+        told = {"amount": 3 * self._amount(), "reason": "Accord", "keep_credit": self.chance.random() < 0.5}
+        self.app.dues.adjust_due(commands.AdjustDue(**self._due(), **told))
 
     def do_tax(self) -> None:
         self.app.dues.add_lines(commands.AddLines(**self._due(), vat_rate=Decimal(20)))

@@ -14,7 +14,14 @@ from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid, StaleRecord
 from secretariat.books.rules import Locked
 from secretariat.books.rules.chart import Account
-from secretariat.dues.commands import CancelPayment, CorrectPayment, RecordPayment, RefundCredit, SharePayment
+from secretariat.dues.commands import (
+    AdjustDue,
+    CancelPayment,
+    CorrectPayment,
+    RecordPayment,
+    RefundCredit,
+    SharePayment,
+)
 from secretariat.dues.printing import payments_table
 from secretariat.dues.rules import Ending, PartRefunded, PaymentMethod
 from tests.helpers.seats import elsewhere
@@ -99,6 +106,17 @@ def test_a_refund_is_noted_by_one_seat_and_holds_its_payment_until_taken_away(ap
     (row,), (due,) = app.dues.payments(), app.dues.dues_of(members["Brume"])
     app.dues.share_payment(SharePayment(id=row.id, version=row.version, allocation={due.id: Decimal(250)}))
     assert (app.dues.payments()[0].credit, app.dues.dues_of(members["Brume"])[0].paid) == (30, 250)
+
+
+def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app: Application) -> None:
+    member = called(app)["Brume"]
+    pay(app, member, 600, MARCH)
+    (due,) = app.dues.dues_of(member)
+    lowered = AdjustDue(id=due.id, version=due.version, amount=Decimal(450), reason="Départ", keep_credit=True)
+    assert_undoable(app, lambda: app.dues.adjust_due(lowered))
+    app.dues.refund_credit(refund(app, 150, app.today))
+    assert (app.dues.dues_of(member)[0].balance, app.dues.dues_of(member, MAY)[0].paid) == (0, 600)
+    assert moves(app, Account.BANK) == [(MARCH, 600), (app.today, -150)]
 
 
 def test_a_locked_credit_is_refunded_afterwards_and_a_locked_refund_stays(app: Application) -> None:

@@ -185,6 +185,13 @@ def test_a_kept_cheque_stays_in_sight_until_its_day_and_tells_what_was_paid_othe
     assert (kept.id, app.dues.waiting_cheques().kept) == (payment_id, ())
 
 
+def test_the_form_of_one_payment_proposes_what_the_pile_does(app: Application) -> None:
+    company = called(app)["Brume"]
+    app.dues.call_dues(terms(1, year=2028, called_on=TODAY))
+    draft = app.dues.payment_draft(company)
+    assert (draft.owed, draft.expected, app.dues.owings()[company].amount) == (1200, 600, 600)
+
+
 def test_what_a_kept_cheque_pays_is_not_paid_again_unasked(app: Application) -> None:
     company = called(app)["Brume"]
     app.dues.call_dues(terms(1, year=2028, called_on=TODAY))

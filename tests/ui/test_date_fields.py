@@ -32,13 +32,13 @@ DATES = {field.key.rpartition(".")[2]: field.tense for field in FIELDS if field.
 # What people mean by the day of a field, whatever the program made of it.
 MEANING = {
     **dict.fromkeys(
-        ("extra.charter_signed_on", "headcount_on", "counted_on", "paid_on", "given_on", "on"),
+        ("extra.charter_signed_on", "headcount_on", "counted_on", "paid_on", "refunded_on", "given_on", "on"),
         Tense.PAST,
     ),
     **dict.fromkeys(("born_on", "founded_on", "admitted_on"), Tense.ORIGIN),
     **dict.fromkeys(
         ("held_on", "ends_on", "due_on", "answer_by", "promised_on", "planned_end_on", "proxies_due_on", "roll_on",
-         "candidacies_due_on"),
+         "candidacies_due_on", "debited_on"),
         Tense.COMING,
     ),
     **dict.fromkeys(("since", "starts_on", "ended_on", "called_on"), Tense.EITHER),

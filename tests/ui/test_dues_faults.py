@@ -62,8 +62,9 @@ def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow
     view.list.table.select_id(paid)
     hands.wait(200)
     assert "VIR ALIZE 2026" in view.sheet.lines.text()
-    (column,) = (each for each in view.list.table.shown_columns() if each.title() == "Référence")
-    assert [each.text(row) for each in (column, *column.written)] == ["VIR ALIZE 2026", "", "VIR ALIZE 2026"]
+    (column,) = (each for each in view.list.table.shown_columns() if each.title() == "Moyen et référence")
+    assert column.text(row) == "Virement · VIR ALIZE 2026"
+    assert [each.text(row) for each in column.written] == ["Virement", "", "VIR ALIZE 2026"]
     opened.resize(1366, 728)
     hands.wait(200)
     assert not view.list.table.horizontalScrollBar().maximum()
@@ -79,6 +80,56 @@ def test_the_panel_of_a_payment_follows_what_is_in_the_file(opened: MainWindow, 
     an_app(opened).dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé"))
     hands.wait(200)
     assert (view.sheet.pill.text, view.sheet.cancel.isVisible()) == ("Annulé", False)
+
+
+@pytest.mark.parametrize(("place", "part"), [(Payments(), "payments"), (LateDues(), "debts")])
+def test_a_panel_is_never_about_a_line_that_the_search_left_out(
+    opened: MainWindow, hands: Hands, place: Place, part: str
+) -> None:
+    """It kept another payment in sight, with the button that cancels it."""
+    view = getattr(page_of(opened, hands, place), part)
+    first = view.list.model.shown_rows()[0]
+    other = next(row for row in view.list.model.shown_rows() if row.name != first.name)
+    view.list.table.select_id(first.id)
+    hands.type(other.name, into=view.list.search)
+    hands.wait(300)
+    assert (view.sheet.isVisible(), other.name in view.sheet.name.text()) == (True, True)
+    hands.type("zzz")
+    hands.wait(300)
+    assert not view.sheet.isVisible()
+
+
+def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(opened: MainWindow, hands: Hands) -> None:
+    app = an_app(opened)
+    paid, view = pay(opened, 9_000, keep_credit=True), page_of(opened, hands, Payments()).payments
+    credit = app.dues.payments(ids=[paid])[0].credit
+    view.list.table.select_id(paid)
+    hands.click(view.sheet.refund)
+    hands.type("280")
+    hands.double_click(view._split.form().go)
+    hands.wait(200)
+    assert (app.dues.payments(ids=[paid])[0].credit, "280,00" in view.sheet.lines.text()) == (credit - 280, True)
+    hands.click(view.sheet.withdraw)
+    assert app.dues.payments(ids=[paid])[0].credit == credit
+
+
+def test_a_cheque_says_that_it_waits_then_how_it_came_back_and_so_does_its_debtor(
+    opened: MainWindow, hands: Hands
+) -> None:
+    paid, view = pay(opened, 10, method=PaymentMethod.CHEQUE), page_of(opened, hands, Payments()).payments
+    view.list.table.select_id(paid)
+    assert view.sheet.pill.text == "À remettre"
+    an_app(opened).dues.make_slip([paid])
+    hands.wait(200)
+    assert view.sheet.pill.text == "Encaissé"
+    hands.click(view.sheet.cancel)
+    hands.type("Sans provision")
+    hands.press("Tab", "Right", "Ctrl+Return")
+    hands.wait(200)
+    assert view.sheet.pill.text == "Impayé"
+    debts = page_of(opened, hands, LateDues()).debts.list.model
+    (years,) = (each for each in debts.columns if each.key == "years")
+    assert [row.id for row in debts.rows if "Impayé" in years.text(row)] == [view.list.table.current_row().party_id]
 
 
 def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands: Hands) -> None:

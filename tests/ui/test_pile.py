@@ -14,6 +14,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import EnvironmentFault
+from secretariat.books.rows import Lack
 from secretariat.directory.places import Dues, Home, LateDues, NewPayment, OneMember
 from secretariat.dues.rules import PaymentMethod
 from secretariat.store.store import Store
@@ -80,7 +81,7 @@ def said(pile: PileView, control: object) -> str:
 def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     window: MainWindow, home: Path, hands: Hands
 ) -> None:
-    """DUES-12"""
+    """DUES-12. A name of three letters, a number of seven figures, and Entrée after each."""
     pile, names = opened_on(window, home, *FORTY), FORTY[1::2] + FORTY[::2]
     hands.type("12000", into=pile.total.machine)
     hands.press("Return")
@@ -220,6 +221,33 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_slip_and_is_not_prop
     hands.press("Ctrl+N", "Backspace", "Ctrl+P")
     assert [slip.total for slip in an_app(window).dues.slips()] == [1200]
     assert an_app(window).dues.payments()[0].kept_until == date(2027, 6, 30)
+    assert pile.total.drawer.isVisible()
+    assert any("gardé jusqu’au 30" in each.text() for each in pile.more_menu().actions())
+
+
+def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_day_comes(
+    window: MainWindow, pile: PileView, hands: Hands
+) -> None:
+    for party_id, day in ((BRUME, 8), (CAILLOU, 9)):
+        an_app(window).dues.record_payment(cheque(party_id, "100", str(party_id), deposit_from=date(2027, 6, day)))
+    window.go_to(Home())
+    hands.wait(200)
+    titles = [each.line.title for each in window.current_page().findChildren(TodayRow)]
+    assert [each for each in titles if "gardé" in each] == ["Chèque gardé d’Atelier Brume"]
+    assert [gap.amount for gap in an_app(window).books.accounts().gaps if gap.lack is Lack.KEPT] == [200]
+
+
+def test_a_gap_and_a_cheque_without_a_number_are_told_and_block_no_slip(
+    window: MainWindow, pile: PileView, hands: Hands
+) -> None:
+    hands.type("1400", into=pile.total.machine)
+    enter(hands, "", "nac")
+    hands.press("Ctrl+Return")
+    assert "pas de numéro" in pile.total.checked.text()
+    for answer in (False, True):
+        window.context.ask = ask = Mock(return_value=answer)
+        hands.press("Ctrl+P")
+        assert ("200,00" in ask.call_args.args[2], len(an_app(window).dues.slips())) == (True, answer)
 
 
 def test_a_line_is_corrected_in_its_place_or_taken_away(window: MainWindow, pile: PileView, hands: Hands) -> None:

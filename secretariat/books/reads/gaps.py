@@ -21,6 +21,7 @@ from secretariat.books.rules.chart import Account
 from secretariat.books.rules.periods import DAY, Span
 from secretariat.dues.reads import debts
 from secretariat.dues.reads.ledger import LATEST
+from secretariat.dues.reads.slips import kept_cheques
 from secretariat.dues.records import Due
 from secretariat.dues.rules import ZERO, PaymentMethod
 
@@ -47,6 +48,7 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
         Lack.LATE_LINES: [row.amount for row in late if span.holds(row.booked_on)],
         Lack.TWICE: [line.amount for line in twice],
         Lack.CHEQUES: [story.brought_on(LATEST) for story in in_hand],
+        Lack.KEPT: [each.amount for each in kept_cheques(session) if each.paid_on <= span.last_on],
         Lack.BOUNCES: [-line.amount for line in bounces],
         Lack.GONE_BACK: [row.amount for row in _gone_back(stories, matched) if span.holds(row.cancelled_on)],
         Lack.LINES: [line.amount for line in waiting if line not in bounces],

@@ -24,12 +24,14 @@ from secretariat.directory.places import (
     MeetingStep,
     MembersImport,
     MissingCall,
+    NewPayment,
     NewSlip,
     OneEvent,
     OneMeeting,
     Sitting,
     UnreachableMembers,
 )
+from secretariat.dues.phrases import kept_text
 from secretariat.dues.rows import CampaignRow
 from secretariat.dues.rules.reminders import CALL
 from secretariat.events.rules import EventStatus
@@ -158,7 +160,9 @@ def _bank_lines(facts: Facts) -> Iterable[TodayLine]:
 
 
 def _cheque_lines(facts: Facts) -> Iterable[TodayLine]:
-    if (waiting := facts.cheques) is not None and waiting.since is not None:
+    if (waiting := facts.cheques) is None:
+        return
+    if waiting.since is not None:
         yield TodayLine(
             key="cheques",
             urgency=Urgency.TODAY if (facts.today - waiting.since).days >= 7 else Urgency.WEEK,
@@ -172,6 +176,15 @@ def _cheque_lines(facts: Facts) -> Iterable[TodayLine]:
             verb=_("Make the slip"),
             place=NewSlip(),
         )  # fmt: skip
+    for cheque in waiting.kept:
+        if cheque.spare or (cheque.until - facts.today).days <= 7:
+            yield TodayLine(
+                key=f"kept:{cheque.id}", urgency=Urgency.TODAY if cheque.until <= facts.today else Urgency.WEEK,
+                desk=Desk.TREASURER, icon="clock", tone="warn" if cheque.spare else "info",
+                title=_("Kept cheque of {name}", name=cheque.name),
+                detail=kept_text(cheque, facts.today, waiting.currency), verb=_("See"), place=NewPayment(),
+                when=formats.day_month(cheque.until, facts.today),
+            )  # fmt: skip
 
 
 def _dues_lines(facts: Facts) -> Iterable[TodayLine]:

@@ -6,9 +6,10 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.base.formats import date_text, enumeration, money
+from secretariat.base.formats import date_text, day_month, enumeration, money
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.dues.rows import DueRow, PaymentRow
+from secretariat.dues.rows.piles import KeptCheque
 from secretariat.dues.rules import PaymentMethod
 from secretariat.members.rows import Reader
 
@@ -83,6 +84,14 @@ def means_text(method: PaymentMethod, cheque_number: str) -> str:
     """« par chèque n° 0042 »; nothing where nobody knows how it was paid."""
     how = _(_BY[method]) if method in _BY else ""
     return _("{how} no. {number}", how=how, number=cheque_number) if cheque_number else how
+
+
+def kept_text(cheque: KeptCheque, today: date, currency: str) -> str:
+    """« 500,00 €, gardé jusqu’au 15 janv. », and what of it was paid otherwise meanwhile."""
+    said = _("{amount}, kept until {day}") if cheque.until > today else _("{amount}, to be banked since {day}")
+    said = said.format(amount=money(cheque.amount, currency), day=day_month(cheque.until, today))
+    spare = _("{amount} of it no longer owed", amount=money(cheque.spare, currency))
+    return f"{said} · {spare}" if cheque.spare else said
 
 
 def paid_text(payments: Sequence[PaymentRow]) -> str:

@@ -91,6 +91,7 @@ def dues_where(
             Due.called_on,
             Due.due_on,
             Due.promised_on,
+            Due.debited_on,
             Due.is_disputed,
             Due.cancelled_on,
             Due.reason,
@@ -119,8 +120,8 @@ def dues_where(
     for (
         id_, version, party_id, number, name, sort_key, folded_name, reference, year, label, category, bracket,
         headcount, full_amount, reduction_percent, amount, starts_on, ends_on, called_on, due_on, promised_on,
-        is_disputed, cancelled_on, reason, sent_on, received, last_paid_on, reminded_on, kept_until, is_member, invoice,
-        _is_parted, _is_changed,
+        debited_on, is_disputed, cancelled_on, reason, sent_on, received, last_paid_on, reminded_on, kept_until,
+        is_member, invoice, _is_parted, _is_changed,
     ) in found:  # fmt: skip
         is_cancelled = cancelled_on is not None and cancelled_on <= on
         lines, parts = changes.get(id_, ()), agreed.get(id_, ())
@@ -156,6 +157,7 @@ def dues_where(
                 last_sent_on=sent_on if sent_on is not None and called_on <= sent_on else None,
                 reminded_on=reminded_on if reminded_on is not None and reminded_on > due_on else None,
                 promised_on=promised_on,
+                debited_on=debited_on,
                 is_disputed=is_disputed,
                 kept_until=kept_until,
                 has_left=not is_member,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Container
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -16,11 +16,12 @@ from secretariat.base.fields import made_from
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
 from secretariat.base.text import search_key, sort_name
-from secretariat.dues.reads.ledger import LATEST, Ledger, counts, is_kept, stands
+from secretariat.dues.reads.ledger import LATEST, Ledger, counts, is_kept, plans, stands
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Campaign, Due, Payment, Refund, Slip
 from secretariat.dues.rows import OpenDue, PayerRow, PaymentDraft, PaymentRow, RefundRow
-from secretariat.dues.rules import ZERO, Charge, PartRefunded
+from secretariat.dues.rules import ZERO, Charge, PartRefunded, after
+from secretariat.dues.rules.piles import expected
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import ENDED
 from secretariat.store.types import Cents
@@ -109,7 +110,7 @@ def refuse_refunded(session: Session, payment_ids: Collection[int]) -> None:
 
 
 def payments_rows(
-    session: Session, since: date | None = None, ids: Collection[int] | None = None
+    session: Session, since: date | None = None, ids: Collection[int] | None = None, waiting: Container[int] = ()
 ) -> tuple[PaymentRow, ...]:
     """The payments received since a day (or these), the latest first, cancelled ones included. Five statements."""
     currency = currency_of(session)
@@ -178,6 +179,7 @@ def payments_rows(
                 cancelled_on=cancelled_on,
                 cancel_reason=cancel_reason,
                 ending=ending,
+                is_waiting=id_ in waiting,
                 refunds=refunds.get(id_, ()),
                 search_key=search_key(
                     name, member_number, number, cheque_number, bank, reference, named, short_date(paid_on),
@@ -188,8 +190,8 @@ def payments_rows(
     return tuple(rows)
 
 
-def payment_draft(session: Session, party_id: int) -> PaymentDraft:
-    """What the entry of a payment starts from. Raises ``NotFound``."""
+def payment_draft(session: Session, party_id: int, on: date) -> PaymentDraft:
+    """What the entry of a payment starts from on a day. Raises ``NotFound``."""
     party = session.get(Party, party_id)
     if party is None:
         raise NotFound(N_("This member no longer exists: it was deleted elsewhere."))
@@ -197,6 +199,7 @@ def payment_draft(session: Session, party_id: int) -> PaymentDraft:
     ids = [charge.id for charge in charges]
     named = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))
     names = {id_: (reference, label) for id_, reference, label in named}
+    left = after(charges, kept_parts(session, Allocation.due_id.in_(ids)))
     return PaymentDraft(
         party_id=party_id,
         number=session.scalar(select(func.max(Membership.number)).where(Membership.party_id == party_id)) or "",
@@ -207,6 +210,7 @@ def payment_draft(session: Session, party_id: int) -> PaymentDraft:
         ),
         credit=sum((credit.amount for credit in credits_of(session, [party_id]).get(party_id, ())), ZERO),
         owed=sum((charge.balance for charge in charges), ZERO),
+        expected=sum(expected(left, plans(session, LATEST, Due.party_id == party_id), on).values(), ZERO),
         banks=bank_names(session),
         currency=currency_of(session).code,
     )

@@ -40,6 +40,11 @@ def is_at_hand(matches: Subquery) -> ColumnElement[bool]:
     return Payment.cancelled_on.is_(None) & Payment.slip_id.is_(None) & ~is_matched
 
 
+def waits(matches: Subquery, on: date) -> ColumnElement[bool]:
+    """Whether a payment is a cheque that could be brought to the bank on a day."""
+    return (Payment.deposit_from <= on) & is_at_hand(matches)
+
+
 def slip_rows(
     session: Session, matches: Subquery, *which: ColumnElement[bool], most: int | None = None
 ) -> tuple[SlipRow, ...]:
@@ -52,7 +57,7 @@ def slip_rows(
 def waiting_cheques(session: Session, matches: Subquery, on: date, but: Collection[int] = ()) -> Waiting:
     """The cheques that could be brought to the bank on a day, ``but`` these."""
     query = select(Payment.id, Payment.amount, Payment.deposit_from).order_by(Payment.id)
-    found = session.execute(query.where(Payment.deposit_from <= on, is_at_hand(matches), Payment.id.not_in(but))).all()
+    found = session.execute(query.where(waits(matches, on), Payment.id.not_in(but))).all()
     return Waiting(
         ids=tuple(each.id for each in found),
         total=sum((each.amount for each in found), ZERO),

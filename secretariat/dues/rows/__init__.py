@@ -60,6 +60,7 @@ class DueRow:
     last_sent_on: date | None
     reminded_on: date | None
     promised_on: date | None
+    debited_on: date | None  # a direct debit is planned for then
     is_disputed: bool
     kept_until: date | None  # a cheque for it is kept until then
     has_left: bool
@@ -207,13 +208,16 @@ class Debtor:
             self.since, self.written, on, is_notice=is_notice, at_bank_on=self.at_bank_on,
             is_disputed=any(due.is_disputed for due in self.dues),
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
+            debited_on=max((due.debited_on for due in self.dues if due.debited_on), default=None),
             kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None), left_on=self.left_on,
         )  # fmt: skip
 
     def next_on(self, *, is_notice: bool) -> date | None:
         """The first day on which that letter is written, unless something else than time holds it back."""
         promised = (due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on)
-        day = max([self.since + PATIENCE, *promised, *(each + STEP for each in reminders_of(self.written, self.since))])
+        awaited = (due.debited_on + PATIENCE for due in self.dues if due.debited_on)
+        steps = (each + STEP for each in reminders_of(self.written, self.since))
+        day = max([self.since + PATIENCE, *promised, *awaited, *steps])
         return None if self.held(day, is_notice=is_notice) else day
 
 
@@ -255,6 +259,7 @@ class PaymentRow:
     slip: str = ""  # its number
     ending: Ending | None = None
     refunds: tuple[RefundRow, ...] = ()
+    is_waiting: bool = False  # a cheque that could go to the bank, and is on no slip
 
     @property
     def received(self) -> Decimal:
@@ -289,7 +294,10 @@ class OpenDue:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentDraft:
-    """What the entry of a payment starts from: the member, what is owed, oldest first, and the banks met before."""
+    """What the entry of a payment starts from: the member, what is owed, oldest first, and the banks met before.
+
+    ``expected`` is the amount that is proposed, as in a pile.
+    """
 
     party_id: int
     number: str
@@ -297,6 +305,7 @@ class PaymentDraft:
     dues: tuple[OpenDue, ...]
     credit: Decimal
     owed: Decimal
+    expected: Decimal
     banks: tuple[str, ...]
     currency: str
 

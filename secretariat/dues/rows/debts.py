@@ -54,6 +54,7 @@ class DebtRow:
     reminded: tuple[date, ...]
     next_on: date | None = None
     phone: str = ""  # of the member
+    bounced_on: date | None = None  # when a payment for what it owes last came back unpaid
 
     @property
     def course(self) -> Course:

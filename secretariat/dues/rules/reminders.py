@@ -44,6 +44,7 @@ class Hold(Labelled):
     LEFT = "left", N_("left the association on {date}"), N_("No longer a member")
     DISPUTED = "disputed", N_("contests what is asked"), N_("Disputed")
     PROMISED = "promised", N_("promised to pay by {date}"), N_("Promised for {day}")
+    DEBIT = "debit", N_("a direct debit is planned for {date}"), N_("Debited on {day}")
     CHEQUE = "cheque", N_("gave a cheque that is kept until {date}"), N_("Cheque kept until {day}")
     AT_BANK = (
         "at_bank", N_("seems to have paid: a bank line of {date} is still to be decided"), N_("At the bank on {day}")
@@ -101,6 +102,7 @@ def left_out(
     is_notice: bool = False,
     is_disputed: bool = False,
     promised_on: date | None = None,
+    debited_on: date | None = None,
     kept_until: date | None = None,
     at_bank_on: date | None = None,
     left_on: date | None = None,
@@ -108,7 +110,8 @@ def left_out(
     """Why who is late ``since`` a day is not written to, the first reason that holds; nothing for who gets the letter.
 
     ``promised_on`` is the last day promised for any of what is late, ``kept_until`` that of a cheque for it,
-    ``at_bank_on`` that of a bank line which probably pays it.
+    ``at_bank_on`` that of a bank line which probably pays it. A direct debit is awaited as long after
+    ``debited_on`` as any payment after its day: the statement comes later.
     """
     if since is None:
         return Held(Hold.NOT_LATE)
@@ -120,6 +123,8 @@ def left_out(
         return Held(Hold.DISPUTED)
     if promised_on is not None and promised_on >= on:
         return Held(Hold.PROMISED, promised_on)
+    if debited_on is not None and on < debited_on + PATIENCE:
+        return Held(Hold.DEBIT, debited_on)
     if kept_until is not None:
         return Held(Hold.CHEQUE, kept_until)
     return _too_soon(since, [each for each in written if (each.sent_on or each.made_on) > since], on, is_notice)

@@ -16,13 +16,13 @@ from secretariat.dues import reads
 from secretariat.dues.commands import CorrectCalls, NoteHeadcounts
 from secretariat.dues.phrases import NOTED_MANY, NOTED_ONE, signed_money
 from secretariat.dues.reads.headcounts import changed_calls, headcount_sheet, headcount_tally
-from secretariat.dues.reads.ledger import LATEST, counts, plans
-from secretariat.dues.records import Allocation, Due, DueLine, Instalment
+from secretariat.dues.reads.ledger import LATEST, plans
+from secretariat.dues.records import Due, DueLine, Instalment
 from secretariat.dues.rows.headcounts import Answers, HeadcountRow, HeadcountSheet, HeadcountTally
 from secretariat.dues.rules import ZERO, LineKind
 from secretariat.dues.rules.headcounts import CORRECTED_ALONE, counted_from
 from secretariat.dues.service.campaigns import TERM, YearClosed
-from secretariat.dues.service.payments import move
+from secretariat.dues.service.payments import keep_as_credit
 from secretariat.members.changes.editing import set_headcount
 from secretariat.members.records import Headcount, Party
 from secretariat.store.units import WriteUnit
@@ -111,7 +111,7 @@ def _correct(unit: WriteUnit, row: HeadcountRow, on: date) -> None:
     if row.change > 0:
         _give_time(unit, due, left, row.change, on, is_paying=bool(basis.paid))
     elif left + row.change < 0:
-        _keep_as_credit(unit, due, -(left + row.change), on)
+        keep_as_credit(unit, due, -(left + row.change), on)
 
 
 def _give_time(unit: WriteUnit, due: Due, left: Decimal, more: Decimal, on: date, *, is_paying: bool) -> None:
@@ -124,12 +124,3 @@ def _give_time(unit: WriteUnit, due: Due, left: Decimal, more: Decimal, on: date
     for due_on, amount in parts:
         if amount:
             unit.add(Instalment(due_id=due.id, due_on=due_on, amount=amount, agreed_on=on))
-
-
-def _keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> None:
-    """What came last is given back first."""
-    received = select(Allocation).where(Allocation.due_id == due.id, counts()).order_by(Allocation.id.desc())
-    for held in unit.session.scalars(received).all():
-        if (part := min(held.amount, excess)) > 0:
-            move(unit, held, {due.id: held.amount - part}, on)
-            excess -= part

@@ -19,9 +19,11 @@ from secretariat.base.money import Currency, check_amount
 from secretariat.base.progress import Progress
 from secretariat.dues import reads
 from secretariat.dues.commands import CancelPayment, RecordPayment, SharePayment
+from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import credits_of
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment, Slip
+from secretariat.dues.rows import PaymentDraft
 from secretariat.dues.rules import ZERO, Allotment, Charge, Ending, PaymentMethod, TooMuch, after, allocate
 from secretariat.dues.service.doubles import beside_kept, payer_of, refuse_same
 from secretariat.members.records import Party
@@ -57,9 +59,12 @@ class NotAtHand(Refusal):
 class PaymentActions(Actions):
     """Payments and their allocation to dues."""
 
-    payments = reading(reads.payments_rows)
-    payment_draft = reading(reads.payment_draft)
     payers = reading(reads.payer_rows)
+
+    def payment_draft(self, party_id: int) -> PaymentDraft:
+        """What the entry of a member's payment starts from. Raises ``NotFound``."""
+        with self._store.read() as unit:
+            return reads.payment_draft(unit.session, party_id, self._today(unit))
 
     def register_counters(self, log: UndoLog) -> None:
         """Undoing a payment cancels it: it is numbered, so it is never erased."""
@@ -235,6 +240,15 @@ def move(
     held.ends_on = max(on, held.begins_on or on)
     shared = Allotment(parts=parts, rest=held.amount - sum(parts.values(), ZERO) if rest is None else rest)
     allocate_to(unit, held.payment_id, shared, None if is_kept else held.ends_on)
+
+
+def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> None:
+    """Let what a due received too much be credit of who paid it, from a day on: what came last, first."""
+    received = select(Allocation).where(Allocation.due_id == due.id, counts()).order_by(Allocation.id.desc())
+    for held in unit.session.scalars(received).all():
+        if (part := min(held.amount, excess)) > 0:
+            move(unit, held, {due.id: held.amount - part}, on)
+            excess -= part
 
 
 def insert_payments(

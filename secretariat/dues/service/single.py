@@ -24,6 +24,7 @@ from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.dues.rules import LineKind, StandingResult, vat_on
 from secretariat.dues.service.invoices import refuse_invoiced
+from secretariat.dues.service.payments import keep_as_credit
 from secretariat.store.store import Store
 from secretariat.store.units import WriteUnit
 
@@ -80,7 +81,7 @@ class DueActions(Actions):
     def adjust_due(self, command: AdjustDue) -> None:
         """Change what a member owes from today on, with the reason.
 
-        Raises ``Invalid``, and ``DuePaid`` below what was received.
+        Raises ``Invalid``, and ``DuePaid`` below what was received, unless the rest is to be kept as credit.
         """
         with self._store.write(N_("Due adjusted")) as unit:
             due = unit.load(Due, command.id, command.version)
@@ -97,7 +98,10 @@ class DueActions(Actions):
                     raise Invalid({"amount": Refusal(N_("This is what is owed already: type another amount."))})
                 noted.reason = command.reason
                 return
-            _refuse_below(due, amount, paid, currency)
+            if command.keep_credit:
+                keep_as_credit(unit, due, paid - amount, self._today(unit))
+            else:
+                _refuse_below(due, amount, paid, currency)
             unit.label(
                 N_("Due {reference} changed to {amount}"), reference=due.reference, amount=money(amount, currency)
             )
@@ -160,12 +164,12 @@ class DueActions(Actions):
             _cancel(unit, due, self._today(unit), command.reason)
 
     def follow_due(self, command: FollowDue) -> None:
-        """Note a dispute or a promise on a due."""
+        """Note a dispute, a promise or a planned debit on a due."""
         with self._store.write(N_("Follow-up noted")) as unit:
             due = unit.load(Due, command.id, command.version)
             unit.label(N_("Follow-up of {reference} noted"), reference=due.reference)
             due.is_disputed = command.is_disputed
-            due.promised_on = command.promised_on
+            due.promised_on, due.debited_on = command.promised_on, command.debited_on
 
     def note_exchange(self, command: NoteExchange) -> None:
         """Note what was said today with a member who owes. Raises ``DuePaid``, and ``Invalid`` for a past promise."""
@@ -208,7 +212,7 @@ def _of(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
 def _refuse_below(due: Due, amount: Decimal, paid: Decimal, currency: Currency) -> None:
     if amount < paid:
         raise DuePaid(
-            N_("{paid} was received for {reference}: the dues cannot be lower. Cancel a payment first."),
+            N_("{paid} was received for {reference}: the dues cannot be lower, unless the rest is kept as credit."),
             paid=money(paid, currency),
             reference=due.reference,
         )

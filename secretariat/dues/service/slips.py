@@ -21,6 +21,7 @@ from secretariat.dues.reads.ledger import is_kept
 from secretariat.dues.reads.owings import owings, parties_of
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment, Slip
+from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rows.piles import Owing, PileLine, PileSheet, SlipRow, Waiting
 from secretariat.dues.rules import ZERO
 from secretariat.dues.service.doubles import payer_of
@@ -47,6 +48,12 @@ class SlipActions(PaymentActions):
         """A slip that is undone keeps its number."""
         super().register_counters(log)
         log.register(_COUNTER, self._counter_slip)
+
+    def payments(self, since: date | None = None, ids: Collection[int] | None = None) -> tuple[PaymentRow, ...]:
+        """The payments received since a day (or these), the latest first, cancelled ones included."""
+        with self._store.read() as unit:
+            waiting = unit.session.scalars(select(Payment.id).where(slips.waits(self._matches(), self._today(unit))))
+            return reads.payments_rows(unit.session, since, ids, set(waiting))
 
     def owings(self, without: int | None = None) -> dict[int, Owing]:
         """What is known of members before their payments are typed, by party; ``without`` one that is corrected."""

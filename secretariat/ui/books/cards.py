@@ -16,7 +16,7 @@ from secretariat.books.printing.tables import Table
 from secretariat.books.rows import Accounts, Gap, Lack, Piece
 from secretariat.books.rules.periods import DAY
 from secretariat.books.rules.totals import Term
-from secretariat.directory.places import BankLines, LateDues, NewSlip, Payments, Place
+from secretariat.directory.places import BankLines, LateDues, NewPayment, NewSlip, Payments, Place
 from secretariat.ui.widgets.basics import (
     Picture,
     Pill,
@@ -50,6 +50,7 @@ def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
         Lack.TWICE: ("link", pgettext("books", "Match"), BankLines()),
         Lack.LATE_LINES: ("lock", _("Unlock…"), None),
         Lack.CHEQUES: ("cheque", _("Bring to the bank"), NewSlip()),
+        Lack.KEPT: ("clock", pgettext("books", "See"), NewPayment()),
         Lack.BOUNCES: ("alert", _("See to it"), BankLines()),
         Lack.GONE_BACK: ("alert", _("See to it"), BankLines()),
         Lack.LINES: ("link", _("Explain"), BankLines()),

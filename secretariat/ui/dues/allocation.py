@@ -80,7 +80,7 @@ class AllocationCard(Panel):
             each.box.setChecked(each.due.charge.id not in unticked)
             each.ticked.connect(self._reckon)
             self._box.addWidget(each)
-        said = "" if draft.dues else _("Nothing is owed: tick below to keep the payment as credit.")
+        said = "" if draft.dues else _("Nothing is owed: what is paid can be kept as credit.")
         if draft.credit:
             said = " ".join((said, _("Credit: {amount}.", amount=money(draft.credit, draft.currency)))).strip()
         self.nothing.setText(said)

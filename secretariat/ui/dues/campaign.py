@@ -92,6 +92,7 @@ class CampaignView(QWidget):
     def _connect(self) -> None:
         table, card = self.list.table, self.card
         table.current_changed.connect(lambda _row: self._follow.start())
+        self._split.follow(table, lambda: self._split.form() is not None)
         table.activated_row.connect(lambda row: self._enter(row.party_id))
         table.edit_asked.connect(lambda row: self._open(adjust_form(row, self.setting.currency, self._context.drafts)))
         table.remove_asked.connect(self._cancel_rows)

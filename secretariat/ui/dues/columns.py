@@ -10,7 +10,7 @@ from secretariat.base.formats import day_month, money, short_date, short_money
 from secretariat.base.i18n import _, pgettext
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import DueRow, PaymentRow, state_word
-from secretariat.dues.rules import ZERO, Standing
+from secretariat.dues.rules import ZERO, Ending, Standing
 from secretariat.dues.rules.scales import bracket_text
 from secretariat.ui.widgets.columns import Column
 
@@ -113,12 +113,21 @@ def due_columns(setting: Setting) -> tuple[Column, ...]:
     )  # fmt: skip
 
 
+def payment_face(row: PaymentRow) -> Decimal:
+    """What a payment is of, less its refunds."""
+    return row.received or row.amount
+
+
 def payment_columns(setting: Setting) -> tuple[Column, ...]:
     """The payments, the latest first. In a file, what is not received is at zero: the column adds up (DUES-14)."""
 
     def tone(row: PaymentRow) -> str:
         return "text3" if row.cancelled_on else "text"
 
+    def means(row: PaymentRow) -> str:
+        return " · ".join(filter(None, (method.text(row), row.cheque_number or row.reference)))
+
+    method = Column(key="method", title=lambda: pgettext("payment", "Means"), text=lambda row: _(METHODS[row.method]))
     number, name = Column(key="member_number", title=lambda: _("No.")), Column(key="name", title=lambda: _("Member"))
     cheque = Column(key="cheque_number", title=lambda: _("Cheque n°"))
     reference = Column(key="reference", title=lambda: _("Reference"))
@@ -129,36 +138,55 @@ def payment_columns(setting: Setting) -> tuple[Column, ...]:
                value=lambda row: row.paid_on, width=104, tone=tone, is_brief=True),
         Column(key="number", title=lambda: _("Receipt n°"), width=122, kind="muted"),
         Column(key="name", title=lambda: _("Member"), sort=lambda row: row.sort_key, kind="strong", width=180,
-               min_width=100, stretch=1, tone=tone, written=(number, name)),
-        Column(key="method", title=lambda: pgettext("payment", "Means"), text=lambda row: _(METHODS[row.method]),
-               width=112, is_brief=True),
-        Column(key="cheque", title=lambda: _("Reference"), text=lambda row: row.cheque_number or row.reference,
-               width=120, min_width=96, stretch=1, kind="muted", written=(cheque, reference)),
+               min_width=156, stretch=1, tone=tone, written=(number, name)),
+        Column(key="method", title=lambda: _("Means and reference"), text=means, tip=means, width=170, min_width=128,
+               stretch=1, is_brief=True, written=(method, cheque, reference)),
         Column(key="bank", title=lambda: _("Bank"), width=120, kind="muted", is_hidden=True),
         Column(key="slip", title=lambda: _("Slip"), width=120, kind="muted", is_hidden=True),
-        Column(key="allocated", title=lambda: _("Allocated to"), text=lambda row: row.allocated_to, width=150,
-               min_width=114, stretch=1, kind="muted", is_brief=True),
+        Column(key="allocated", title=lambda: _("Allocated to"), text=lambda row: row.allocated_to, width=124,
+               kind="muted", tip=lambda row: row.allocated_to, is_brief=True),
         Column(key="amount", title=lambda: pgettext("payment", "Amount"),
-               text=lambda row: short_money(row.amount, setting.currency), value=lambda row: row.amount, width=94,
+               text=lambda row: short_money(payment_face(row), setting.currency), value=payment_face, width=94,
                kind="amount", tone=tone, is_brief=True, written=(received,)),
-        Column(key="state", title=lambda: pgettext("payment", "State"), text=payment_state, width=108, kind="pill",
+        Column(key="state", title=lambda: pgettext("payment", "State"), text=payment_state, width=124, kind="pill",
                tone=lambda row: payment_look(row)[0], sign=lambda row: payment_look(row)[1]),
     )  # fmt: skip
 
 
-def payment_state(row: PaymentRow) -> str:
-    """« Encaissé », « Avoir », « Gardé », « Annulé »."""
+def ending_text(ending: Ending | None) -> str:
+    """« Impayé », « Remboursé »; « Annulé » of a mistake."""
+    words = {Ending.BOUNCED: pgettext("payment", "Bounced"), Ending.REFUNDED: _("Refunded")}
+    return words[ending] if ending else pgettext("payment", "Cancelled")
+
+
+def _pill(row: PaymentRow) -> tuple[str, str, str]:
     if row.cancelled_on:
-        return pgettext("payment", "Cancelled")
+        return ending_text(row.ending), "bad" if row.ending is Ending.BOUNCED else "neutral", "none"
     if row.kept_until:
-        return pgettext("payment", "Kept")
-    return pgettext("payment", "Credit") if row.credit else pgettext("payment", "Received")
+        return pgettext("payment", "Kept"), "info", "wait"
+    if row.is_waiting:
+        return pgettext("payment", "To be banked"), "info", "wait"
+    if not row.is_received:
+        return ending_text(Ending.REFUNDED), "neutral", "none"
+    if row.credit:
+        return pgettext("payment", "Credit"), "warn", "part"
+    return pgettext("payment", "Received"), "ok", "done"
+
+
+def payment_state(row: PaymentRow) -> str:
+    """« Encaissé », « À remettre », « Gardé », « Avoir », « Impayé », « Remboursé », « Annulé »."""
+    return _pill(row)[0]
 
 
 def payment_look(row: PaymentRow) -> tuple[str, str]:
     """The tone and the sign of its pill."""
+    return _pill(row)[1:]
+
+
+def payment_fate(row: PaymentRow, code: str) -> list[str]:
+    """What went back of a payment, sentence by sentence."""
+    said = [_("{amount} of {whole} refunded on {day}", amount=money(each.amount, code), whole=money(row.amount, code),
+              day=short_date(each.refunded_on)) for each in row.refunds]  # fmt: skip
     if row.cancelled_on:
-        return "neutral", "none"
-    if row.kept_until:
-        return "info", "wait"
-    return ("warn", "part") if row.credit else ("ok", "done")
+        said.append(_("Cancelled on {day}: {reason}", day=short_date(row.cancelled_on), reason=row.cancel_reason))
+    return said

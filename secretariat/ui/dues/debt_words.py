@@ -16,7 +16,7 @@ from secretariat.ui.widgets.columns import Column
 
 _LOOKS = {
     **dict.fromkeys((Hold.PROMISED, Hold.UNSENT), ("warn", "part")),
-    **dict.fromkeys((Hold.AT_BANK, Hold.CHEQUE), ("info", "wait")),
+    **dict.fromkeys((Hold.AT_BANK, Hold.CHEQUE, Hold.DEBIT), ("info", "wait")),
     Hold.NO_ADDRESS: ("bad", "act"),
 }
 """The holds that stand out; the others are grey."""
@@ -50,6 +50,12 @@ def _last_on(row: DebtRow) -> date | None:
     return max(row.reminded or [due.last_sent_on for due in row.dues if due.last_sent_on], default=None)
 
 
+def _years(row: DebtRow) -> str:
+    """« 2026, 2027 », « Impayé · 2027 »."""
+    years = ", ".join(dict.fromkeys(due.label for due in row.dues))
+    return f"{pgettext('payment', 'Bounced')} · {years}" if row.bounced_on else years
+
+
 def debt_totals(rows: Iterable[DebtRow], code: str) -> tuple[str, str]:
     """What some members owe, and what of it is late."""
     owed = late = ZERO
@@ -68,17 +74,17 @@ def debt_columns(setting: Setting) -> tuple[Column, ...]:
         Column(key="name", title=lambda: _("Member"), sort=lambda row: row.sort_key, kind="strong", width=200,
                min_width=150, stretch=1),
         Column(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
-        Column(key="years", title=lambda: _("Dues"), width=148, kind="muted",
-               text=lambda row: ", ".join(dict.fromkeys(due.label for due in row.dues))),
-        Column(key="owed", title=lambda: pgettext("debts", "Owed"), width=96, kind="amount", value=lambda row: row.owed,
+        Column(key="years", title=lambda: _("Dues"), text=_years, width=148, min_width=84, stretch=1,
+               tone=lambda row: "bad" if row.bounced_on else "text2", tip=_years),
+        Column(key="owed", title=lambda: pgettext("debts", "Owed"), width=92, kind="amount", value=lambda row: row.owed,
                text=lambda row: short_money(row.owed, setting.currency)),
-        Column(key="late", title=lambda: pgettext("dues", "Late"), width=96, kind="amount", is_hidden=True,
-               value=lambda row: row.late, text=lambda row: short_money(row.late, setting.currency)),
+        Column(key="late", title=lambda: pgettext("dues", "Late"), width=92, kind="amount", value=lambda row: row.late,
+               text=lambda row: short_money(row.late, setting.currency) if row.late else "", tone=lambda _row: "bad"),
         Column(key="since", title=lambda: _("Due date"), width=104, text=lambda row: short_date(row.since),
                value=lambda row: row.since, tone=lambda row: "bad" if row.late else "text2"),
-        Column(key="last", title=lambda: _("Last sent"), width=150, kind="muted", sort=_last_on,
+        Column(key="last", title=lambda: _("Last sent"), width=132, kind="muted", sort=_last_on,
                text=lambda row: last_letter(row, setting.today)),
-        Column(key="next", title=lambda: _("What to do"), width=190, kind="pill", text=lambda row: step(row).text,
+        Column(key="next", title=lambda: _("What to do"), width=200, kind="pill", text=lambda row: step(row).text,
                tone=lambda row: step(row).tone, sign=lambda row: step(row).sign,
                tip=lambda row: row.held.text if row.held else ""),
         Column(key="person", title=lambda: _("Contact"), width=160, kind="muted", is_hidden=True),

@@ -18,7 +18,7 @@ from secretariat.dues.rules.reminders import Hold, Level
 from secretariat.mailing.rows import MessageRow
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.columns import Setting
+from secretariat.ui.dues.columns import Setting, payment_fate
 from secretariat.ui.dues.debt_words import level_text
 from secretariat.ui.dues.payment import WIDTH
 from secretariat.ui.live import Live
@@ -38,6 +38,7 @@ class DebtorSheet(Inspector):
     remind_asked = Signal()
     exchange_asked = Signal()
     more_asked = Signal()
+    cancel_asked = Signal()
 
     def __init__(self, context: UiContext, setting: Setting) -> None:
         super().__init__(WIDTH, can_enlarge=False)
@@ -90,6 +91,11 @@ class DebtorSheet(Inspector):
         if debt.held is not None and debt.held.hold is Hold.AT_BANK:
             see = button(_("See the lines of the bank"), "link", on=lambda: self._context.go_to(BankLines()))
             self._facts.addWidget(boxed(row(see, None)))
+        if debt.held is not None and debt.held.hold is Hold.LEFT and self.pay.isEnabled():
+            last = debt.dues[-1]
+            if debt.held.day is not None and debt.held.day < last.starts_on:
+                drop = button(_("Cancel the dues of {year}…", year=last.label), "link", on=self.cancel_asked.emit)
+                self._facts.addWidget(boxed(row(drop, None)))
         if debt.id != self.party_id:
             self.party_id = debt.id
             self.history.set_items(())
@@ -105,8 +111,7 @@ class DebtorSheet(Inspector):
         ]  # fmt: skip
         lines += [
             (each.paid_on, f"{_(METHODS[each.method])} · {money(each.amount, code)}",
-             _("Cancelled on {day}: {reason}", day=short_date(each.cancelled_on), reason=each.cancel_reason)
-             if each.cancelled_on else " · ".join(filter(None, (each.number, each.allocated_to))),
+             " · ".join(payment_fate(each, code) or filter(None, (each.number, each.allocated_to))),
              "ok" if each.is_received else "neutral")
             for each in found[0]
         ]  # fmt: skip
@@ -140,6 +145,8 @@ def _facts(debt: DebtRow, today: date) -> list[tuple[str, str]]:
     promised = max((due.promised_on for due in debt.dues if due.promised_on), default=None)
     if promised is not None and promised < today:
         facts.append(("alert", _("Promised for {day}, and still owed", day=day_month(promised, today))))
+    if debt.bounced_on is not None:
+        facts.append(("alert", _("A payment came back unpaid on {day}", day=day_month(debt.bounced_on, today))))
     if debt.held is not None:
         facts.append(("pause", _("No letter today: {reason}", reason=debt.held.text)))
     elif debt.late:

@@ -22,7 +22,7 @@ from secretariat.ui.dues.due_menu import carry_out, due_offers
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.paying import Paying
 from secretariat.ui.dues.payment import WIDTH
-from secretariat.ui.dues.side import LOW, ListWithSide, SideForm, exchange_form, follow_form
+from secretariat.ui.dues.side import LOW, ListWithSide, SideForm, cancel_due_form, exchange_form, follow_form
 from secretariat.ui.live import Live
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import add_page, button, column, stacked
@@ -65,6 +65,7 @@ class DebtsView(QWidget):
     def _connect(self) -> None:
         table, sheet = self.list.table, self.sheet
         table.current_changed.connect(lambda _row: self._follow.start())
+        self._split.follow(table, lambda: self._record.currentWidget() is self.sheet)
         table.clicked.connect(lambda _index: self._show_debtor())
         table.activated_row.connect(lambda _row: self.collect())
         table.edit_asked.connect(lambda _row: self.edit_record())
@@ -82,6 +83,7 @@ class DebtsView(QWidget):
         sheet.remind_asked.connect(self._remind)
         sheet.exchange_asked.connect(self._note_exchange)
         sheet.more_asked.connect(self._show_more)
+        sheet.cancel_asked.connect(self._cancel_last)
 
     @cached_property
     def paying(self) -> Paying:
@@ -207,12 +209,16 @@ class DebtsView(QWidget):
         """Note a promise or a dispute: on the due that has one, else on the oldest of those that are late."""
         if (row := self.list.table.row_in_hand()) is not None:
             dues = [each for each in row.dues if each.overdue] or row.dues
-            due = next((each for each in dues if each.is_disputed or each.promised_on), dues[0])
+            due = next((each for each in dues if each.is_disputed or each.promised_on or each.debited_on), dues[0])
             self._open(follow_form(due, self.setting.today, self._context.drafts))
 
     def _note_exchange(self) -> None:
         if (row := self.list.table.row_in_hand()) is not None:
             self._open(exchange_form(row, self.setting.today, self._context.drafts))
+
+    def _cancel_last(self) -> None:
+        if (row := self.list.table.row_in_hand()) is not None:
+            self._open(cancel_due_form(row.dues[-1], self._context.drafts))
 
     def _remind(self) -> None:
         if (row := self.list.table.row_in_hand()) is not None:

@@ -40,6 +40,7 @@ class ListCard(Card):
         hint: str,
         name: str,
         nothing: str,
+        many_chips: bool = False,
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(margins=(1,), spacing=0, parent=parent)
@@ -60,7 +61,12 @@ class ListCard(Card):
         self._stack = stacked(self.table, centred(self.empty))
         self.bar = row(self.search, 4, (self.chips, 1), self.columns, margins=(12, 8, 12, 8), spacing=8)
         self.bar.setAlignment(self.chips, Qt.AlignmentFlag.AlignVCenter)
-        self.add(self.bar, line(), (self._stack, 1), line(), self.footer)
+        self.add(self.bar)
+        if many_chips:  # they have a line of their own
+            self.bar.replaceWidget(self.chips, room := QWidget())
+            self.bar.setStretchFactor(room, 1)
+            self.add(row(self.chips, margins=(12, 0, 12, 8)))
+        self.add(line(), (self._stack, 1), line(), self.footer)
         self.footer.setFixedHeight(32)
         self._connect()
 

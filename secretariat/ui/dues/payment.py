@@ -155,7 +155,7 @@ class PaymentPanel(SidePanel):
             self.paid_on.set_value(today)
 
     def set_draft(self, draft: PaymentDraft) -> None:
-        """Begin the payment of a member with what it owes, or go on with what was typed for it before.
+        """Begin the payment of a member with what it is expected to pay, or go on with what was typed for it before.
 
         A payment whose member was corrected in the form goes on as it was typed.
         """
@@ -172,7 +172,7 @@ class PaymentPanel(SidePanel):
         self._touched.clear()
         self.payer.show_payer(draft.party_id, draft.name, draft.number)
         self.amount.set_currency(currency(draft.currency))
-        self.amount.set_value(draft.owed or None)
+        self.amount.set_value(draft.expected or None)
         self.cheque.clear()
         self.reference.clear()
         self._banks.setStringList(list(draft.banks))
@@ -197,7 +197,7 @@ class PaymentPanel(SidePanel):
     def _go_on_with(self, draft: PaymentDraft) -> None:
         self._draft = draft
         if "amount" not in self._touched:
-            self.amount.set_value(draft.owed or None)
+            self.amount.set_value(draft.expected or None)
         self.allocation.set_draft(draft)
         self.allocation.set_amount(self.amount.value())
 

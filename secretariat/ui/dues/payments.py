@@ -14,17 +14,24 @@ from secretariat.application import Application
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import Acknowledging, OneMember
-from secretariat.dues.commands import CancelPayment
+from secretariat.dues.commands import CancelPayment, RefundCredit
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rows.scales import ScaleSheet
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.columns import Setting, payment_columns, payment_look, payment_state
+from secretariat.ui.dues.columns import (
+    Setting,
+    payment_columns,
+    payment_face,
+    payment_fate,
+    payment_look,
+    payment_state,
+)
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.payment import WIDTH
-from secretariat.ui.dues.side import ListWithSide, cancel_payment_form
+from secretariat.ui.dues.side import ListWithSide, SideForm, cancel_payment_form, refund_form
 from secretariat.ui.dues.slips import print_slip
 from secretariat.ui.live import Live
 from secretariat.ui.widgets.basics import Pill, button, column, fill, icon_button, label, row
@@ -38,6 +45,8 @@ class PaymentSheet(SidePanel):
     cancel_asked = Signal()
     receipt_asked = Signal()
     slip_asked = Signal()
+    refund_asked = Signal()
+    withdrawal_asked = Signal(int)
     member_asked = Signal(int)
     credit_asked = Signal(int)
 
@@ -54,9 +63,12 @@ class PaymentSheet(SidePanel):
         self.receipt = button(_("Write the receipt"), icon="mail", on=self.receipt_asked.emit)
         self.credit = button(_("Use the credit"), icon="check", on=self._use_credit)
         self.slip = button(_("Print its slip"), icon="printer", on=self.slip_asked.emit)
+        self.refund = button(_("Refund the credit…"), icon="undo", on=self.refund_asked.emit)
+        self.withdraw = button(_("Take the refund away"), "danger", icon="x", on=self._withdraw)
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
+        self.recording = (self.credit, self.refund, self.withdraw, self.cancel)
         body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
-        body.add(row(self.receipt, None), row(self.slip, None), row(self.credit, self.cancel, None))
+        body.add(*(row(each, None) for each in (self.receipt, self.slip, *self.recording)))
         self.add_section(body, rule=False)
         self.body.add(None)
 
@@ -65,7 +77,7 @@ class PaymentSheet(SidePanel):
         self._row = payment
         self.title.setText(payment.number)
         self.pill.set_state(payment_state(payment), *payment_look(payment))
-        self.amount.setText(money(payment.amount, code))
+        self.amount.setText(money(payment_face(payment), code))
         self.name.setText(f"{payment.name} · {payment.member_number}".strip(" ·"))
         said = [_("Received on {day}, {means}", day=short_date(payment.paid_on), means=_(METHODS[payment.method]))]
         if payment.cheque_number or payment.bank:
@@ -82,19 +94,22 @@ class PaymentSheet(SidePanel):
             said.append(_("Credit: {amount}.", amount=money(payment.credit, code)))
         if payment.note:
             said.append(payment.note)
-        if payment.cancelled_on:
-            said.append(_("Cancelled on {day}: {reason}", day=short_date(payment.cancelled_on),
-                          reason=payment.cancel_reason))
-        self.lines.setText("\n".join(said))
+        self.lines.setText("\n".join((*said, *payment_fate(payment, code))))
         self.name.setEnabled(payment.party_id is not None)
         self.slip.setVisible(payment.slip_id is not None)
-        self.cancel.setVisible(payment.cancelled_on is None)
+        self.cancel.setVisible(payment.cancelled_on is None and not payment.refunds)
+        self.refund.setVisible(bool(payment.credit) and payment.is_received)
+        self.withdraw.setVisible(bool(payment.refunds))
         self.receipt.setVisible(payment.is_received and payment.party_id is not None)
         self.credit.setVisible(bool(payment.credit) and payment.is_received and payment.party_id is not None)
 
     def _open_member(self) -> None:
         if self._row is not None and self._row.party_id is not None:
             self.member_asked.emit(self._row.party_id)
+
+    def _withdraw(self) -> None:
+        if self._row is not None and self._row.refunds:
+            self.withdrawal_asked.emit(self._row.refunds[-1].id)
 
     def _use_credit(self) -> None:
         if self._row is not None and self._row.party_id is not None:
@@ -122,12 +137,14 @@ class PaymentsView(QWidget):
             (
                 ("all", pgettext("payments", "All"), lambda row: True),
                 *stands,
+                ("held", pgettext("payment", "To be banked"), lambda row: row.is_waiting or row.kept_until is not None),
                 ("credit", pgettext("payments", "With credit"), lambda row: row.credit > 0),
                 ("cancelled", pgettext("payments", "Cancelled"), lambda row: row.cancelled_on is not None),
             ),
             hint=_("Member, amount, day, cheque"),
             name=_("Payments"),
             nothing=_("No payment in this state"),
+            many_chips=True,
         )
         self.sheet = PaymentSheet()
         self.live = Live(self, context, self._read, self._show)
@@ -139,7 +156,7 @@ class PaymentsView(QWidget):
         typing = partial(button, _("Type payments"), "primary", icon="plus", on=self.record_asked.emit)
         self.type, first = typing(), typing()
         empty.set_actions([first])
-        for each in (self.type, first, self.sheet.cancel, self.sheet.credit):
+        for each in (self.type, first, *self.sheet.recording):
             each.setEnabled(not self._app.store.is_read_only)
         fill(self.list.bar, icon_button("download", _("Export"), on=self.export_asked.emit),
              icon_button("printer", _("Print the list"), on=self.print_asked.emit), self.type)
@@ -149,11 +166,14 @@ class PaymentsView(QWidget):
     def _connect(self) -> None:
         table = self.list.table
         table.current_changed.connect(self._show_row)
+        self._split.follow(table)
         table.remove_asked.connect(lambda _rows: self.cancel_current())
         table.menu_asked.connect(self._show_menu)
         table.notes = lambda rows: self.list.notes(self._received(rows))
         self.list.shown_changed.connect(self._say_totals)
         self.sheet.cancel_asked.connect(self.cancel_current)
+        self.sheet.refund_asked.connect(self._refund_current)
+        self.sheet.withdrawal_asked.connect(self._withdraw_refund)
         self.sheet.receipt_asked.connect(self.write_receipts)
         self.sheet.slip_asked.connect(self._print_slip)
         self.sheet.closed.connect(self._split.hide_panel)
@@ -167,7 +187,7 @@ class PaymentsView(QWidget):
         rows, scale, today = loaded
         self.setting.currency, self.setting.today = scale.currency, today
         self.list.set_rows(rows)
-        self.list.hide_unused([*(str(method) for method in PaymentMethod), "credit", "cancelled"])
+        self.list.hide_unused([*(str(method) for method in PaymentMethod), "held", "credit", "cancelled"])
         self._say_row(self.list.table.current_row())
         self._split.set_empty(not rows)
 
@@ -206,6 +226,20 @@ class PaymentsView(QWidget):
         self._split.open_form(form)
         form.closed.connect(self._split.leave_form)
         form.recorded.connect(self._cancel)
+
+    def _refund_current(self) -> None:
+        if (payment := self.list.table.row_in_hand()) is not None:
+            form = refund_form(payment, self.setting.currency, self.setting.today, self._context.drafts)
+            self._split.open_form(form)
+            form.closed.connect(self._split.leave_form)
+            form.recorded.connect(partial(self._refund, form))
+
+    def _refund(self, form: SideForm, command: RefundCredit) -> None:
+        send(self._context, form.form, command, self._app.dues.refund_credit,
+             on_done=lambda _id: form.give_up(), on_refused=form.show_refusal, owner=form)  # fmt: skip
+
+    def _withdraw_refund(self, refund_id: int) -> None:
+        act(self._context, lambda _progress: self._app.dues.withdraw_refund(refund_id), owner=self)
 
     def correct(self, payment_id: int) -> None:
         """Go to a payment, and offer to cancel it from today on."""

@@ -25,7 +25,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dues.columns import Setting
 from secretariat.ui.dues.pile_payer import Known
 from secretariat.ui.dues.pile_row import PileRow
-from secretariat.ui.dues.pile_total import PileTotal, reprint_text, undo_text
+from secretariat.ui.dues.pile_total import PileTotal
 from secretariat.ui.dues.pile_typed import Typed, as_typed
 from secretariat.ui.dues.pile_words import pile_columns, ranked, total_of
 from secretariat.ui.dues.slips import print_slip
@@ -110,6 +110,7 @@ class PileView(QWidget):
         total.more_asked.connect(lambda: self.more_menu().popup(total.more.mapToGlobal(QPoint())))
         total.reprint_asked.connect(self._print)
         total.undo_asked.connect(self._undo)
+        total.payment_asked.connect(self.payment_asked)
         for key, call in (("Alt+A", typing.add_other), ("Alt+P", typing.keep_for_later)):
             shortcut = QShortcut(QKeySequence(key), self)
             shortcut.setContext(Qt.ShortcutContext.WidgetWithChildrenShortcut)
@@ -319,10 +320,15 @@ class PileView(QWidget):
 
         if not ids:
             self._context.notify(_("Type a cheque first, or join those that wait."), kind="refused")
-        elif not self._is_slipping:
+        elif not self._is_slipping and self._is_meant():
             self._is_slipping = True
             act(self._context, lambda _progress: self._app.dues.make_slip(ids), on_done=made,
                 owner=self).ended.connect(ended)  # fmt: skip
+
+    def _is_meant(self) -> bool:
+        """A difference never blocks the slip, but it is not passed over unseen."""
+        said = _("What is typed differs by {gap} from your total.", gap=money(self.total.gap, self.setting.currency))
+        return not self.total.gap or self._context.ask(self, _("Make the slip anyway?"), said, verb=_("Make the slip"))
 
     def _print(self, slip: SlipRow) -> None:
         print_slip(self._context, self, slip.id, slip.number)
@@ -351,11 +357,7 @@ class PileView(QWidget):
         if not self._is_read_only:
             menu.addAction(f"{self.row.also.text()}\tAlt+A", self.row.add_other)
             menu.addAction(f"{self.row.keep.text()}\tAlt+P", self.row.keep_for_later).setEnabled(self.is_cheques)
-        for slip in self._sheet.slips if self._sheet else ():
-            menu.addSeparator()
-            menu.addAction(reprint_text(slip), partial(self._print, slip))
-            if not slip.is_matched and not self._is_read_only:
-                menu.addAction(undo_text(slip), partial(self._undo, slip))
+        self.total.fill_menu(menu)
         return menu
 
     def _go_to_list(self) -> None:

@@ -7,12 +7,14 @@ from decimal import Decimal
 from functools import partial
 
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtWidgets import QPushButton, QWidget
+from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
 from secretariat.base.formats import day_month, money
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.money import currency
-from secretariat.dues.rows.piles import PileLine, PileSheet, SlipRow, Waiting
+from secretariat.dues.phrases import kept_text
+from secretariat.dues.rows.piles import KeptCheque, PileLine, PileSheet, SlipRow, Waiting
+from secretariat.dues.rules import ZERO
 from secretariat.ui import theme
 from secretariat.ui.draw import BarPart
 from secretariat.ui.dues.payment import WIDTH
@@ -38,6 +40,8 @@ from secretariat.ui.widgets.fields import FieldRow
 from secretariat.ui.widgets.panels import Panel, Section, SidePanel
 from secretariat.ui.widgets.values import MoneyEdit
 
+_KEPT = 5
+
 
 class PileTotal(QObject):
     """The ``panel`` of a wide window and the ``bar`` of a narrow one say the same."""
@@ -49,11 +53,14 @@ class PileTotal(QObject):
     more_asked = Signal()
     reprint_asked = Signal(object)
     undo_asked = Signal(object)
+    payment_asked = Signal(str)
 
     def __init__(self, parent: QWidget, *, is_read_only: bool) -> None:
         super().__init__(parent)
         self._is_read_only, self._code = is_read_only, "EUR"
-        self._listed: Sequence[SlipRow] = ()
+        self._listed: object = None
+        self._sheet: PileSheet | None = None
+        self.gap = ZERO  # between the adding machine and what was typed
         self.machine, self._small = MoneyEdit(), named(MoneyEdit(), _("Total of your calculator"), width=120)
         self._small.setPlaceholderText(_("Your total"))
         self._bars = StackBar(thickness=8), StackBar(thickness=8)
@@ -80,17 +87,19 @@ class PileTotal(QObject):
         self.to_bank, self.count, self.kept = label("", "fig"), label("", "medium"), label()
         self._kept_total = label()
         self._keeping = boxed(row(Picture("clock", "info"), self.kept, None, self._kept_total))
-        self._bringing = Section()
+        self._bringing, self.checked = Section(), label("", "small", wrap=True)
         self._bringing.add(label(_("To bring to the bank"), "small"), row(self.to_bank, None, self.count),
-                           self._keeping)  # fmt: skip
+                           self._keeping, self.checked)  # fmt: skip
         self.waiting, self._waiting_total = label("", "medium", wrap=True), label("", "small")
         self.join = button(_("Join"), compact=True, on=self.join_asked.emit)
         self._waits, self._latest, self._slips = Section(), Section(_("Latest slips")), column(spacing=4)
         self._waits.add(row(Tile("cheque", "warn", 32), (column(self.waiting, self._waiting_total, spacing=0), 1),
                             self.join))  # fmt: skip
         self._latest.add(self._slips)
+        self.drawer, self._kept = Section(_("Kept cheques")), column(spacing=6)
+        self.drawer.add(self._kept)
         self._parts = {each: boxed(column(line(), each, spacing=0))
-                       for each in (self._bringing, self._waits, self._latest)}  # fmt: skip
+                       for each in (self._bringing, self._waits, self.drawer, self._latest)}  # fmt: skip
         panel.body.add(top, *self._parts.values(), None)
         self._key = KeyCap("Ctrl+P")
         panel.set_foot(self.prints[0], self._key, None)
@@ -136,6 +145,7 @@ class PileTotal(QObject):
         self.number.setText(sheet.number if is_cheques else "")
         self.typed.setText(money(typed, code))
         left = None if total is None else total - typed
+        self._sheet, self.gap = sheet, abs(left or ZERO)
         self._left_is.setText("" if left is None else _("Left to type") if left >= 0 else _("Too much"))
         self.left.setText("" if left is None else money(abs(left), code))
         self._so_far.setText(_("Typed: {amount}", amount=money(typed, code)))
@@ -157,12 +167,18 @@ class PileTotal(QObject):
                                    day=day_month(first, sheet.on)))  # fmt: skip
         self._kept_total.setText(money(total_of(kept), code))
         self._keeping.setVisible(bool(kept))
+        bare = sum(not each.cheque_number for each in lines)
+        self.checked.setText(ngettext("{count} cheque has no number: F2 corrects it",
+                                      "{count} cheques have no number: F2 corrects them", bare) if bare
+                             else _("No cheque is there twice"))  # fmt: skip
+        theme.set_prop(self.checked, tone="warn" if bare else "ok")
+        self.checked.setVisible(bool(bare) or len({each.cheque_number for each in lines}) == len(lines) > 1)
         self.waiting.setText(_waiting_text(waiting, sheet))
         self._waiting_total.setText(_("{amount}, not banked yet", amount=money(waiting.total, code)))
         self._join.setText(ngettext("Join {count} cheque", "Join {count} cheques", len(waiting.ids)))
         self._join.setToolTip(self.waiting.text())
         self._join.setVisible(is_cheques and bool(waiting.ids))
-        for part, has_words in zip(self._parts.values(), (True, waiting.ids, sheet.slips), strict=True):
+        for part, has_words in zip(self._parts.values(), (True, waiting.ids, waiting.kept, sheet.slips), strict=True):
             part.setVisible(is_cheques and bool(has_words))
         self._key.setVisible(is_cheques)
         kind = "primary" if is_done and going else "secondary"
@@ -172,8 +188,13 @@ class PileTotal(QObject):
             if each.property("kind") != kind:
                 theme.set_prop(each, kind=kind)
                 set_icon(each, "printer")
-        if sheet.slips != self._listed:
-            self._listed = sheet.slips
+        if (sheet.slips, waiting.kept, sheet.on) != self._listed:
+            self._listed = (sheet.slips, waiting.kept, sheet.on)
+            clear(self._kept)
+            for cheque in waiting.kept[:_KEPT]:
+                self._kept.addWidget(self._kept_line(cheque, sheet))
+            if more := len(waiting.kept[_KEPT:]):
+                self._kept.addWidget(label(_("And {count} later: see “Payments”.", count=more), "small"))
             clear(self._slips)
             for slip in sheet.slips:
                 self._slips.addWidget(self._slip_line(slip, sheet))
@@ -182,10 +203,35 @@ class PileTotal(QObject):
         count = ngettext("{count} cheque", "{count} cheques", slip.cheque_count)
         said = " · ".join((day_month(slip.deposited_on, sheet.on), count, money(slip.total, sheet.currency)))
         again = icon_button("printer", reprint_text(slip), on=partial(self.reprint_asked.emit, slip))
-        undo = icon_button("undo", undo_text(slip), on=partial(self.undo_asked.emit, slip))
-        undo.setEnabled(not slip.is_matched and not self._is_read_only)
-        words = column(label(slip.number, "medium"), ElidedLabel(said, "small"), spacing=0)
-        return boxed(row((words, 1), again, undo, spacing=2))
+        title = row(label(slip.number, "medium"), None, spacing=8)
+        made = row((column(title, ElidedLabel(said, "small"), spacing=0), 1), again, spacing=2)
+        if slip.is_matched:
+            title.insertWidget(1, credited := label(pgettext("slip", "Credited"), "small"))
+            theme.set_prop(credited, tone="ok")
+        elif not self._is_read_only:
+            made.addWidget(icon_button("undo", undo_text(slip), on=partial(self.undo_asked.emit, slip)))
+        return boxed(made)
+
+    def _kept_line(self, cheque: KeptCheque, sheet: PileSheet) -> QWidget:
+        detail = label(kept_text(cheque, sheet.on, sheet.currency), "small", wrap=True)
+        theme.set_prop(detail, tone="warn" if cheque.spare or cheque.until <= sheet.on else "")
+        see = button(_("See"), "link", on=partial(self.payment_asked.emit, cheque.number))
+        words = column(ElidedLabel(cheque.name, "medium"), detail, spacing=0)
+        return boxed(row((words, 1), named(see, f"{see.text()}, {cheque.name}")))
+
+    def fill_menu(self, menu: QMenu) -> None:
+        """What the panel has, and the bar has no room for."""
+        if (sheet := self._sheet) is None:
+            return
+        menu.addSeparator()
+        for cheque in sheet.waiting.kept[:_KEPT]:
+            said = f"{cheque.name} · {kept_text(cheque, sheet.on, sheet.currency)}"
+            menu.addAction(said, partial(self.payment_asked.emit, cheque.number))
+        for slip in sheet.slips:
+            menu.addSeparator()
+            menu.addAction(reprint_text(slip), partial(self.reprint_asked.emit, slip))
+            if not slip.is_matched and not self._is_read_only:
+                menu.addAction(undo_text(slip), partial(self.undo_asked.emit, slip))
 
 
 def reprint_text(slip: SlipRow) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from datetime import date
+from functools import partial
 from typing import Any
 
 from PySide6.QtCore import Signal
@@ -15,19 +16,31 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import money
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.base.money import currency
-from secretariat.dues.commands import AdjustDue, AgreeInstalments, CancelDue, CancelPayment, FollowDue, NoteExchange
+from secretariat.dues.commands import (
+    AdjustDue,
+    AgreeInstalments,
+    CancelDue,
+    CancelPayment,
+    FollowDue,
+    NoteExchange,
+    RefundCredit,
+)
 from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rows.debts import DebtRow
+from secretariat.dues.rules import Ending
 from secretariat.dues.rules.instalments import monthly
 from secretariat.ui.drafts import Drafts
-from secretariat.ui.dues.payment import WIDTH
+from secretariat.ui.dues.columns import ending_text
+from secretariat.ui.dues.payment import WIDTH, MethodSegment
 from secretariat.ui.widgets.basics import KeyCap, button, label, row, stacked
+from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.draft_pill import DraftPill
 from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import EmptyState, Panel, SidePanel, centred
 from secretariat.ui.widgets.recording import point_at, recorded_command, records
+from secretariat.ui.widgets.rows_view import RowsView
 from secretariat.ui.widgets.split import PanelSplit
 from secretariat.ui.widgets.values import CountEdit, MoneyEdit
 
@@ -94,11 +107,13 @@ def adjust_form(due: DueRow, code: str, drafts: Drafts) -> SideForm:
     form = Form()
     form.add("amount", _("New amount"), MoneyEdit(due.called, currency=currency(code)), required=True)
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(due.reason), required=True, help=_("Kept in the history."))
+    if due.paid:
+        form.add("keep_credit", _("Paid too much"), QCheckBox(_("Keep it as credit, to be used or refunded")))
     sentence = _("{name}, {reference}: {called} called, {paid} received.", name=due.name, reference=due.reference,
                  called=money(due.called, code), paid=money(due.paid, code))
 
     def make(values: Mapping[str, Any]) -> AdjustDue:
-        return AdjustDue(id=due.id, version=due.version, amount=values["amount"], reason=values["reason"])
+        return AdjustDue(id=due.id, version=due.version, **values)
 
     return SideForm(_("Change the amount due"), sentence, form, make, verb=_("Change the amount"), drafts=drafts,
                     draft_name=f"due-amount:{due.id}")
@@ -119,9 +134,11 @@ def cancel_due_form(due: DueRow, drafts: Drafts) -> SideForm:
 
 
 def follow_form(due: DueRow, today: date, drafts: Drafts) -> SideForm:
-    """A dispute, a promise."""
+    """A dispute, a promise, a direct debit to come."""
     form = Form()
     form.add("promised_on", _("Promised for"), DateEdit(Tense.COMING, due.promised_on, today=lambda: today), 8)
+    debit = DateEdit(Tense.COMING, due.debited_on, today=lambda: today)
+    form.add("debited_on", _("Direct debit planned for"), debit, 8, help=_("It is awaited for fifteen days."))
     disputed = QCheckBox(_("The member disputes this due"))
     disputed.setChecked(due.is_disputed)
     form.add("is_disputed", _("Dispute"), disputed)
@@ -129,8 +146,7 @@ def follow_form(due: DueRow, today: date, drafts: Drafts) -> SideForm:
                  name=due.name, reference=due.reference)
 
     def make(values: Mapping[str, Any]) -> FollowDue:
-        return FollowDue(id=due.id, version=due.version, promised_on=values["promised_on"],
-                         is_disputed=values["is_disputed"])
+        return FollowDue(id=due.id, version=due.version, **values)
 
     return SideForm(_("Follow the due"), sentence, form, make, verb=_("Note the follow-up"), drafts=drafts,
                     draft_name=f"due-followed:{due.id}")
@@ -164,19 +180,52 @@ def instalments_form(due: DueRow, code: str, today: date, drafts: Drafts) -> Sid
                     draft_name=f"due-parted:{due.id}")
 
 
+class _EndingSegment(Segment):
+    """How a payment that is cancelled went back."""
+
+    value_changed = Signal(object)
+
+    def __init__(self) -> None:
+        words = [("mistake", pgettext("payment", "Mistake")), *((each, ending_text(each)) for each in Ending)]
+        super().__init__(words, name=_("What happened"), stretch=True)
+        self.chosen.connect(lambda key: self.value_changed.emit(key))
+
+    def value(self) -> str:
+        return self.current()
+
+    def set_value(self, key: str | None) -> None:
+        self.choose(key or "mistake")
+
+
+def refund_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> SideForm:
+    """What was paid too much goes back."""
+    form = Form()
+    form.add("amount", pgettext("payment", "Amount"), MoneyEdit(payment.credit, currency=currency(code)), 6,
+             required=True)  # fmt: skip
+    form.add("refunded_on", _("Refunded on"), DateEdit(Tense.PAST, today, today=lambda: today), 6, required=True)
+    form.add("method", pgettext("payment", "Means"), MethodSegment())
+    sentence = _("{name} has {credit} as credit on the payment {number}. Note here what you have paid back: the dues"
+                 " stay paid.", name=payment.name, credit=money(payment.credit, code), number=payment.number)
+    make = partial(RefundCredit, id=payment.id, version=payment.version)
+    return SideForm(_("Refund the credit"), sentence, form, lambda values: make(**values), verb=_("Note the refund"),
+                    drafts=drafts, draft_name=f"payment-refunded:{payment.id}")  # fmt: skip
+
+
 def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> SideForm:
     """A cheque that bounced, a payment typed twice."""
     form = Form()
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True,
              help=_("For example: cheque returned unpaid. Kept in the history."))
-    form.add("ended_on", _("Since"), DateEdit(Tense.PAST, today, today=lambda: today), 6, required=True,
+    form.add("ending", _("What happened"), _EndingSegment())
+    form.add("ended_on", _("Since"), DateEdit(Tense.PAST, today, today=lambda: today), required=True,
              help=_("The day that the bank says: until then it stays received."))
     sentence = _("{number}, {amount} from {name}: the payment keeps its number and its dues are owed again.",
                  number=payment.number, amount=money(payment.amount, code), name=payment.name)
 
     def make(values: Mapping[str, Any]) -> CancelPayment:
+        ending = None if values["ending"] == "mistake" else Ending(values["ending"])
         return CancelPayment(id=payment.id, version=payment.version, reason=values["reason"],
-                             ended_on=values["ended_on"])
+                             ended_on=values["ended_on"], ending=ending)
 
     return SideForm(_("Cancel the payment"), sentence, form, make, verb=_("Cancel the payment"), drafts=drafts,
                     draft_name=f"payment-cancelled:{payment.id}")
@@ -193,6 +242,20 @@ class ListWithSide(PanelSplit):
         side = stacked(record)
         super().__init__(lists, side)
         self._lists, self.side, self._record = lists, side, record
+
+    def follow(self, table: RowsView, is_record: Callable[[], bool] = lambda: True) -> None:
+        """The panel is never about a row that the list has left out: it goes to the first one that is shown, or closes.
+
+        While it is not ``is_record`` something is typed there, which stays.
+        """
+
+        def left_out(row: object) -> None:
+            if row is None and self.is_panel_shown and is_record():
+                self.leave_form()
+                if (first := table.rows_model().row_at(0)) is None or self.is_narrow or not table.select_id(first.id):
+                    self.hide_panel()
+
+        table.current_changed.connect(left_out)
 
     def set_empty(self, is_empty: bool) -> None:
         """Say that there is nothing instead of showing a list; the panel leaves with it."""
