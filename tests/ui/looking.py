@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QPoint, QRect, Qt
+from PySide6.QtCore import QCoreApplication, QEvent, QPoint, QRect, Qt
 from PySide6.QtWidgets import (
     QAbstractButton,
     QAbstractItemView,
@@ -84,6 +84,8 @@ def _is_open_panel(over: QWidget) -> bool:
 
 def assert_no_cut_text(widget: QWidget, *, allow_elided: bool = False) -> None:
     """No visible label or button is narrower or lower than its words, and none was shortened."""
+    for _level in range(8):  # words that came with the last answer are laid out before they are painted, box by box
+        QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
     cut = []
     for child in widget.findChildren(QWidget):
         if not child.isVisibleTo(widget) or child.width() <= 0:
