@@ -27,6 +27,7 @@ from secretariat.dues.rules.invoices import Taxation
 from secretariat.store.store import Store
 from tests.helpers.proofs import rounds, takes_its_time
 from tests.services import books_sample as sample
+from tests.services.bank_sample import take
 from tests.services.books_sample import FEC, NEXT_YEAR, YEAR, added, go_to, pay
 from tests.services.dues_sample import called, terms
 
@@ -129,6 +130,17 @@ class Treasurer:
     def do_find(self) -> None:
         line_id = self.chance.choice([line.id for line in self.app.bank.lines() if line.amount > 0])
         sample.explain(self.app, line_id, MatchKind.PAYMENT, party_id=self.chance.choice(self.members))
+
+    def do_follow(self) -> None:
+        """A line of about the day and amount of a payment, or of its credit, is what it is proposed to be."""
+        row = self.chance.choice(self.app.dues.payments())
+        amount = self.chance.choice((row.amount, -row.amount, -row.credit or row.amount))
+        sample.statement(self.app, (self._day(), f"VIR {row.name}", amount))
+        take(self.app, self.chance.choice([each for each in self.app.bank.waiting() if each.proposals]))
+
+    def do_remove_file(self) -> None:
+        account = self.chance.choice(self.app.bank.accounts())
+        self.app.bank.remove_statement(self.chance.choice(self.app.bank.statements(account.id)).id)
 
     def do_unmatch(self) -> None:
         self.app.bank.unmatch(self.chance.choice(self.app.bank.lines()).id)
