@@ -104,6 +104,7 @@ def test_a_line_of_a_known_day_and_amount_but_another_name_is_asked(bank: Applic
     assert ("SORBIER" in asked.value.question.shown, "ORME" in asked.value.question.shown) == (True, True)
     assert tables_of(bank.store) == before
     assert take(bank, OTHER, answers={"twins": answer}).added_count == count
+    assert take(bank, OTHER).added_count == 0, "the same file asks nothing again"
     with pytest.raises(Unanswered):
         take(bank, OTHER.replace("SORBIER", "AUBE"))
 

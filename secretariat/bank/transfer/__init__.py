@@ -78,7 +78,7 @@ class Arrival:
             raise Unanswered(twins_question(pairs, self._accounts[0].currency))
         for at, section in enumerate(sections):
             self._write(at, others[at].rest(are_same=twins == "same"))
-            if not section.count and not self._is_known_balance(at):
+            if others[at].is_answered or (not section.count and not self._is_known_balance(at)):
                 self._statement(at)
             if (statement := self._statements.get(at)) is not None:
                 statement.shared = others[at].shared()
@@ -166,6 +166,9 @@ class Arrival:
         if periods:
             days = BankLine.booked_on.between(section.first_on, section.last_on)
             query = select(BankLine).join(BankStatement, BankStatement.id == BankLine.statement_id)
+            copies = select(BankStatement.shared).filter_by(account_id=self._accounts[at].id, layout=self._file.layout)
+            for shared in filter(None, session.scalars(copies)):
+                found.found_before(shared)
             for line in session.scalars(query.where(*other, days)):
                 found.add(line)
         return found

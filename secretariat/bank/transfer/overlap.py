@@ -28,10 +28,16 @@ class Overlap:
         self._doubted: list[StatementLine] = []
         self._ids: set[int] = set()
         self._prints: dict[str, int] = {}
+        self._before: dict[int, int] = {}
+        self.is_answered = False  # the user said that a twin is the known line: that is to be kept
 
     def add(self, line: BankLine) -> None:
         """One that another layout told."""
         self._lines.setdefault((line.booked_on, int(line.amount.scaleb(2))), {})[line.id] = self._said(line)
+
+    def found_before(self, shared: Mapping[str, Any]) -> None:
+        """What an earlier file of the same layout found is not asked again."""
+        self._before |= {print_: int(id_) for id_, print_ in shared["prints"].items()}
 
     def sift(self, lines: Sequence[StatementLine], known: Mapping[int, int]) -> list[StatementLine]:
         """The lines that are surely new; ``known`` are ids by fingerprint. Twins are kept back."""
@@ -39,7 +45,9 @@ class Overlap:
         new = []
         for line in (each for each in lines if each.fingerprint not in known):
             free = self._free(line) if self._lines else {}
-            if (id_ := next((id_ for id_, text in free.items() if self._fits(text, line)), None)) is not None:
+            fitting = (id_ for id_, text in free.items() if self._fits(text, line))
+            before = self._before.get(line.fingerprint)
+            if (id_ := before if before in free else next(fitting, None)) is not None:
                 self._take(id_, line)
             elif free and not self._is_online and any(first < line.booked_on < last for first, last in self._periods):
                 self._doubted.append(line)
@@ -59,6 +67,7 @@ class Overlap:
         for line in self._doubted:
             if are_same and (free := self._free(line)):
                 self._take(next(iter(free)), line)
+                self.is_answered = True
             else:
                 new.append(line)
         return new
