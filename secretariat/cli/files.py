@@ -63,8 +63,9 @@ def add_commands(commands: Any) -> None:
 
 def make_demonstration(context: CommandContext, arguments: Any) -> None:
     """``secretariat demo``."""
-    from secretariat.demo.build import prepare_target, still_serves
+    from secretariat.demo.build import prepare_target, refuse_too_few, still_serves
 
+    refuse_too_few(arguments.profile, arguments.members)
     file = writable(arguments.file)
     is_kept = arguments.keep and still_serves(file, SystemClock().today("Europe/Paris"))
     if is_kept:

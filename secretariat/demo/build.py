@@ -51,6 +51,12 @@ def prepare_target(file: Path) -> None:
         Path(f"{file}{side}").unlink(missing_ok=True)
 
 
+def refuse_too_few(profile: str, members: int | None) -> None:
+    """Raise ``Refusal`` for fewer members than the board of a profile has had people."""
+    if members and members < (least := PROFILES[profile].board + _OTHERS):
+        raise Refusal(N_("The demonstration needs {count} members at least, for its board."), count=least)
+
+
 def still_serves(file: Path, today: date) -> bool:
     """Whether a whole demonstration is there already, with a meeting still to come."""
     if not file.exists():
@@ -81,9 +87,8 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     _found(services, figures, today)
     categories, colleges = _groups(services)
     active = members or figures.members
-    services.members.add_members_in_bulk(
-        make_members(random, figures, today=today, active=active, categories=categories, colleges=colleges)
-    )
+    made = make_members(random, figures, today=today, active=active, categories=categories, colleges=colleges)
+    services.members.add_members_in_bulk(made)
     _report(progress, 1)
     call_and_pay(services, random, save_scale(services, figures, categories, today), today, progress)
     _report(progress, 2)
@@ -110,7 +115,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     others = [each for each in _distinct(people, figures.board + _OTHERS) if each not in seated]
     board = save_meetings(services, random, figures, place, today, [*alternating, *others], active=active)
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
-    save_tenders(services, today)
+    save_tenders(services, today, {domain for each in made for domain in each.domains})
     if members is None:
         send_last_letter(services, today)
     _report(progress, 4)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import date, datetime, time, timedelta
 from typing import Any
 
@@ -13,12 +14,12 @@ from secretariat.newsletter.commands import SaveTender, SetBlock
 from secretariat.newsletter.rules import BlockKind, monday, standing_id
 
 
-def save_tenders(services: Any, today: date) -> None:
-    """Three of them, to answer from four weeks on."""
+def save_tenders(services: Any, today: date, known: Collection[str]) -> None:
+    """Three of them, to answer from four weeks on; a few members have only some of the domains, those ``known``."""
     for rank, (title, page, domains) in enumerate(words.TENDERS, start=4):
         services.newsletter.save_tender(
-            SaveTender(title=title, link=f"https://marches.example/{page}", domains=domains,
-                       answer_by=today + timedelta(weeks=rank))
+            SaveTender(title=title, link=f"https://marches.example/{page}", answer_by=today + timedelta(weeks=rank),
+                       domains=tuple(each for each in domains if each in known))
         )  # fmt: skip
 
 

@@ -14,8 +14,10 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Refusal
 from secretariat.base.i18n import language, set_language
 from secretariat.bodies.rules import BodyKind, Function, Origin
+from secretariat.demo.build import refuse_too_few
 from secretariat.events.rules import EventStatus
 from secretariat.meetings.rules import MeetingState, MinutesState, Presence
 from secretariat.meetings.sitting.rules import MovementKind
@@ -164,3 +166,14 @@ def test_last_weeks_letter_was_sent_and_this_weeks_fits_on_one_page(shown: Appli
     pages = io.BytesIO()
     letters.write_pages(pages, letters.addressees[:12], ())
     assert len(pypdf.PdfReader(pages).pages) == 12
+
+
+def test_it_is_made_with_as_few_members_as_its_board_needs_and_not_with_fewer(
+    tmp_path: Path, clock: FixedClock
+) -> None:
+    with pytest.raises(Refusal, match="38"):
+        refuse_too_few("caledonie", 37)
+    app = Application(Store.create(tmp_path / "demo.secretariat", clock=clock, actor="A", seat="s"))
+    app.build_demonstration(profile="caledonie", members=38)
+    assert app.store.integrity() == "ok"
+    app.close()
