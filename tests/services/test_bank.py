@@ -316,3 +316,12 @@ def test_a_long_file_comes_in_block_by_block_and_a_longer_one_keeps_few_words_of
     assert [take(bank, each).added_count for each in (text, text + "18/03/2026;FRAIS;2,00;\n")] == [4_100, 1]
     with bank.store.read() as unit:
         assert unit.get(BankStatement, 2).shared == {"runs": [[1, 4_100]], "prints": {}}
+
+
+def test_accounts_without_a_number_have_names_of_their_own_and_go_with_their_last_file(bank: Application) -> None:
+    for text in (WHOLE, KNOWN):
+        take(bank, text, adds_account=True)
+    first, second = bank.bank.accounts()
+    assert (first.name, second.name) == ("Compte bancaire", "Compte 2")
+    assert_undoable(bank, lambda: bank.bank.remove_statement(bank.bank.statements(second.id)[0].id))
+    assert bank.bank.accounts() == (first,)

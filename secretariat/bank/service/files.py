@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from secretariat.association.records import Association
 from secretariat.bank.reads import shared_ids
-from secretariat.bank.records import BankLine, BankMatch, BankStatement
+from secretariat.bank.records import BankAccount, BankLayout, BankLine, BankMatch, BankStatement
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_
@@ -25,7 +25,7 @@ class SharedLines(Refusal):
 
 
 def remove_file(unit: WriteUnit, statement: BankStatement) -> None:
-    """Delete a statement and its lines; those that another one holds become that one's."""
+    """Delete a statement and its lines; those that another one holds become that one's. The last takes its account."""
     session = unit.session
     session.execute(select(Association.id).with_for_update())  # who matches or imports at the same moment waits
     others = select(BankStatement).filter_by(account_id=statement.account_id).where(BankStatement.id != statement.id)
@@ -42,6 +42,11 @@ def remove_file(unit: WriteUnit, statement: BankStatement) -> None:
             session.delete(line)
     session.flush()
     unit.delete(statement)
+    if session.scalar(others.limit(1)) is None:
+        for layout in session.scalars(select(BankLayout).filter_by(account_id=statement.account_id)).all():
+            layout.account_id = None
+        session.flush()
+        unit.delete(unit.get(BankAccount, statement.account_id))
 
 
 def keep_shared(unit: WriteUnit, images: Sequence[Image]) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from itertools import chain, count
 
 from sqlalchemy import select
 
@@ -143,8 +144,10 @@ class Arrival:
         currency = section.currency or self._unit.session.scalar(select(Association.currency)) or ""
         end = section.number[-4:]
         name = "HelloAsso" if self._file.is_online else _("Account …{end}", end=end) if end else _("Bank account")
-        if end and name in {each.name for each in (*self._known, *self._new)}:
-            name = _("Account {number}", number=section.number)
+        names = {each.name for each in (*self._known, *self._new)}
+        if name in names:
+            others = (_("Account {number}", number=each) for each in chain([section.number] * bool(end), count(2)))
+            name = next(each for each in others if each not in names)
         return BankAccount(name=name, number=section.number, currency=currency, is_online=self._file.is_online)
 
     def _known_prints(self, at: int, lines: Sequence[StatementLine]) -> dict[int, int]:
