@@ -216,7 +216,8 @@ def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Dra
     form = Form()
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True,
              help=_("For example: cheque returned unpaid. Kept in the history."))
-    form.add("ending", _("What happened"), _EndingSegment())
+    form.add("ending", _("What happened"), _EndingSegment(),
+             help=_("After a mistake, its line of the bank, if it has one, is to be decided again."))
     form.add("ended_on", _("Since"), DateEdit(Tense.PAST, today, today=lambda: today), required=True,
              help=_("The day that the bank says: until then it stays received."))
     sentence = _("{number}, {amount} from {name}: the payment keeps its number and its dues are owed again.",
