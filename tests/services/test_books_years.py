@@ -26,6 +26,7 @@ from secretariat.dues.rules import Ending, PaymentMethod
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.store.store import Store
 from tests.helpers.proofs import rounds, takes_its_time
+from tests.helpers.tables import tables_of
 from tests.services import books_sample as sample
 from tests.services.bank_sample import take
 from tests.services.books_sample import FEC, NEXT_YEAR, YEAR, added, go_to, pay
@@ -47,7 +48,7 @@ class Treasurer:
         names = [name for name in dir(self) if name.startswith("do_")]
         try:
             with suppress(IndexError):  # there is nothing yet to do it to
-                getattr(self, self.chance.choice([*names, *["do_pay"] * 6, "do_slip", "do_refund"]))()
+                getattr(self, self.chance.choice([*names, *["do_pay"] * 6, "do_slip", "do_refund", "do_and_undo"]))()
         except Refusal as refusal:
             self.locked_out += isinstance(refusal, Locked)
 
@@ -159,6 +160,22 @@ class Treasurer:
 
     def do_undo(self) -> None:
         self.app.undo(self.chance.choice([None, *(row.id for row in self.app.history(limit=12) if row.id > 8)]))
+
+    def do_and_undo(self) -> None:
+        """What takes no number leaves the tables as they were; what does, the debts."""
+        plain = (self.do_refund, self.do_withdraw_refund, self.do_bounce, self.do_adjust, self.do_tax, self.do_share,
+                 self.do_use_credit, self.do_cancel, self.do_bank)  # fmt: skip
+        action, app = self.chance.choice((*plain, self.do_pay, self.do_slip)), self.app
+        tables, owed = tables_of(app.store), [(row.id, row.balance) for row in app.dues.debts()]
+        try:
+            action()
+        except Refusal:
+            assert tables_of(app.store) == tables
+            raise
+        if tables_of(app.store) != tables:
+            app.undo()
+            assert [(row.id, row.balance) for row in app.dues.debts()] == owed
+            assert action not in plain or tables_of(app.store) == tables
 
     def do_redo(self) -> None:
         self.app.undo()
