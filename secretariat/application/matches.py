@@ -22,7 +22,7 @@ from secretariat.store.units import WriteUnit
 
 def matches() -> Subquery:
     """A row for each thing that a line of the bank was found to be."""
-    return select(BankMatch.slip_id, BankMatch.payment_id).subquery()
+    return select(BankMatch.slip_id, BankMatch.payment_id, BankMatch.refund_id).subquery()
 
 
 def tickets(session: Session, since: date) -> list[Ticket]:

@@ -10,8 +10,9 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
+from secretariat.bank.rules.kinds import MatchKind
 from secretariat.base.clock import FixedClock
-from secretariat.base.errors import Invalid, StaleRecord
+from secretariat.base.errors import Invalid, Refusal, StaleRecord
 from secretariat.books.rules import Locked
 from secretariat.books.rules.chart import Account
 from secretariat.dues.commands import (
@@ -26,7 +27,7 @@ from secretariat.dues.printing import payments_table
 from secretariat.dues.rules import Ending, PartRefunded, PaymentMethod
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
-from tests.services.books_sample import YEAR, go_to, pay
+from tests.services.books_sample import YEAR, explain, go_to, pay, statement
 from tests.services.dues_sample import called
 
 MARCH, APRIL, MAY = date(2027, 3, 1), date(2027, 4, 1), date(2027, 5, 1)
@@ -117,6 +118,17 @@ def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app:
     app.dues.refund_credit(refund(app, 150, app.today))
     assert (app.dues.dues_of(member)[0].balance, app.dues.dues_of(member, MAY)[0].paid) == (0, 600)
     assert moves(app, Account.BANK) == [(MARCH, 600), (app.today, -150)]
+
+
+def test_a_refund_that_the_bank_shows_is_neither_taken_away_nor_undone(app: Application) -> None:
+    overpaid(app)
+    refund_id = app.dues.refund_credit(refund(app, 100))
+    entry = app.history(limit=1)[0].id
+    explain(app, statement(app, (APRIL, "VIR CAILLOU", -100)), MatchKind.CREDIT, refund_id=refund_id)
+    for refused in (lambda: app.dues.withdraw_refund(refund_id), lambda: app.undo(entry)):
+        with pytest.raises(Refusal):
+            refused()
+    assert moves(app, Account.BANK) == [(MARCH, 580), (APRIL, -100)]
 
 
 def test_a_locked_credit_is_refunded_afterwards_and_a_locked_refund_stays(app: Application) -> None:

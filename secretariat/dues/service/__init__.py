@@ -6,13 +6,10 @@ from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, 
 from secretariat.dues.service.refunds import RefundActions
 from secretariat.dues.service.scales import ScaleActions
 from secretariat.dues.service.single import DueActions
-from secretariat.dues.service.slips import SlipActions
 from secretariat.store.undo import UndoLog
 
 
-class DuesService(
-    CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, ScaleActions, SlipActions
-):
+class DuesService(CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, ScaleActions):
     """Calls dues, receives payments and keeps scales; each public method is one action or one read."""
 
     def register_counters(self, log: UndoLog) -> None:

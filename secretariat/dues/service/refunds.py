@@ -5,9 +5,8 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 
-from secretariat.association.actions import Actions
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
@@ -18,10 +17,12 @@ from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Payment, Refund
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.dues.service.doubles import payer_of
+from secretariat.dues.service.payments import NotAtHand
+from secretariat.dues.service.slips import SlipActions
 from secretariat.store.units import WriteUnit
 
 
-class RefundActions(Actions):
+class RefundActions(SlipActions):
     """Refunds of what was paid too much."""
 
     def refund_credit(self, command: RefundCredit) -> int:
@@ -41,8 +42,13 @@ class RefundActions(Actions):
             return refund.id
 
     def withdraw_refund(self, refund_id: int) -> None:
-        """Take away a refund that was never made: the credit is there again, as on every day before."""
+        """Take away a refund that was never made: the credit is there again, as on every day before.
+
+        Raises ``NotAtHand`` once a line of the bank shows it.
+        """
         with self._store.write(N_("Refund taken away")) as unit:
+            if unit.session.scalar(select(exists().where(self._matches().c.refund_id == refund_id))):
+                raise NotAtHand(N_("This refund is a line of the bank: have that line decided again in “Bank”."))
             take_back(unit, refund_id)
 
 

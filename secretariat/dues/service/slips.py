@@ -38,7 +38,8 @@ class SlipStays(Refusal):
 
 
 class SlipActions(PaymentActions):
-    """Piles and slips. ``matches`` gives what lines of the bank were found to be: ``slip_id``, ``payment_id``."""
+    """Piles and slips. ``matches`` gives what lines of the bank were found to be: ``slip_id``, ``payment_id``,
+    ``refund_id``."""
 
     def __init__(self, store: Store, matches: Callable[[], Subquery]) -> None:
         super().__init__(store)
