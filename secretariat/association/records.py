@@ -46,6 +46,9 @@ class Association(Record):
     is_demonstration: Mapped[bool] = mapped_column(default=False)
     letters_on_recto: Mapped[bool] = mapped_column(default=False)
     window_side: Mapped[str] = mapped_column(default="right")
+    reminder_after_days: Mapped[int] = mapped_column(default=15)
+    reminder_every_days: Mapped[int] = mapped_column(default=30)
+    reminder_count: Mapped[int] = mapped_column(default=3)
 
 
 class Signatory(Record):

@@ -48,6 +48,9 @@ class AssociationSheet:
     is_demonstration: bool
     letters_on_recto: bool
     window_side: str
+    reminder_after_days: int
+    reminder_every_days: int
+    reminder_count: int
 
     @property
     def address(self) -> PostalAddress:

@@ -71,7 +71,8 @@ MENUS: tuple[tuple[str, tuple[Declared | str, ...]], ...] = (
         "language",
     )),
     (N_("&Association"), (
-        Declared(name="show_association", text=N_("&Association…"), sought=N_("name address seat logo")),
+        Declared(name="show_association", text=N_("&Association…"),
+                 sought=N_("name address seat logo IBAN delays")),
         Declared(name="show_statutes", text=N_("&Statutes…"), sought=N_("rules quorum votes")),
         SEPARATOR,
         Declared(name="show_history", text=N_("&History…"), keys=("Ctrl+H",), sought=N_("journal changes who")),

@@ -8,12 +8,13 @@ from typing import Any
 import pytest
 
 from secretariat.dues.phrases.wordings import WORDINGS
-from secretariat.dues.rules.reminders import Level, Written, left_out, next_level, reminders_of
+from secretariat.dues.rules.reminders import Cycle, Level, Written, left_out, reminders_of
 from secretariat.mailing.rules import ABOUT_MONEY
 from tests.helpers.standings import reason_text
 
 DUE_ON = date(2027, 2, 28)
 IN_TIME = date(2027, 3, 15)
+USUAL = Cycle(timedelta(15), timedelta(30), 3)
 
 
 def sent(*days: date, is_notice: bool = False) -> list[Written]:
@@ -21,7 +22,7 @@ def sent(*days: date, is_notice: bool = False) -> list[Written]:
 
 
 def said(on: date, written: list[Written] | None = None, since: date | None = DUE_ON, **others: Any) -> str:
-    held = left_out(since, written or [], on, **others)
+    held = left_out(since, written or [], on, others.pop("cycle", USUAL), **others)
     return reason_text(held.reason) if held else ""
 
 
@@ -49,11 +50,18 @@ def test_a_letter_that_has_not_left_yet_is_not_written_again() -> None:
 
 
 def test_each_letter_is_firmer_and_the_formal_notice_follows_three_reminders() -> None:
-    assert [next_level(count) for count in range(5)] == [*Level, Level.NOTICE]
+    assert [USUAL.level(count) for count in range(5)] == [*Level, Level.NOTICE]
     three = sent(date(2027, 3, 15), date(2027, 4, 14), date(2027, 5, 14))
-    assert said(date(2027, 6, 14), three) == "a reçu trois relances\u00a0: la mise en demeure vient ensuite"
+    assert said(date(2027, 6, 14), three) == "a reçu toutes les relances\u00a0: la mise en demeure vient ensuite"
     assert said(date(2027, 6, 14), three, is_notice=True) == ""
-    assert said(date(2027, 6, 14), three[:2], is_notice=True) == "n’a pas encore reçu les trois relances"
+    assert said(date(2027, 6, 14), three[:2], is_notice=True) == "n’a pas encore reçu toutes les relances"
+
+
+def test_an_association_reminds_sooner_and_less_often_if_it_likes() -> None:
+    own = Cycle(timedelta(7), timedelta(20), 2)
+    assert [said(DUE_ON + timedelta(days), cycle=own) == "" for days in (6, 7)] == [False, True]
+    assert [said(IN_TIME + timedelta(days), sent(IN_TIME), cycle=own) == "" for days in (19, 20)] == [False, True]
+    assert [own.level(count) for count in range(3)] == [Level.FIRST, Level.SECOND, Level.NOTICE]
 
 
 def test_who_was_given_formal_notice_is_written_to_by_hand_only() -> None:

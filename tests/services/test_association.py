@@ -125,6 +125,14 @@ def test_the_window_of_an_envelope_has_two_sides(founded: Application) -> None:
         update(founded, window_side="top")
 
 
+@pytest.mark.parametrize("wrong", [{"reminder_after_days": None}, {"reminder_every_days": 14}, {"reminder_count": 4}])
+def test_reminders_have_a_delay_and_are_neither_too_close_nor_too_many(
+    founded: Application, wrong: dict[str, int | None]
+) -> None:
+    with pytest.raises(Invalid):
+        update(founded, **wrong)
+
+
 def test_the_logo_is_kept_in_the_file(founded: Application) -> None:
     assert founded.association.logo() is None
     assert_undoable(founded, lambda: founded.association.set_logo(PNG))

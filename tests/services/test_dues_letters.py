@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.commands import SetStatute
+from secretariat.association.commands import SetStatute, UpdateAssociation
 from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.resources import resource
@@ -145,6 +145,22 @@ def test_the_last_reminder_says_what_comes_next(app: Application, members: dict[
     assert letters.standing([addressee(letters, members["Horizon"])]) == ("1\u202f200,00\u00a0€ à réclamer", "neutral")
 
 
+def test_the_last_reminder_is_the_one_that_the_association_chose(app: Application, members: dict[str, int]) -> None:
+    sheet = app.association.sheet()
+    app.association.update_association(
+        UpdateAssociation(version=sheet.version, territory=sheet.territory, reminder_count=2, reminder_every_days=45)
+    )
+    for name, days in (("Horizon", [date(2027, 4, 17)]), ("Nuage", [date(2027, 4, 18)]),
+                       ("Awa", [date(2027, 3, 3), date(2027, 4, 2)])):  # fmt: skip
+        for day in days:
+            written(app, members[name], day)
+    letters = app.dues_letters.reminders()
+    assert aside(letters, members["Horizon"]) == ""
+    assert "Ce courrier est notre dernier rappel." in read(letters, members["Horizon"])[0]
+    assert aside(letters, members["Nuage"]) == "prochaine lettre à partir du 2 juin 2027"
+    assert aside(letters, members["Awa"]).endswith("la mise en demeure vient ensuite")
+
+
 def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
     app: Application, members: dict[str, int]
 ) -> None:
@@ -153,7 +169,7 @@ def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
         written(app, members["Awa"], day)
     assert aside(app.dues_letters.reminders(), members["Horizon"]).endswith("la mise en demeure vient ensuite")
     letters = app.dues_letters.notices()
-    assert aside(letters, members["Nuage"]) == "n’a pas encore reçu les trois relances"
+    assert aside(letters, members["Nuage"]) == "n’a pas encore reçu toutes les relances"
     company = addressee(letters, members["Horizon"])
     assert (company.aside, company.channel, company.email) == (None, Channel.REGISTERED, "")
     text, _email = read(letters, members["Horizon"])

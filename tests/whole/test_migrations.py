@@ -55,6 +55,7 @@ FROZEN = {
     "0019_invoices.py": "0e1b4d22d60838db",
     "0020_contacts_written_to.py": "bb0f44efcfd43791",
     "0021_treasury.py": "f19e862ea58af09d",
+    "0022_treasury_year.py": "8ddbf7f2021c4416",
 }
 
 

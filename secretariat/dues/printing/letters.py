@@ -17,7 +17,7 @@ from secretariat.dues.printing import dues_table, headcount_coupon, reference_of
 from secretariat.dues.rows import Debtor, DueRow
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.headcounts import Outcome, counted_from
-from secretariat.dues.rules.reminders import PATIENCE, Level, next_level, reminders_of
+from secretariat.dues.rules.reminders import PATIENCE, Level, reminders_of
 from secretariat.mailing.phrases.wordings import Place
 from secretariat.mailing.printing import WrittenLetters
 from secretariat.mailing.rows import Addressee
@@ -145,7 +145,7 @@ class ReminderLetters(DebtLetters):
         return {
             **super().own_values(addressee),
             "earlier_reminders": reminders_named(self._reminders(addressee)),
-            "is_last_reminder": self._level(addressee) is Level.LAST,
+            "is_last_reminder": len(self._reminders(addressee)) + 1 == self.debtors[addressee.party_id].cycle.count,
             "answer_by": date_text(self.stationery.on + PATIENCE),
             "assembly": long_date(self.assembly) if self.assembly else "",
         }
@@ -155,7 +155,7 @@ class ReminderLetters(DebtLetters):
         return reminders_of(debtor.written, debtor.since)
 
     def _level(self, addressee: Addressee) -> Level:
-        return next_level(len(self._reminders(addressee)))
+        return self.debtors[addressee.party_id].cycle.level(len(self._reminders(addressee)))
 
 
 @dataclass(frozen=True, kw_only=True)

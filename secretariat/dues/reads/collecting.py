@@ -20,7 +20,7 @@ from secretariat.dues.records import Allocation, Due, Payment
 from secretariat.dues.rows import Debtor, PaymentRow
 from secretariat.dues.rows.debts import DebtRow, DebtsSheet, Exchange
 from secretariat.dues.rules import ZERO, Ending
-from secretariat.dues.rules.reminders import Held, Hold, Level, next_level, reminders_of
+from secretariat.dues.rules.reminders import Held, Hold, Level, reminders_of
 from secretariat.mailing.reads import refused_addresses
 from secretariat.members.rules.facts import SAID_FACTS
 
@@ -69,7 +69,7 @@ def _row(debtor: Debtor, on: date, refused: Container[str], bounced: Mapping[int
     reader, late = debtor.reader, replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
     since = (late if late.dues else debtor).since
     reminded = reminders_of(debtor.written, since)
-    level = next_level(len(reminded))
+    level = debtor.cycle.level(len(reminded))
     held = late.held(on, is_notice=level is Level.NOTICE) if late.dues else None
     has_email = level is not Level.NOTICE and reader.email and reader.email.casefold() not in refused
     next_on = late.next_on(is_notice=level is Level.NOTICE) if held else None

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.association.reads import time_zone
+from secretariat.association.reads import association_row, time_zone
 from secretariat.dues.phrases.wordings import CERTIFICATE, RECEIPT
 from secretariat.dues.reads.debts import dues_paid_by
 from secretariat.dues.reads.invoices import is_credited
@@ -21,7 +21,7 @@ from secretariat.dues.records import Allocation, Due, Invoice, Payment, Refund
 from secretariat.dues.rows import Debtor, DueRow, Payer
 from secretariat.dues.rules.headcounts import CORRECTION
 from secretariat.dues.rules.invoices import INVOICE
-from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER, Written
+from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER, Cycle, Written
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rules import COPY, NEVER_ARRIVED, REACHED, MessageState
 from secretariat.members.reads import present_memberships
@@ -36,17 +36,18 @@ AtBank = Callable[[Session], Mapping[int, date]]
 
 
 def debtors(session: Session, on: date, dues: Iterable[DueRow], at_bank: AtBank | None = None) -> tuple[Debtor, ...]:
-    """Those who owe these dues, in the order of names. Seven statements, and those of ``at_bank``."""
+    """Those who owe these dues, in the order of names. Eight statements, and those of ``at_bank``."""
     seen = at_bank(session) if at_bank is not None else {}
     owed: dict[int, list[DueRow]] = {}
     for due in dues:
         owed.setdefault(due.party_id, []).append(due)
     written = _written(session)
-    left = _left(session)
+    left, cycle = _left(session), reminder_cycle(session)
     found = (
         Debtor(
             reader=reader,
             dues=tuple(owed[party_id]),
+            cycle=cycle,
             left_on=left.get(party_id),
             at_bank_on=seen.get(party_id),
             written=tuple(written.get(party_id, ())),
@@ -54,6 +55,12 @@ def debtors(session: Session, on: date, dues: Iterable[DueRow], at_bank: AtBank 
         for party_id, reader in readers(session, on, DUES_TO, owed).items()
     )
     return tuple(sorted(found, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
+
+
+def reminder_cycle(session: Session) -> Cycle:
+    """When the association reminds (COT-8)."""
+    row = association_row(session)
+    return Cycle(timedelta(row.reminder_after_days), timedelta(row.reminder_every_days), row.reminder_count)
 
 
 def payers(

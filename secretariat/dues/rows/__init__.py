@@ -13,7 +13,7 @@ from secretariat.base.i18n import pgettext
 from secretariat.dues.rules import ZERO, Charge, Ending, LineKind, PaymentMethod, Prorata, Standing
 from secretariat.dues.rules.instalments import Part
 from secretariat.dues.rules.reductions import Reduction
-from secretariat.dues.rules.reminders import PATIENCE, STEP, Held, Written, left_out, reminders_of
+from secretariat.dues.rules.reminders import PATIENCE, Cycle, Held, Written, left_out, reminders_of
 from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.rows import Reader
 
@@ -189,6 +189,7 @@ class Debtor:
 
     reader: Reader
     dues: tuple[DueRow, ...]
+    cycle: Cycle
     left_on: date | None = None
     written: tuple[Written, ...] = ()
     at_bank_on: date | None = None
@@ -205,7 +206,7 @@ class Debtor:
     def held(self, on: date, *, is_notice: bool) -> Held | None:
         """Why no reminder of these dues, which are late, is written on a day, or no formal notice."""
         return left_out(
-            self.since, self.written, on, is_notice=is_notice, at_bank_on=self.at_bank_on,
+            self.since, self.written, on, self.cycle, is_notice=is_notice, at_bank_on=self.at_bank_on,
             is_disputed=any(due.is_disputed for due in self.dues),
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             debited_on=max((due.debited_on for due in self.dues if due.debited_on), default=None),
@@ -216,8 +217,8 @@ class Debtor:
         """The first day on which that letter is written, unless something else than time holds it back."""
         promised = (due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on)
         awaited = (due.debited_on + PATIENCE for due in self.dues if due.debited_on)
-        steps = (each + STEP for each in reminders_of(self.written, self.since))
-        day = max([self.since + PATIENCE, *promised, *awaited, *steps])
+        steps = (each + self.cycle.every for each in reminders_of(self.written, self.since))
+        day = max([self.since + self.cycle.after, *promised, *awaited, *steps])
         return None if self.held(day, is_notice=is_notice) else day
 
 

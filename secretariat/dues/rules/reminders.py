@@ -15,10 +15,7 @@ CALL, (REMINDER, NOTICE) = "dues_call", ASKING_AGAIN
 """What mailings about dues are called in the outbox."""
 
 PATIENCE = timedelta(days=15)
-"""A due is reminded from that long after its day, and nobody is written to again sooner."""
-
-STEP = timedelta(days=30)
-"""The next letter, a firmer one, comes that long after the one before."""
+"""Nobody is written to again sooner; an answer, or a direct debit, is awaited that long."""
 
 
 class Level(Labelled):
@@ -28,6 +25,20 @@ class Level(Labelled):
     SECOND = "second", N_("Second reminder")
     LAST = "last", N_("Last reminder")
     NOTICE = "notice", N_("Formal notice")
+
+
+@dataclass(frozen=True, slots=True)
+class Cycle:
+    """The first reminder comes that long ``after`` the day of a due, and a firmer letter ``every`` so often: ``count``
+    reminders, three at most, then the formal notice."""
+
+    after: timedelta
+    every: timedelta
+    count: int
+
+    def level(self, reminded: int) -> Level:
+        """That of the letter which follows so many."""
+        return tuple(Level)[reminded] if reminded < self.count else Level.NOTICE
 
 
 class Hold(Labelled):
@@ -53,8 +64,8 @@ class Hold(Labelled):
     REMINDED = "reminded", N_("reminded on {date}"), N_("Reminded on {day}")
     RECENT = "recent", N_("late since {date} only")
     NOTICE_GIVEN = "notice_given", N_("was given formal notice on {date}"), N_("Given notice on {day}")
-    REMINDERS_FIRST = "reminders_first", N_("has not had the three reminders yet")
-    NOTICE_NEXT = "notice_next", N_("had three reminders: the formal notice comes next"), N_("Formal notice")
+    REMINDERS_FIRST = "reminders_first", N_("has not had all the reminders yet")
+    NOTICE_NEXT = "notice_next", N_("had all the reminders: the formal notice comes next"), N_("Formal notice")
     NEXT = "next", N_("next letter from {date}"), N_("Next letter on {day}")
     NO_ADDRESS = "no_address", N_("has no postal address"), N_("No address")
 
@@ -89,15 +100,11 @@ def reminders_of(written: Collection[Written], since: date) -> tuple[date, ...]:
     return tuple(sorted(each.sent_on for each in written if each.sent_on and each.sent_on > since))
 
 
-def next_level(count: int) -> Level:
-    """The level of the letter that follows so many."""
-    return tuple(Level)[min(count, 3)]
-
-
 def left_out(
     since: date | None,
     written: Collection[Written],
     on: date,
+    cycle: Cycle,
     *,
     is_notice: bool = False,
     is_disputed: bool = False,
@@ -127,23 +134,23 @@ def left_out(
         return Held(Hold.DEBIT, debited_on)
     if kept_until is not None:
         return Held(Hold.CHEQUE, kept_until)
-    return _too_soon(since, [each for each in written if (each.sent_on or each.made_on) > since], on, is_notice)
+    return _too_soon(since, [each for each in written if (each.sent_on or each.made_on) > since], on, cycle, is_notice)
 
 
-def _too_soon(since: date, written: Collection[Written], on: date, is_notice: bool) -> Held | None:
+def _too_soon(since: date, written: Collection[Written], on: date, cycle: Cycle, is_notice: bool) -> Held | None:
     if any(each.sent_on is None for each in written):
         return Held(Hold.UNSENT, max(each.made_on for each in written))
     sent = reminders_of(written, since)
     if sent and on < sent[-1] + PATIENCE:
         return Held(Hold.REMINDED, sent[-1])
-    if on < since + PATIENCE:
+    if on < since + cycle.after:
         return Held(Hold.RECENT, since)
     if any(each.is_notice for each in written):
         return Held(Hold.NOTICE_GIVEN, sent[-1])
-    if is_notice and next_level(len(sent)) is not Level.NOTICE:
+    if is_notice and cycle.level(len(sent)) is not Level.NOTICE:
         return Held(Hold.REMINDERS_FIRST)
-    if not is_notice and next_level(len(sent)) is Level.NOTICE:
+    if not is_notice and cycle.level(len(sent)) is Level.NOTICE:
         return Held(Hold.NOTICE_NEXT)
-    if sent and on < sent[-1] + STEP:
-        return Held(Hold.NEXT, sent[-1] + STEP)
+    if sent and on < sent[-1] + cycle.every:
+        return Held(Hold.NEXT, sent[-1] + cycle.every)
     return None

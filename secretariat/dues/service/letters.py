@@ -36,7 +36,15 @@ from secretariat.dues.printing.letters import (
     RequestLetters,
 )
 from secretariat.dues.printing.receipts import CertificateLetters, ReceiptLetters
-from secretariat.dues.reads.debtors import AtBank, acknowledged, asked_by, debtors, payers, reminders_stamp
+from secretariat.dues.reads.debtors import (
+    AtBank,
+    acknowledged,
+    asked_by,
+    debtors,
+    payers,
+    reminder_cycle,
+    reminders_stamp,
+)
 from secretariat.dues.reads.headcounts import headcount_sheet
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import credits_of
@@ -45,7 +53,6 @@ from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Payment
 from secretariat.dues.rows import CampaignRow, Debtor, DueRow, Payer
 from secretariat.dues.rules import ZERO, Standing
 from secretariat.dues.rules.headcounts import Outcome
-from secretariat.dues.rules.reminders import STEP
 from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.mailing.reads import already, bearing
 from secretariat.mailing.rows import Addressee, MessageRow, addressee, had_already
@@ -113,7 +120,8 @@ class DuesLettersService(WritingActions):
             silent = {row.due_id for row in rows if row.outcome is Outcome.SILENT}
             found = debtors(session, on, (due for due in dues if due.id in silent))
             asked = already(session, HEADCOUNT_REQUEST.name, Campaign.__tablename__, campaign.id, on)
-            had = {key: row for key, row in asked.items() if (row.sent_on or on) + STEP > on}
+            lately = on - reminder_cycle(session).every
+            had = {key: row for key, row in asked.items() if (row.sent_on or on) > lately}
             return RequestLetters(
                 **self._frame(unit, HEADCOUNT_REQUEST, [each.reader for each in found], is_paper=False),
                 **_about(campaign, found),

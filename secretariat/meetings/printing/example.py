@@ -28,7 +28,8 @@ _ASSOCIATION = AssociationSheet(
     postcode="79000", city="Clairvent", country="FR", rna="", siret="", ridet="", email="bonjour@arvenne.example",
     phone="", website="", logo_digest=None, territory=Territory.METROPOLE, currency="EUR", time_zone="Europe/Paris",
     iban="", bic="", account_holder="", year_kind=YearKind.CIVIL, year_start_month=1, card_key="", departements=(),
-    is_demonstration=True, letters_on_recto=False, window_side="right",
+    is_demonstration=True, letters_on_recto=False, window_side="right", reminder_after_days=15, reminder_every_days=30,
+    reminder_count=3,
 )  # fmt: skip
 _MEETING = MeetingSheet(
     id=1, version=1, reference="2027-AGO-01", kind=MeetingKind.ORDINARY, title="Assemblée générale ordinaire",

@@ -11,7 +11,7 @@ from secretariat.association.rows import AssociationSheet
 from secretariat.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, Territory, YearKind
 from secretariat.base import formats
 from secretariat.base.geography import check_postcode, departement, departement_label, departements
-from secretariat.base.i18n import _
+from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.identifiers import (
     check_bic,
     check_email,
@@ -28,6 +28,7 @@ from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.fields import ComboField, EnumField
 from secretariat.ui.widgets.form import Form, judged
 from secretariat.ui.widgets.tags import TagsEdit
+from secretariat.ui.widgets.values import CountEdit
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -51,6 +52,7 @@ class IdentitySection(FormSection):
         self._place(self.form)
         self._reach(self.form)
         self._money(self.form)
+        self._reminding(self.form)
         self.form.finish()
         self.kind.activated.connect(lambda _at: self._offer_month())
         self.territory.activated.connect(lambda _at: self._offer_numbers())
@@ -114,6 +116,14 @@ class IdentitySection(FormSection):
         )
         form.add("year_kind", _("Membership year"), self.kind, 4)
         form.add("year_start_month", _("It begins in"), self.month, 4)
+
+    def _reminding(self, form: Form) -> None:
+        form.section(_("Reminders of dues"))
+        days = N_("Type a number of days, for example 30.")
+        form.add("reminder_after_days", _("The first after"), CountEdit(days), 4, help=_("days of delay"))
+        form.add("reminder_every_days", _("Then every"), CountEdit(days), 4, help=_("days, 15 at least"))
+        counts = [(count, ngettext("{count} reminder", "{count} reminders", count)) for count in (1, 2, 3)]
+        form.add("reminder_count", _("The formal notice after"), ComboField(counts), 4)
 
     def load(self) -> None:
         self.read(lambda app: app.association.sheet(), self._show)
