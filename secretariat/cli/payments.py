@@ -1,4 +1,4 @@
-"""Commands on payments: payments list, share, bank, cancel, refund."""
+"""Commands on payments: payments list, share, assign, bank, cancel, refund."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.money import currency, parse_amount
 from secretariat.cli.console import say, say_rows, say_table
 from secretariat.cli.context import CommandContext, command, group
-from secretariat.cli.dues import due_called
-from secretariat.dues.commands import BankCheque, CancelPayment, RefundCredit, SharePayment
+from secretariat.cli.dues import due_called, member_numbered
+from secretariat.dues.commands import AssignPayment, BankCheque, CancelPayment, RefundCredit, SharePayment
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rules import allocate
 
@@ -30,13 +30,15 @@ def add_commands(commands: Any) -> None:
     payments = group(commands, "payments", _("money received, and where it went"))
     command(payments, "list", list_payments, _("the payments, the latest first"), has_json=True)
     sharing = command(payments, "share", share, _("give what a payment has left to dues, of any member"))
+    assigning = command(payments, "assign", assign, _("put a payment under the member whose it is"))
     banking = command(payments, "bank", bank, _("note that a cheque went to the bank without a slip of ours"))
     cancelling = command(payments, "cancel", cancel, _("cancel a payment: its dues are owed again"))
     refunding = command(payments, "refund", refund, _("note that credit of a payment was paid back by transfer"))
-    for each in (sharing, banking, cancelling, refunding):
+    for each in (sharing, assigning, banking, cancelling, refunding):
         each.add_argument("number", metavar="PAI-…")
         each.add_argument("--json", action="store_true")
     sharing.add_argument("references", nargs="+", metavar="COT-…")
+    assigning.add_argument("member", metavar=_("MEMBER"))
     cancelling.add_argument("--reason", required=True, metavar="TEXT")
     refunding.add_argument("amount", metavar=_("AMOUNT"))
     for each in (banking, cancelling, refunding):
@@ -64,6 +66,14 @@ def share(context: CommandContext, arguments: Any) -> None:
     charges = [due.charge for due in dues if due.reference in arguments.references]
     parts = allocate(row.credit, charges).parts
     app.dues.share_payment(SharePayment(id=row.id, version=row.version, allocation=parts))
+    _say(app, arguments)
+
+
+def assign(context: CommandContext, arguments: Any) -> None:
+    """``payments assign``."""
+    app, row = context.app, payment_numbered(context.app, arguments.number)
+    party_id = member_numbered(app, arguments.member)
+    app.dues.assign_payment(AssignPayment(id=row.id, version=row.version, party_id=party_id))
     _say(app, arguments)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
@@ -173,6 +174,7 @@ class RecordPayment:
     def __post_init__(self) -> None:
         check = FieldCheck(self)
         check.squeeze_all()
+        check.read("cheque_number", _cheque_number)
         check.word("method", PaymentMethod)
         if self.amount <= 0:
             check.refuse("amount", N_("Type the amount received."))
@@ -181,6 +183,12 @@ class RecordPayment:
         if self.deposit_from is not None and self.method is not PaymentMethod.CHEQUE:
             check.refuse("deposit_from", N_("Only a cheque is kept until another day."))
         check.finish()
+
+
+def _cheque_number(typed: str) -> str:
+    """« n° 12 345 » is 12345: the same cheque is known however it is typed."""
+    found = re.fullmatch(r"(?:n[°ºo]?\.?)?\s*([\d\s]+)", typed, re.IGNORECASE)
+    return "".join(found[1].split()) if found else typed
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -199,6 +207,15 @@ class SharePayment:
     id: int
     version: int
     allocation: Mapping[int, Decimal]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssignPayment:
+    """Put a payment under the member whose it is."""
+
+    id: int
+    version: int
+    party_id: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -25,6 +25,7 @@ def test_debts_and_payments_are_listed_moved_and_cancelled(run: Run, demo: Path)
     unknown, other = json.loads(said("payments", "list", "--json"))[:2]
     assert (other["dues"], unknown["name"], unknown["credit"]) == (second["reference"], "SARL Untel", "25.00")
     assert first["reference"] in said("payments", "share", unknown["number"], first["reference"])
+    assert second["reference"] in said("payments", "assign", unknown["number"], second["number"])
     assert unknown["number"] in said("payments", "cancel", unknown["number"], "--reason", "Erreur")
     said("dues", "pay", "SARL Autre", "40", "--unknown")
     assert "15,00" in said("payments", "refund", json.loads(said("payments", "list", "--json"))[0]["number"], "25")

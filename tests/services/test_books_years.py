@@ -94,6 +94,10 @@ class Treasurer:
         parts = {self._due()["id"]: Decimal(5)}
         self.app.dues.share_payment(commands.SharePayment(**self._payment(), allocation=parts))
 
+    def do_assign(self) -> None:
+        party_id = self.chance.choice(self.members)
+        self.app.dues.assign_payment(commands.AssignPayment(**self._payment(), party_id=party_id))
+
     def do_use_credit(self) -> None:
         self.app.dues.use_credit(self.chance.choice(self.members))
 

@@ -113,6 +113,20 @@ def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(opene
     assert app.dues.payments(ids=[paid])[0].credit == credit
 
 
+def test_a_payment_is_put_under_another_member_by_keys(opened: MainWindow, hands: Hands) -> None:
+    paid, view = pay(opened, 10), page_of(opened, hands, Payments()).payments
+    view.list.table.select_id(paid)
+    view.list.table.setFocus()
+    hands.press("F2")
+    hands.wait(200)
+    other = an_app(opened).dues.payers()[40]
+    hands.type(other.number)
+    hands.press("Return", "Ctrl+Return")
+    hands.wait(200)
+    assert view._split.form() is None
+    assert view.sheet.name.text().startswith(other.name)
+
+
 def test_a_cheque_says_that_it_waits_then_how_it_came_back_and_so_does_its_debtor(
     opened: MainWindow, hands: Hands
 ) -> None:
@@ -143,7 +157,7 @@ def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands:
     assert {"Encaisser", "Autres actions"} <= buttons()
     menu = view.row_menu(next(row for row in view.list.model.rows if len(row.dues) == 1))
     offered = {each.text() for each in menu.actions()}
-    assert {"Promesse ou litige…", "Modifier le montant dû…", "Annuler la cotisation…"} <= offered
+    assert {"Promesse, prélèvement ou litige…", "Modifier le montant dû…", "Annuler la cotisation…"} <= offered
     view.step_back()
     assert "Saisir des paiements" in buttons()
     page_of(opened, hands, Payments())

@@ -1,5 +1,6 @@
 """The actions of dues: scales, campaigns, invoices, payments."""
 
+from secretariat.dues.service.assigning import AssigningActions
 from secretariat.dues.service.campaigns import CampaignActions
 from secretariat.dues.service.headcounts import HeadcountActions
 from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, keep_numbered
@@ -9,7 +10,9 @@ from secretariat.dues.service.single import DueActions
 from secretariat.store.undo import UndoLog
 
 
-class DuesService(CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, ScaleActions):
+class DuesService(
+    CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, AssigningActions, ScaleActions
+):
     """Calls dues, receives payments and keeps scales; each public method is one action or one read."""
 
     def register_counters(self, log: UndoLog) -> None:

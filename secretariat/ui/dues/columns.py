@@ -170,11 +170,11 @@ def _pill(row: PaymentRow) -> tuple[str, str, str]:
         return ending_text(Ending.REFUNDED), "neutral", "none"
     if row.credit:
         return pgettext("payment", "Credit"), "warn", "part"
-    return pgettext("payment", "Received"), "ok", "done"
+    return pgettext("payment", "Part refunded") if row.refunds else pgettext("payment", "Received"), "ok", "done"
 
 
 def payment_state(row: PaymentRow) -> str:
-    """« Encaissé », « À remettre », « Gardé », « Avoir », « Impayé », « Remboursé », « Annulé »."""
+    """« Encaissé », « À remettre », « Gardé », « Avoir », « Part rendue », « Impayé », « Remboursé », « Annulé »."""
     return _pill(row)[0]
 
 

@@ -30,7 +30,7 @@ def due_offers(
 ) -> list[Offer]:
     """The verbs of a due that stands, in the currency of that ``code``; ``show`` is given the form that one opens."""
     drafts, dues = context.drafts, context.opened.dues
-    offers: list[Offer] = [(_("Promise or dispute…"), lambda: show(follow_form(due, today, drafts)))]
+    offers: list[Offer] = [(_("Promise, debit or dispute…"), lambda: show(follow_form(due, today, drafts)))]
     if due.balance > 0:
         offers.append((_("Pay in instalments…"), lambda: show(instalments_form(due, code, today, drafts))))
     if due.balance > 0 and due.instalments:

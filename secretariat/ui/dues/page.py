@@ -195,9 +195,11 @@ class DuesPage(Page):
             view.new_record()
 
     def edit_record(self) -> None:
-        """Change the chosen due, or what is known of the chosen debt."""
+        """Change the chosen due, whose the chosen payment is, or what is known of the chosen debt."""
         if isinstance(view := self._current(), (DebtsView, CampaignView, PileView)):
             view.edit_record()
+        elif isinstance(view, PaymentsView):
+            view.assign_current()
 
     def export_rows(self) -> None:
         """The list shown; on the accountant's part, the file."""

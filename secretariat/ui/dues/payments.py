@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import partial
+from typing import Any
 
 from PySide6.QtCore import QPoint, Signal
 from PySide6.QtWidgets import QWidget
@@ -14,24 +15,16 @@ from secretariat.application import Application
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import Acknowledging, OneMember
-from secretariat.dues.commands import CancelPayment, RefundCredit
 from secretariat.dues.phrases import METHODS
-from secretariat.dues.rows import PaymentRow
+from secretariat.dues.rows import PayerRow, PaymentRow
 from secretariat.dues.rows.scales import ScaleSheet
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.columns import (
-    Setting,
-    payment_columns,
-    payment_face,
-    payment_fate,
-    payment_look,
-    payment_state,
-)
+from secretariat.ui.dues.columns import Setting, payment_columns, payment_fate, payment_look, payment_state
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.payment import WIDTH
-from secretariat.ui.dues.side import ListWithSide, SideForm, cancel_payment_form, refund_form
+from secretariat.ui.dues.side import ListWithSide, SideForm, assign_form, cancel_payment_form, refund_form
 from secretariat.ui.dues.slips import print_slip
 from secretariat.ui.live import Live
 from secretariat.ui.widgets.basics import Pill, button, column, fill, icon_button, label, row
@@ -43,6 +36,7 @@ class PaymentSheet(SidePanel):
     """One payment in words, with what may be done about it."""
 
     cancel_asked = Signal()
+    assign_asked = Signal()
     receipt_asked = Signal()
     slip_asked = Signal()
     refund_asked = Signal()
@@ -63,10 +57,11 @@ class PaymentSheet(SidePanel):
         self.receipt = button(_("Write the receipt"), icon="mail", on=self.receipt_asked.emit)
         self.credit = button(_("Use the credit"), icon="check", on=self._use_credit)
         self.slip = button(_("Print its slip"), icon="printer", on=self.slip_asked.emit)
+        self.assign = button(_("Change the member…"), icon="people", on=self.assign_asked.emit)
         self.refund = button(_("Refund the credit…"), icon="undo", on=self.refund_asked.emit)
         self.withdraw = button(_("Take the refund away"), "danger", icon="x", on=self._withdraw)
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
-        self.recording = (self.credit, self.refund, self.withdraw, self.cancel)
+        self.recording = (self.assign, self.credit, self.refund, self.withdraw, self.cancel)
         body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
         body.add(*(row(each, None) for each in (self.receipt, self.slip, *self.recording)))
         self.add_section(body, rule=False)
@@ -77,7 +72,7 @@ class PaymentSheet(SidePanel):
         self._row = payment
         self.title.setText(payment.number)
         self.pill.set_state(payment_state(payment), *payment_look(payment))
-        self.amount.setText(money(payment_face(payment), code))
+        self.amount.setText(money(payment.amount, code))
         self.name.setText(f"{payment.name} · {payment.member_number}".strip(" ·"))
         said = [_("Received on {day}, {means}", day=short_date(payment.paid_on), means=_(METHODS[payment.method]))]
         if payment.cheque_number or payment.bank:
@@ -98,6 +93,7 @@ class PaymentSheet(SidePanel):
         self.name.setEnabled(payment.party_id is not None)
         self.slip.setVisible(payment.slip_id is not None)
         self.cancel.setVisible(payment.cancelled_on is None and not payment.refunds)
+        self.assign.setVisible(not self.cancel.isHidden())
         self.refund.setVisible(bool(payment.credit) and payment.is_received)
         self.withdraw.setVisible(bool(payment.refunds))
         self.receipt.setVisible(payment.is_received and payment.party_id is not None)
@@ -172,6 +168,7 @@ class PaymentsView(QWidget):
         table.notes = lambda rows: self.list.notes(self._received(rows))
         self.list.shown_changed.connect(self._say_totals)
         self.sheet.cancel_asked.connect(self.cancel_current)
+        self.sheet.assign_asked.connect(self.assign_current)
         self.sheet.refund_asked.connect(self._refund_current)
         self.sheet.withdrawal_asked.connect(self._withdraw_refund)
         self.sheet.receipt_asked.connect(self.write_receipts)
@@ -223,20 +220,34 @@ class PaymentsView(QWidget):
         if payment is None or payment.cancelled_on is not None or not self.sheet.cancel.isEnabled():
             return
         form = cancel_payment_form(payment, self.setting.currency, self.setting.today, self._context.drafts)
-        self._split.open_form(form)
-        form.closed.connect(self._split.leave_form)
-        form.recorded.connect(self._cancel)
+        self._open(form, self._app.dues.cancel_payment)
+
+    def assign_current(self) -> None:
+        """Ask whose the chosen payment is."""
+        payment = self.list.table.row_in_hand()
+        if payment is None or self.sheet.assign.isHidden() or not self.sheet.assign.isEnabled():
+            return
+
+        def ask(payers: Sequence[PayerRow]) -> None:
+            if (now := self.list.table.row_in_hand()) is not None and now.id == payment.id:
+                form = assign_form(now, payers, self.setting.currency, self._context.drafts)
+                self._open(form, self._app.dues.assign_payment)
+
+        act(self._context, lambda _progress: self._app.dues.payers(), on_done=ask, owner=self)
 
     def _refund_current(self) -> None:
         if (payment := self.list.table.row_in_hand()) is not None:
             form = refund_form(payment, self.setting.currency, self.setting.today, self._context.drafts)
-            self._split.open_form(form)
-            form.closed.connect(self._split.leave_form)
-            form.recorded.connect(partial(self._refund, form))
+            self._open(form, self._app.dues.refund_credit)
 
-    def _refund(self, form: SideForm, command: RefundCredit) -> None:
-        send(self._context, form.form, command, self._app.dues.refund_credit,
-             on_done=lambda _id: form.give_up(), on_refused=form.show_refusal, owner=form)  # fmt: skip
+    def _open(self, form: SideForm, record: Callable[[Any], object]) -> None:
+        def sent(command: object) -> None:
+            send(self._context, form.form, command, record,
+                 on_done=lambda _result: form.give_up(), on_refused=form.show_refusal, owner=form)  # fmt: skip
+
+        self._split.open_form(form)
+        form.closed.connect(self._split.leave_form)
+        form.recorded.connect(sent)
 
     def _withdraw_refund(self, refund_id: int) -> None:
         act(self._context, lambda _progress: self._app.dues.withdraw_refund(refund_id), owner=self)
@@ -245,12 +256,6 @@ class PaymentsView(QWidget):
         """Go to a payment, and offer to cancel it from today on."""
         if self.list.table.select_id(payment_id):
             self.cancel_current()
-
-    def _cancel(self, command: CancelPayment) -> None:
-        app, form = self._app, self._split.form()
-        if form is not None:
-            send(self._context, form.form, command, app.dues.cancel_payment,
-                 on_done=lambda _none: form.give_up(), on_refused=form.show_refusal, owner=form)
 
     def _use_credit(self, party_id: int) -> None:
         app = self._app
@@ -278,6 +283,8 @@ class PaymentsView(QWidget):
         if payment.is_received:
             menu.addAction(_("Write the receipt"), self.write_receipts)
         if payment.cancelled_on is None and self.sheet.cancel.isEnabled():
+            if not payment.refunds:
+                menu.addAction(_("Change the member…"), self.assign_current)
             menu.addAction(_("Cancel the payment…"), self.cancel_current)
         if party_id is not None:
             menu.addAction(_("Open the member"), lambda: self._context.go_to(OneMember(party_id)))

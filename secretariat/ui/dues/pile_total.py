@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from decimal import Decimal
 from functools import partial
@@ -168,11 +169,13 @@ class PileTotal(QObject):
         self._kept_total.setText(money(total_of(kept), code))
         self._keeping.setVisible(bool(kept))
         bare = sum(not each.cheque_number for each in lines)
-        self.checked.setText(ngettext("{count} cheque has no number: F2 corrects it",
-                                      "{count} cheques have no number: F2 corrects them", bare) if bare
-                             else _("No cheque is there twice"))  # fmt: skip
-        theme.set_prop(self.checked, tone="warn" if bare else "ok")
-        self.checked.setVisible(bool(bare) or len({each.cheque_number for each in lines}) == len(lines) > 1)
+        numbers = Counter(each.cheque_number for each in lines if each.cheque_number)
+        doubts = [_("Several cheques have the number {number}", number=each) for each in numbers if numbers[each] > 1]
+        doubts += [ngettext("{count} cheque has no number: F2 corrects it",
+                            "{count} cheques have no number: F2 corrects them", bare)] * bool(bare)  # fmt: skip
+        self.checked.setText("\n".join(doubts) or _("No cheque is there twice"))
+        theme.set_prop(self.checked, tone="warn" if doubts else "ok")
+        self.checked.setVisible(bool(doubts) or len(lines) > 1)
         self.waiting.setText(_waiting_text(waiting, sheet))
         self._waiting_total.setText(_("{amount}, not banked yet", amount=money(waiting.total, code)))
         self._join.setText(ngettext("Join {count} cheque", "Join {count} cheques", len(waiting.ids)))

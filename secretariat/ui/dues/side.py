@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from functools import partial
 from typing import Any
@@ -19,18 +19,20 @@ from secretariat.base.money import currency
 from secretariat.dues.commands import (
     AdjustDue,
     AgreeInstalments,
+    AssignPayment,
     CancelDue,
     CancelPayment,
     FollowDue,
     NoteExchange,
     RefundCredit,
 )
-from secretariat.dues.rows import DueRow, PaymentRow
+from secretariat.dues.rows import DueRow, PayerRow, PaymentRow
 from secretariat.dues.rows.debts import DebtRow
 from secretariat.dues.rules import Ending
 from secretariat.dues.rules.instalments import monthly
 from secretariat.ui.drafts import Drafts
 from secretariat.ui.dues.columns import ending_text
+from secretariat.ui.dues.payer import PayerEdit
 from secretariat.ui.dues.payment import WIDTH, MethodSegment
 from secretariat.ui.widgets.basics import KeyCap, button, label, row, stacked
 from secretariat.ui.widgets.chips import Segment
@@ -211,6 +213,18 @@ def refund_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> 
                     drafts=drafts, draft_name=f"payment-refunded:{payment.id}")  # fmt: skip
 
 
+def assign_form(payment: PaymentRow, payers: Sequence[PayerRow], code: str, drafts: Drafts) -> SideForm:
+    """The wrong member, or none."""
+    form, member = Form(), PayerEdit()
+    member.set_payers(payers)
+    form.add("party_id", _("Whose it is"), member, required=True, help=_("It goes to the oldest dues of this member."))
+    sentence = _("{number}, {amount}, is noted under {name}. It keeps its number, its slip and its line of the bank.",
+                 number=payment.number, amount=money(payment.amount, code), name=payment.name)
+    make = partial(AssignPayment, id=payment.id, version=payment.version)
+    return SideForm(_("Change the member"), sentence, form, lambda values: make(**values), verb=_("Change the member"),
+                    drafts=drafts, draft_name=f"payment-assigned:{payment.id}")  # fmt: skip
+
+
 def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> SideForm:
     """A cheque that bounced, a payment typed twice."""
     form = Form()
@@ -222,6 +236,7 @@ def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Dra
              help=_("The day that the bank says: until then it stays received."))
     sentence = _("{number}, {amount} from {name}: the payment keeps its number and its dues are owed again.",
                  number=payment.number, amount=money(payment.amount, code), name=payment.name)
+    sentence += " " + _("If only the member is wrong, do not cancel: “Change the member”.")
 
     def make(values: Mapping[str, Any]) -> CancelPayment:
         ending = None if values["ending"] == "mistake" else Ending(values["ending"])
