@@ -11,8 +11,9 @@ from secretariat.association.commands import SetStatute, UpdateAssociation
 from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.resources import resource
+from secretariat.dues.commands import CancelPayment, FollowDue
 from secretariat.dues.phrases.wordings import WORDINGS
-from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules import Ending, PaymentMethod
 from secretariat.dues.service.campaigns import RemindedMeanwhile
 from secretariat.mailing.phrases.passages import condition_text, paragraphs
 from secretariat.mailing.phrases.wordings import WordingKind
@@ -143,6 +144,22 @@ def test_the_last_reminder_says_what_comes_next(app: Application, members: dict[
         assert "Si votre règlement nous est parvenu entre-temps, merci de ne pas tenir compte de ce courrier." in text
     assert letters.version(addressee(letters, members["Horizon"])) == "Dernière relance"
     assert letters.standing([addressee(letters, members["Horizon"])]) == ("1\u202f200,00\u00a0€ à réclamer", "neutral")
+
+
+def test_a_reminder_names_the_cheque_that_came_back_and_waits_for_no_debit_that_was_rejected(
+    app: Application, members: dict[str, int]
+) -> None:
+    due = next(each for each in app.dues.debts() if each.party_id == members["Écume"])
+    app.dues.follow_due(FollowDue(id=due.id, version=due.version, debited_on=app.today))
+    assert "prélèvement" in aside(app.dues_letters.reminders(), members["Écume"])
+    pay(app, members["Écume"], "600", method=PaymentMethod.CHEQUE, cheque_number="n° 44 0004")
+    row = next(each for each in app.dues.payments() if each.cheque_number == "440004")
+    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Rejet", ending=Ending.BOUNCED))
+    letters = app.dues_letters.reminders()
+    assert aside(letters, members["Écume"]) == ""
+    for text in read(letters, members["Écume"]):
+        assert "Notre banque nous a retourné le chèque n° 440004 de 600,00 €, resté impayé." in text
+    assert "impayé" not in read(letters, members["Horizon"])[0]
 
 
 def test_the_last_reminder_is_the_one_that_the_association_chose(app: Application, members: dict[str, int]) -> None:

@@ -40,6 +40,10 @@ _OWED = _DUES | {
     "due_on": MergeField(label=N_("Due date"), is_personal=True),
 }
 _LATE = _OWED | {
+    "bounced": MergeField(
+        label=N_("Payment that came back unpaid"), is_personal=True,
+        if_so=N_("a payment came back unpaid"), if_not=N_("no payment came back unpaid"),
+    ),
     "earlier_reminders": MergeField(
         label=N_("Earlier reminders"), is_personal=True,
         if_so=N_("there were reminders before"), if_not=N_("it is the first reminder"),

@@ -144,11 +144,21 @@ class ReminderLetters(DebtLetters):
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         return {
             **super().own_values(addressee),
+            "bounced": self._bounced(addressee),
             "earlier_reminders": reminders_named(self._reminders(addressee)),
             "is_last_reminder": len(self._reminders(addressee)) + 1 == self.debtors[addressee.party_id].cycle.count,
             "answer_by": date_text(self.stationery.on + PATIENCE),
             "assembly": long_date(self.assembly) if self.assembly else "",
         }
+
+    def _bounced(self, addressee: Addressee) -> str:
+        """« le chèque n° 4440004 de 600,00 € »: who sent one takes a plain reminder for a mistake."""
+        if (bounce := self.debtors[addressee.party_id].bounce) is None:
+            return ""
+        amount = self._money(bounce.amount)
+        if bounce.cheque_number:
+            return _("the cheque no. {number} of {amount}", number=bounce.cheque_number, amount=amount)
+        return _("the payment of {amount}", amount=amount)
 
     def _reminders(self, addressee: Addressee) -> tuple[date, ...]:
         debtor = self.debtors[addressee.party_id]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping
+from collections.abc import Container
 from dataclasses import replace
 from datetime import date
 
@@ -19,7 +19,7 @@ from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment
 from secretariat.dues.rows import Debtor, PaymentRow
 from secretariat.dues.rows.debts import DebtRow, DebtsSheet, Exchange
-from secretariat.dues.rules import ZERO, Ending
+from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import Held, Hold, Level, reminders_of
 from secretariat.mailing.reads import refused_addresses
 from secretariat.members.rules.facts import SAID_FACTS
@@ -30,10 +30,7 @@ _PHONE = SAID_FACTS.index("phone")
 def debts_sheet(session: Session, on: date, at_bank: AtBank | None = None) -> DebtsSheet:
     """Who owes what on a day, in a constant number of statements."""
     found, refused = debtors(session, on, debts(session, on), at_bank), refused_addresses(session)
-    unpaid = (Payment.ending == Ending.BOUNCED, Allocation.ends_on <= on)
-    query = select(Allocation.due_id, func.max(Allocation.ends_on)).join(Payment).where(*unpaid)
-    bounced = dict(session.execute(query.group_by(Allocation.due_id)).all())
-    rows = sorted((_row(each, on, refused, bounced) for each in found), key=lambda row: row.since)
+    rows = sorted((_row(each, on, refused) for each in found), key=lambda row: row.since)
     latest = next(iter(campaign_rows(session)), None)
     settled = select(func.count(Due.id)).where(Due.campaign_id == latest.id, stands(on)) if latest else None
     return DebtsSheet(
@@ -65,7 +62,7 @@ def payments_for(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
     return payments_rows(session, ids=found.all())
 
 
-def _row(debtor: Debtor, on: date, refused: Container[str], bounced: Mapping[int | None, date | None]) -> DebtRow:
+def _row(debtor: Debtor, on: date, refused: Container[str]) -> DebtRow:
     reader, late = debtor.reader, replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
     since = (late if late.dues else debtor).since
     reminded = reminders_of(debtor.written, since)
@@ -80,6 +77,5 @@ def _row(debtor: Debtor, on: date, refused: Container[str], bounced: Mapping[int
         search_key="\n".join((*(due.search_key for due in debtor.dues), search_key(reader.representative))),
         person=reader.representative, email=reader.email, dues=debtor.dues, owed=debtor.owed,
         late=sum((due.overdue for due in late.dues), ZERO), since=since, level=level, held=held, reminded=reminded,
-        next_on=next_on, phone=reader.facts[_PHONE],
-        bounced_on=max(filter(None, (bounced.get(due.id) for due in debtor.dues)), default=None),
+        next_on=next_on, phone=reader.facts[_PHONE], bounced_on=debtor.bounce.on if debtor.bounce else None,
     )  # fmt: skip

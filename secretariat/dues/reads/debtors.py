@@ -18,7 +18,8 @@ from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import payments_rows
 from secretariat.dues.records import Allocation, Due, Invoice, Payment, Refund
-from secretariat.dues.rows import Debtor, DueRow, Payer
+from secretariat.dues.rows import Bounce, Debtor, DueRow, Payer
+from secretariat.dues.rules import Ending
 from secretariat.dues.rules.headcounts import CORRECTION
 from secretariat.dues.rules.invoices import INVOICE
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER, Cycle, Written
@@ -36,18 +37,19 @@ AtBank = Callable[[Session], Mapping[int, date]]
 
 
 def debtors(session: Session, on: date, dues: Iterable[DueRow], at_bank: AtBank | None = None) -> tuple[Debtor, ...]:
-    """Those who owe these dues, in the order of names. Eight statements, and those of ``at_bank``."""
+    """Those who owe these dues, in the order of names. Nine statements, and those of ``at_bank``."""
     seen = at_bank(session) if at_bank is not None else {}
     owed: dict[int, list[DueRow]] = {}
     for due in dues:
         owed.setdefault(due.party_id, []).append(due)
     written = _written(session)
-    left, cycle = _left(session), reminder_cycle(session)
+    left, cycle, bounces = _left(session), reminder_cycle(session), _bounces(session, on)
     found = (
         Debtor(
             reader=reader,
             dues=tuple(owed[party_id]),
             cycle=cycle,
+            bounces=tuple(bounces.get(party_id, ())),
             left_on=left.get(party_id),
             at_bank_on=seen.get(party_id),
             written=tuple(written.get(party_id, ())),
@@ -55,6 +57,16 @@ def debtors(session: Session, on: date, dues: Iterable[DueRow], at_bank: AtBank 
         for party_id, reader in readers(session, on, DUES_TO, owed).items()
     )
     return tuple(sorted(found, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
+
+
+def _bounces(session: Session, on: date) -> dict[int, list[Bounce]]:
+    """By the party that owed."""
+    query = select(Due.party_id, Due.id, Allocation.ends_on, Payment.amount, Payment.method, Payment.cheque_number)
+    unpaid = (Payment.ending == Ending.BOUNCED, Allocation.ends_on <= on)
+    found: defaultdict[int, list[Bounce]] = defaultdict(list)
+    for party_id, *told in session.execute(query.select_from(Allocation).join(Payment).join(Due).where(*unpaid)):
+        found[party_id].append(Bounce(*told))
+    return found
 
 
 def reminder_cycle(session: Session) -> Cycle:
