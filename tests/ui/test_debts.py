@@ -106,6 +106,7 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
     hands.press("Ctrl+Return")
     now = next(each for each in view.list.model.rows if each.id == row.id)
     assert (now.owed, now.late, len(now.dues[0].instalments), now.course) == (row.owed, 0, 4, Course.TO_COME)
+    assert view.sheet._since.text().startswith(f"dont {money(row.owed / 4, 'EUR')} à régler")
     choose("Mettre fin à l’échéancier")
     assert next(each.late for each in view.list.model.rows if each.id == row.id) == row.owed
 
@@ -214,3 +215,8 @@ def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(opened: 
     desk = opened.current_page()
     assert isinstance(desk, WritingPage)
     assert list(desk.readers.all) == [late.id]
+
+
+def test_who_waits_for_an_invoice_to_pay_is_offered_one(view: DebtsView) -> None:
+    menu = view.row_menu(next(each for each in view.list.model.rows if len(each.dues) == 1))
+    assert "Émettre la facture…" in [each.text() for each in menu.actions()]

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from PySide6.QtCore import Signal
 
 from secretariat.application import Application
 from secretariat.base.formats import date_text, day_month, money, phone, short_date
-from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.directory.places import BankLines
+from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.directory.places import BankLines, Mail
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rows.debts import DebtRow, Exchange
+from secretariat.dues.rules import ZERO
+from secretariat.dues.rules.instalments import overdue
 from secretariat.dues.rules.reminders import Hold, Level
 from secretariat.mailing.rows import MessageRow
 from secretariat.ui import theme
@@ -29,6 +31,10 @@ from secretariat.ui.widgets.panels import Inspector, Panel, Section
 from secretariat.ui.widgets.steps import Happening, Timeline
 
 _History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[Exchange]]
+_WAYS = {
+    Hold.AT_BANK: (N_("See the lines of the bank"), BankLines()), Hold.UNSENT: (N_("Finish the mailing"), Mail()),
+}  # fmt: skip
+"""Where what holds a letter back is seen to."""
 
 
 class DebtorSheet(Inspector):
@@ -75,8 +81,11 @@ class DebtorSheet(Inspector):
         self.amount.setText(money(debt.owed, code))
         theme.set_prop(self.amount, tone="bad" if debt.late else "")
         said = _("late since {day}") if debt.late == debt.owed else _("{late} of it late since {day}")
-        said = said if debt.late else _("to be paid by {day}")
-        self._since.setText(said.format(day=date_text(debt.since), late=money(debt.late, code)))
+        after = debt.since + timedelta(days=1)
+        first = debt.late or sum((overdue(due.instalments, due.balance, due.due_on, after) for due in debt.dues), ZERO)
+        if not debt.late:
+            said = _("to be paid by {day}") if first == debt.owed else _("{late} of it to be paid by {day}")
+        self._since.setText(said.format(day=date_text(debt.since), late=money(first, code)))
         self.remind.setText(_("Give notice") if debt.level is Level.NOTICE else pgettext("dues", "Remind"))
         self.remind.setVisible(bool(debt.late))
         clear(self._dues)
@@ -88,8 +97,9 @@ class DebtorSheet(Inspector):
         for icon, text in _facts(debt, self._setting.today):
             picture = Picture(icon, "warn_fill" if icon == "alert" else "text2")
             self._facts.addWidget(boxed(row(picture, (label(text, wrap=True), 1), spacing=8)))
-        if debt.held is not None and debt.held.hold is Hold.AT_BANK:
-            see = button(_("See the lines of the bank"), "link", on=lambda: self._context.go_to(BankLines()))
+        if debt.held is not None and debt.held.hold in _WAYS:
+            said, place = _WAYS[debt.held.hold]
+            see = button(_(said), "link", on=lambda: self._context.go_to(place))
             self._facts.addWidget(boxed(row(see, None)))
         if debt.held is not None and debt.held.hold is Hold.LEFT and self.pay.isEnabled():
             last = debt.dues[-1]

@@ -12,6 +12,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import Dues, DuesCall, GivingNotice, NewPayment, OneMember, Reminding
 from secretariat.dues.rows.debts import Course, DebtRow, DebtsSheet
+from secretariat.dues.rows.invoices import InvoiceBook
 from secretariat.dues.rules.reminders import Level
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.columns import Setting
@@ -19,6 +20,7 @@ from secretariat.ui.dues.debt_words import debt_columns, debt_totals
 from secretariat.ui.dues.debtor import DebtorSheet
 from secretariat.ui.dues.debts_card import DebtsCard
 from secretariat.ui.dues.due_menu import carry_out, due_offers
+from secretariat.ui.dues.invoices import invoice_offers
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.paying import Paying
 from secretariat.ui.dues.payment import WIDTH
@@ -58,6 +60,8 @@ class DebtsView(QWidget):
         self.setLayout(column(self._split, spacing=0))
         self._follow = pause(self, _FOLLOW_MS, self._follow_current)
         self.live = Live(self, context)
+        self._invoices: InvoiceBook | None = None
+        Live(self, context, lambda app: app.dues.invoices(), partial(setattr, self, "_invoices"))
         self._connect()
         self.list.choose("all")
         self.live.ask(lambda app: app.dues.debts_sheet(), self._show, on_refused=self._say_unread)
@@ -237,7 +241,10 @@ class DebtsView(QWidget):
             menu.addAction(_("Give notice") if row.level is Level.NOTICE else pgettext("dues", "Remind"), self._remind)
         for due in reversed(row.dues):
             own = menu if len(row.dues) == 1 else menu.addMenu(f"{due.label} · {due.reference}")
-            for text, call in due_offers(due, self.setting.currency, self.setting.today, self._context, self._open):
+            offers = due_offers(due, self.setting.currency, self.setting.today, self._context, self._open)
+            if self._invoices is not None and self.sheet.pay.isEnabled():
+                offers += invoice_offers([due], self._invoices, self._context, self._open)
+            for text, call in offers:
                 own.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         menu.addAction(_("Open the member"), partial(self._context.go_to, OneMember(row.id)))
         return menu
