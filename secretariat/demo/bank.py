@@ -17,8 +17,8 @@ _OTHERS = (("VIR SEPA RECU REGION SUBVENTION", 8_000), ("PRLV SEPA SCI DES ATELI
 
 
 def import_sample(app: Any) -> TakenFile:
-    """Import the last days of an account: members who owe pay, each in its own way, among other movements."""
-    owing = {due.party_id: due for due in reversed(app.dues.debts())}
+    """Import the last days of an account: members who are late pay, each in its own way, among other movements."""
+    owing = {due.party_id: due for due in reversed(app.dues.debts()) if due.overdue}
     lines = [
         (text.format(name=fold(due.name).upper().replace(";", " "), reference=due.reference), due.balance)
         for text, due in zip(_TRANSFERS, owing.values(), strict=False)
