@@ -125,6 +125,7 @@ def test_a_payment_is_put_under_another_member_by_keys(opened: MainWindow, hands
     hands.wait(200)
     assert view._split.form() is None
     assert view.sheet.name.text().startswith(other.name)
+    assert view.list.table.hasFocus()
 
 
 def test_a_cheque_says_that_it_waits_then_how_it_came_back_and_so_does_its_debtor(

@@ -195,7 +195,7 @@ class PaymentsView(QWidget):
     def step_back(self) -> bool:
         """Échap: leave the form, empty the search, close the panel."""
         if self._split.form() is not None:
-            self._split.leave_form()
+            self._leave_form()
         elif self.list.search.text():
             self.list.search.clear()
         elif self._split.is_panel_shown:
@@ -246,8 +246,12 @@ class PaymentsView(QWidget):
                  on_done=lambda _result: form.give_up(), on_refused=form.show_refusal, owner=form)  # fmt: skip
 
         self._split.open_form(form)
-        form.closed.connect(self._split.leave_form)
+        form.closed.connect(self._leave_form)
         form.recorded.connect(sent)
+
+    def _leave_form(self) -> None:
+        self.list.table.setFocus()
+        self._split.leave_form()
 
     def _withdraw_refund(self, refund_id: int) -> None:
         act(self._context, lambda _progress: self._app.dues.withdraw_refund(refund_id), owner=self)
