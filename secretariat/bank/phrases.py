@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.bank.rows import AccountFinding, TakenFile
+from secretariat.bank.rows import AccountFinding, TakenFile, TakenStatement
 from secretariat.bank.rules import FindingKind
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Movement
@@ -20,9 +20,15 @@ QUESTIONS = {
     "column": N_("Which column holds the amounts?"),
     "sign": N_("Did this money come in, or was it spent?"),
     "days": N_("How are the days written?"),
+    "fees": N_("Are the fees counted in the amounts?"),
+    "state": N_("Did the money of these lines really move?"),
+    "bare": N_("Is this a balance, or money that moved?"),
+    "end": N_("The file seems to be cut off. Is its last line whole?"),
     "twins": N_("Same day, same amount, but another name: is it the same movement?"),
 }
 """By what a question is about."""
+OF_ONE_FILE = frozenset(("bare", "end", "twins"))
+"""The questions whose answers are not remembered."""
 _TWINS = 8
 
 
@@ -83,6 +89,18 @@ def taken_text(taken: TakenFile) -> str:
     if known:
         said += ngettext(", {count} was there already", ", {count} were there already", known)
     return f"{said}."
+
+
+def left_out_texts(statements: Sequence[TakenStatement]) -> list[str]:
+    """The lines of a file that are no movements of the account."""
+    pending, foreign = sum(each.pending_count for each in statements), sum(each.foreign_count for each in statements)
+    said = (
+        ngettext("{count} line that is pending, refused or refunded was left out.",
+                 "{count} lines that are pending, refused or refunded were left out.", pending),
+        ngettext("{count} line in another currency was left out.",
+                 "{count} lines in another currency were left out.", foreign),
+    )  # fmt: skip
+    return [text for text, count in zip(said, (pending, foreign), strict=True) if count]
 
 
 def clue_text(clue: Clue, currency: str) -> str:

@@ -86,6 +86,7 @@ class TakenStatement:
     opening: Decimal | None
     closing: Decimal | None
     pending_count: int
+    foreign_count: int
     unread_count: int
     unread: tuple[tuple[int, str], ...]
 

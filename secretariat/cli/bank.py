@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.bank.phrases import amount_text, finding_text, taken_text
+from secretariat.bank.phrases import QUESTIONS, amount_text, finding_text, left_out_texts, taken_text
 from secretariat.base.errors import NotFound, SecretariatError
 from secretariat.base.formats import short_date
-from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.base.i18n import N_, _, pgettext
 from secretariat.base.text import fold
 from secretariat.cli.bank_matches import add_matching
 from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_rows, say_table
@@ -32,6 +32,10 @@ def add_commands(commands: Any) -> None:
     importing.add_argument("--days", choices=("dmy", "mdy"), help=_("whether the day or the month comes first"))
     twins = _("lines with the day and amount of known ones, but other names")
     importing.add_argument("--twins", choices=("other", "same"), help=twins)
+    for name, choices in (("fees", ("apart", "within")), ("bare", ("balance", "movement")), ("end", ("cut", "whole"))):
+        importing.add_argument(f"--{name}", choices=choices, help=_(QUESTIONS[name]))
+    counts = _("whether the lines that have this state count: yes or no")
+    importing.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=counts)
     listing = command(bank, "list", list_lines, _("the lines of the statements"), has_json=True)
     listing.add_argument("--year", type=calendar_year, metavar="Y")
     for each in (importing, listing):
@@ -45,7 +49,8 @@ def import_files(context: CommandContext, arguments: Any) -> None:
     from secretariat.bank.transfer import Unanswered, WhichAccount
 
     bank, account_id = context.app.bank, _account(context.app, arguments.account)
-    answers = {name: value for name in ("column", "sign", "days", "twins") if (value := getattr(arguments, name))}
+    answers = {name: value for name in QUESTIONS if name != "state" and (value := getattr(arguments, name))}
+    answers |= {f"state {state}": answer for state, answer in arguments.state or ()}
     taken, is_refused = [], False
     for source in arguments.sources:
         try:
@@ -92,13 +97,8 @@ def _say_statement(taken: TakenStatement) -> None:
     if taken.first_on and taken.last_on:
         first, last = short_date(taken.first_on), short_date(taken.last_on)
         say(f"  {taken.account}, {first} – {last} : {shown}")
-    if taken.pending_count:
-        say(
-            ngettext(
-                "  {count} line that is not booked was left out.", "  {count} lines that are not booked were left out.",
-                taken.pending_count,
-            )
-        )  # fmt: skip
+    for said in left_out_texts([taken]):
+        say(f"  {said}")
     for line, cell in taken.unread:
         complain(_("  Line {line} could not be read: “{cell}”.", line=line, cell=cell))
 

@@ -87,8 +87,8 @@ def open_statement(
     answer = _told(work, name)
     about = next(answer)
     if "question" in about:
-        subject, choices, _shown = about["question"]
-        question = Question(subject, tuple((choice, meaning) for choice, meaning in choices))
+        subject, choices, shown = about["question"]
+        question = Question(subject, tuple((choice, meaning) for choice, meaning in choices), shown)
         return StatementFile(layout=about["layout"], question=question)
     sections = tuple(map(_section, about.pop("sections")))
     return StatementFile(**about, sections=sections, blocks=map(_block, answer))

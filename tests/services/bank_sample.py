@@ -16,9 +16,16 @@ def statement(*lines: str) -> bytes:
     return "\n".join(("Date;Libellé;Débit;Crédit", *lines, "")).encode()
 
 
+def bring(app: Application, content: bytes, name: str) -> None:
+    """Some more lines of the one account, which no bank would export apart."""
+    account_id = next((each.id for each in app.bank.accounts() if not each.is_online), None)
+    answers = {"days": "dmy", "sign": "in", "twins": "other"}
+    app.bank.import_file(content, file_name=name, answers=answers, account_id=account_id)
+
+
 def arrive(app: Application, *lines: str) -> tuple[MatchRow, ...]:
     """Import lines; all that wait then."""
-    app.bank.import_file(statement(*lines), file_name="mai.csv", answers={"days": "dmy"})
+    bring(app, statement(*lines), "mai.csv")
     return app.bank.waiting()
 
 

@@ -21,6 +21,7 @@ from secretariat.base.clock import FixedClock
 from secretariat.books.rules.periods import Span
 from secretariat.dues.commands import RecordPayment
 from secretariat.members.records import Party
+from tests.services.bank_sample import bring
 
 YEAR, NEXT_YEAR = Span(date(2027, 1, 1), date(2027, 12, 31)), Span(date(2028, 1, 1), date(2028, 12, 31))
 FEC = "751437872FEC20271231.txt"
@@ -47,8 +48,7 @@ def registered(app: Application) -> None:
 def statement(app: Application, *lines: tuple[date, str, object]) -> int:
     """Import these movements; the id of the last one."""
     rows = "".join(f"{day:%d/%m/%Y};{text};{amount}\n" for day, text, amount in lines).replace(".", ",")
-    answers = {"days": "dmy", "sign": "in"}
-    app.bank.import_file(f"Date;Libellé;Montant\n{rows}".encode(), file_name="releve.csv", answers=answers)
+    bring(app, f"Date;Libellé;Montant\n{rows}".encode(), "releve.csv")
     return max(line.id for line in app.bank.lines())
 
 

@@ -84,10 +84,12 @@ def test_another_format_of_the_same_days_adds_nothing(bank: Application, text: s
     assert take(bank, text, account_id=account.id).added_count == 0
 
 
-def test_two_members_who_pay_the_same_on_the_last_day_of_a_file_are_two(bank: Application) -> None:
+def test_two_members_who_pay_the_same_on_the_last_day_of_a_file_may_be_two(bank: Application) -> None:
     take(bank, "Date;Libellé;Montant\n02/04/2026;FRAIS;-2,00\n27/04/2026;VIR SEPA ORME;50,00\n")
     other = "Date opération;Date valeur;Libellé;Montant\n27/04/2026;;{};50,00\n28/04/2026;28/04/2026;FRAIS;-2,00\n"
-    assert take(bank, other.format("VIREMENT RECU DE SORBIER")).added_count == 2
+    with pytest.raises(Unanswered):
+        take(bank, other.format("VIREMENT RECU DE SORBIER"))
+    assert take(bank, other.format("VIREMENT RECU DE SORBIER"), answers={"twins": "other"}).added_count == 2
     assert take(bank, other.format("VIREMENT RECU DE ORME")).added_count == 0
 
 
@@ -149,7 +151,7 @@ def test_credits_alone_need_no_question_where_a_balance_or_an_earlier_file_tells
     with pytest.raises(Unanswered):
         take(bank, lines.format("100,00"))
     assert take(bank, lines.format("200,00")).statements[0].total == 100
-    take(bank, KNOWN)
+    take(bank, KNOWN, account_id=1)
     assert take(bank, "Date;Libellé;Montant\n17/05/2026;VIR AUBE;70,00\n").statements[0].total == 70
 
 
@@ -170,8 +172,8 @@ def test_one_balance_alone_does_not_say_that_nothing_is_missing(bank: Applicatio
 
 def test_days_that_no_file_told_are_named_with_the_money(bank: Application) -> None:
     take(bank, MUTUEL)
-    taken = take(bank, HEADERS + "20/03/2026;VIR ORME;;100,00;2853,78\n21/03/2026;VIR ORME;;1,00;2854,78\n")
-    (missing,) = taken.findings
+    text = HEADERS + "20/03/2026;VIR ORME;;100,00;2853,78\n21/03/2026;VIR ORME;;1,00;2854,78\n"
+    (missing,) = take(bank, text, account_id=1).findings
     said = "Il manque 3 jours : du 17/03/2026 au 19/03/2026, et le solde diffère de 100,00 €."
     assert plain(finding_text(missing)) == said
     late = HEADERS + "17/03/2026;VIR AUBE;;60,00;2713,78\n18/03/2026;VIR AUBE;;40,00;2753,78\n"
@@ -286,10 +288,10 @@ def test_two_forms_of_helloasso_with_the_same_price_are_told_apart(bank: Applica
 WHOLE = "Date;Libellé;Montant\n16/03/2026;FRAIS;-5,00\n17/03/2026;VIR ORME;900,00\n18/03/2026;VIR SORBIER;1200,00\n"
 
 
-@pytest.mark.parametrize("before", [WHOLE[:-6], WHOLE.replace("VIR", "VIR SEPA")], ids=["cut off", "reworded"])
+@pytest.mark.parametrize("before", [WHOLE[:-6] + "\n", WHOLE.replace("SORBIER", "AUBE")], ids=["cut off", "other"])
 def test_two_files_that_tell_the_same_days_otherwise_are_named(bank: Application, before: str) -> None:
     take(bank, before, "coupé.csv")
-    (found,) = take(bank, WHOLE, "entier.csv").findings
+    (found,) = take(bank, WHOLE, "entier.csv", answers={"twins": "other"}).findings
     assert (found.finding.kind, found.files) == ("different", ("entier.csv", "coupé.csv"))
     assert "VIR SORBIER, 1 200,00 € le 18/03/2026" in plain(finding_text(found))
     bank.bank.remove_statement(bank.bank.statements(found.account.id)[0].id)

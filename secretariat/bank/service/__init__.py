@@ -72,7 +72,8 @@ class BankService(MatchActions):
     ) -> TakenFile:
         """Take what is new in a file: all of it or nothing; a dry run only tells what it would bring.
 
-        Raises :class:`Unanswered`, ``WhichAccount``, ``UnreadableFile``, ``EnvironmentFault`` and ``Cancelled``.
+        Raises :class:`Unanswered`, ``WhichAccount``, ``Untrue``, ``UnreadableFile``, ``EnvironmentFault`` and
+        ``Cancelled``.
         """
         from secretariat.interchange.tables import read_bytes
 

@@ -3,38 +3,46 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
-from itertools import chain, count
+from itertools import chain, count, islice
 
 from sqlalchemy import select
 
 from secretariat.association.records import Association
-from secretariat.bank.phrases import QUESTIONS, twins_question
+from secretariat.bank.phrases import OF_ONE_FILE, QUESTIONS, twins_question
 from secretariat.bank.records import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.bank.rows import TakenStatement
 from secretariat.bank.rules import is_same_account
 from secretariat.bank.transfer.overlap import Overlap
+from secretariat.bank.transfer.whose import Fit, fit
 from secretariat.base.errors import Refusal
-from secretariat.base.formats import enumeration
+from secretariat.base.formats import enumeration, short_date
 from secretariat.base.i18n import N_, _
+from secretariat.base.money import XPF
 from secretariat.base.progress import Progress
 from secretariat.interchange.statements.shapes import Question, Section, StatementFile, StatementLine
 from secretariat.store.attachments import LARGEST, keep
 from secretariat.store.units import WriteUnit
 
 _SHOWN = 4
+_BLOCK = 2_000
+_AHEAD = timedelta(days=366)  # banks announce a debit, but not that long before
 
 
 class WhichAccount(Refusal):
-    """The file names an account that is not known, or none where there are several."""
+    """The file names an account that is not known, or none while its lines do not tell which one it is."""
+
+
+class Untrue(Refusal):
+    """A file tells what cannot be: a day far ahead, or cents of francs."""
 
 
 class Unanswered(Refusal):
     """A list cannot be read before its ``question`` is answered."""
 
     def __init__(self, question: Question) -> None:
-        super().__init__(QUESTIONS[question.about])
+        super().__init__(QUESTIONS[question.about.split()[0]])
         self.question = question
 
 
@@ -56,7 +64,15 @@ class Arrival:
         self._adds = adds or not self._known
         self._layout = unit.session.scalar(select(BankLayout).where(BankLayout.layout == file.layout))
         self._new: list[BankAccount] = []
-        self._accounts = [self._account(each) for each in file.sections]
+        self._first = list(islice(file.blocks, 1))
+        whose: dict[tuple[str, str], BankAccount] = {}
+        for at, section in enumerate(file.sections):
+            if section.last_on is not None and section.last_on > unit.now.date() + _AHEAD:
+                message = N_("“{file}” goes until {day}: check its days, and the date of this computer.")
+                raise Untrue(message, file=file_name, day=short_date(section.last_on))
+            if (section.number, section.currency) not in whose:
+                whose[section.number, section.currency] = self._account(at, section)
+        self._accounts = [whose[each.number, each.currency] for each in file.sections]
         self._statements: dict[int, BankStatement] = {}
         self._added = [0] * len(file.sections)
         self._signs: set[bool] = set()
@@ -64,21 +80,30 @@ class Arrival:
     def take(self, progress: Progress, twins: str = "") -> tuple[TakenStatement, ...]:
         """Write what is new. ``twins`` says what lines are that only their day and amount tie to known ones.
 
-        Raises ``Cancelled``, and :class:`Unanswered` where that is not said.
+        Raises ``Cancelled``, :class:`Untrue`, and :class:`Unanswered` where that is not said.
         """
         sections = self._file.sections
         total, done = sum(each.count for each in sections), 0
-        others, later = [self._told_otherwise(at) for at in range(len(sections))], [0] * len(sections)
-        for at, lines in self._file.blocks:
+        others = [Overlap(self._unit.session, each, self._file.layout) for each in self._accounts]
+        later = [0] * len(sections)
+        for at, lines in chain(self._first, self._file.blocks):
+            if self._accounts[at].currency == XPF.code and any(line.amount % 100 for line in lines):
+                message = N_("“{file}” has amounts with cents, and “{name}” is kept in francs: check the file.")
+                raise Untrue(message, file=self._file_name, name=self._accounts[at].name)
             progress.update(done, total, _("Reading the statement"))
             done += len(lines)
             later[at] += sum(line.amount for line in lines if line.booked_on > (sections[at].closing_on or date.max))
             self._signs.update(line.amount > 0 for line in lines if line.amount)
             self._write(at, others[at].sift(lines, self._known_prints(at, lines)))
+        for each in others:
+            each.settle()
         if not twins and (pairs := [pair for each in others for pair in each.twins()]):
             raise Unanswered(twins_question(pairs, self._accounts[0].currency))
         for at, section in enumerate(sections):
-            self._write(at, others[at].rest(are_same=twins == "same"))
+            rest = others[at].rest(are_same=twins == "same")
+            for start in range(0, len(rest), _BLOCK):  # a file that tells an account twice keeps each line back twice
+                known = self._known_prints(at, block := rest[start : start + _BLOCK])
+                self._write(at, [line for line in block if line.fingerprint not in known])
             if others[at].is_answered or (not section.count and not self._is_known_balance(at)):
                 self._statement(at)
             if (statement := self._statements.get(at)) is not None:
@@ -107,28 +132,28 @@ class Arrival:
         row = self._layout or BankLayout(layout=self._file.layout, answers={})
         is_named = any(each.number for each in self._file.sections)
         account_id = row.account_id if is_named or self._chosen is None else self._chosen.id
-        kept = {**row.answers, **{about: answer for about, answer in answers.items() if about != "twins"}}
+        kept = {**row.answers, **{about: answer for about, answer in answers.items() if about not in OF_ONE_FILE}}
         if len(self._signs) > 1:  # next month's file may hold credits only
             kept["signed"] = "yes"
         if (row.account_id, row.answers) != (account_id, kept):
             row.account_id, row.answers = account_id, kept
             self._unit.add(row)
 
-    def _account(self, section: Section) -> BankAccount:
+    def _account(self, at: int, section: Section) -> BankAccount:
         """Whose lines these are. Raises :class:`WhichAccount`."""
-        everyone = [*self._known, *self._new]
+        everyone = [each for each in (*self._known, *self._new) if _share_currency(each, section)]
         if section.number:
             same = (each for each in everyone if each.number and is_same_account(each.number, section.number))
             if (found := next(same, None)) is not None:
                 return found
         if self._chosen is not None and len({each.number for each in self._file.sections}) == 1:
+            if not _share_currency(self._chosen, section):
+                message = N_("This statement is in {currency}, and “{name}” is not: add its account.")
+                raise WhichAccount(message, currency=section.currency, name=self._chosen.name)
             self._chosen.number = self._chosen.number or section.number
             return self._chosen
-        if not section.number:
-            usual = self._layout.account_id if self._layout else None
-            whose = [each for each in everyone if each.id == usual] or everyone
-            if len(whose) == 1 and not (self._adds and self._known):
-                return whose[0]
+        if not section.number and not self._adds and (found := self._unnamed(at, everyone)) is not None:
+            return found
         if not self._adds:
             names = enumeration([each.name for each in self._known[:_SHOWN]])
             if section.number:
@@ -136,9 +161,26 @@ class Arrival:
                     N_("This statement is of another account, {number}. Add it, or say which one it is: {names}."),
                     number=section.number, names=names,
                 )  # fmt: skip
+            if len(self._known) == 1:
+                raise WhichAccount(
+                    N_("This file does not say its account, and does not go on from the statements of “{name}”. "
+                       "Is it of another account?"), name=names,
+                )  # fmt: skip
             raise WhichAccount(N_("This file does not say which account it is of. Choose one: {names}."), names=names)
         self._new.append(self._unit.add(self._made(section)))
         return self._new[-1]
+
+    def _unnamed(self, at: int, accounts: Sequence[BankAccount]) -> BankAccount | None:
+        """The one account that a file without a number goes with."""
+        usual = self._layout.account_id if self._layout else None
+        if self._file.is_online:  # each form is exported by itself
+            whose = [each for each in accounts if each.id == usual] or accounts
+        else:
+            session, section, layout = self._unit.session, self._file.sections[at], self._file.layout
+            lines = [line for its, block in self._first if its == at for line in block]
+            fits = [fit(session, each, section, lines, None if each.id == usual else layout) for each in accounts]
+            whose = [each for each, its in zip(accounts, fits, strict=True) if Fit.DOUBTED < its == max(fits)]
+        return whose[0] if len(whose) == 1 else None
 
     def _made(self, section: Section) -> BankAccount:
         currency = section.currency or self._unit.session.scalar(select(Association.currency)) or ""
@@ -155,26 +197,6 @@ class Arrival:
         same = BankLine.fingerprint.in_([line.fingerprint for line in lines])
         query = select(BankLine.fingerprint, BankLine.id).where(BankLine.account_id == self._accounts[at].id, same)
         return dict(self._unit.session.execute(query).all())
-
-    def _told_otherwise(self, at: int) -> Overlap:
-        """The lines of the same days that came from files of another layout."""
-        section, session = self._file.sections[at], self._unit.session
-        other = (BankStatement.account_id == self._accounts[at].id, BankStatement.layout != self._file.layout)
-        if section.first_on is None or section.last_on is None:
-            return Overlap()
-        same = (*other, BankStatement.last_on >= section.first_on, BankStatement.first_on <= section.last_on)
-        told = session.execute(select(BankStatement.first_on, BankStatement.last_on).where(*same))
-        periods = [(first_on, last_on) for first_on, last_on in told]
-        found = Overlap(periods, is_online=self._file.is_online)
-        if periods:
-            days = BankLine.booked_on.between(section.first_on, section.last_on)
-            query = select(BankLine).join(BankStatement, BankStatement.id == BankLine.statement_id)
-            copies = select(BankStatement.shared).filter_by(account_id=self._accounts[at].id, layout=self._file.layout)
-            for shared in filter(None, session.scalars(copies)):
-                found.found_before(shared)
-            for line in session.scalars(query.where(*other, days)):
-                found.add(line)
-        return found
 
     def _statement(self, at: int) -> BankStatement:
         """What the file tells of an account, written with its first new line."""
@@ -205,9 +227,13 @@ class Arrival:
             account=self._accounts[at].name, currency=self._accounts[at].currency, first_on=section.first_on,
             last_on=section.last_on, line_count=section.count, added_count=self._added[at],
             total=_amount(section.total), opening=_known(section.opening), closing=_known(section.closing),
-            pending_count=section.pending, unread_count=section.unread_count,
+            pending_count=section.pending, foreign_count=section.foreign, unread_count=section.unread_count,
             unread=tuple((line, cell) for line, cell in section.unread),
         )  # fmt: skip
+
+
+def _share_currency(account: BankAccount, section: Section) -> bool:
+    return not section.currency or account.currency in ("", section.currency)
 
 
 def _amount(hundredths: int) -> Decimal:

@@ -1,13 +1,16 @@
-"""The lines of a file that earlier files brought: banks word one movement differently in each format."""
+"""The lines of a file that earlier files brought: banks word one movement differently in each format, or each week."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import NamedTuple
 
-from secretariat.bank.records import BankLine
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.bank.records import BankAccount, BankLine, BankStatement
 from secretariat.bank.rules.known import Movement
 from secretariat.bank.rules.texts import are_same_words
 from secretariat.base.text import fold
@@ -15,73 +18,93 @@ from secretariat.interchange.statements.shapes import StatementLine
 from secretariat.store.bulk import runs
 
 
-class Overlap:
-    """Knows the lines that files of other layouts told in their ``periods``, by day and amount; each is one line only.
+class _Known(NamedTuple):
+    said: str
+    reference: str
+    is_same_layout: bool
 
-    A line is one of them when its text fits too. Where none fits within such a period, whose days were told whole, it
-    is a twin: only the user knows. HelloAsso exports each form by itself: there only the same payer is the same.
+
+class Overlap:
+    """Knows the lines that earlier files told of an account, by day and amount; each is one line only.
+
+    A line is one of them when its text fits too. Where none fits it is a twin: only the user knows. HelloAsso exports
+    each form by itself: there only the same payer is the same, and in the same layout only the same order.
     """
 
-    def __init__(self, periods: Sequence[tuple[date, date]] = (), *, is_online: bool = False) -> None:
-        self._periods, self._is_online = periods, is_online
-        self._lines: dict[tuple[date, int], dict[int, str]] = {}
+    def __init__(self, session: Session, account: BankAccount, layout: str) -> None:
+        self._session, self._is_online = session, account.is_online
+        told = session.scalars(select(BankStatement).filter_by(account_id=account.id)).all()
+        self._periods = {(each.first_on, each.last_on) for each in told}
+        self._is_same_layout = {each.id: each.layout == layout for each in told}
+        found = (each.shared["prints"] for each in told if each.layout == layout and each.shared)
+        self._before = {print_: int(id_) for prints in found for id_, print_ in prints.items()}  # not asked again
+        self._days: set[date] = set()
+        self._lines: dict[tuple[date, int], dict[int, _Known]] = {}
         self._doubted: list[StatementLine] = []
         self._ids: set[int] = set()
         self._prints: dict[str, int] = {}
-        self._before: dict[int, int] = {}
         self.is_answered = False  # the user said that a twin is the known line: that is to be kept
 
-    def add(self, line: BankLine) -> None:
-        """One that another layout told."""
-        self._lines.setdefault((line.booked_on, int(line.amount.scaleb(2))), {})[line.id] = self._said(line)
-
-    def found_before(self, shared: Mapping[str, Any]) -> None:
-        """What an earlier file of the same layout found is not asked again."""
-        self._before |= {print_: int(id_) for id_, print_ in shared["prints"].items()}
-
     def sift(self, lines: Sequence[StatementLine], known: Mapping[int, int]) -> list[StatementLine]:
-        """The lines that are surely new; ``known`` are ids by fingerprint. Twins are kept back."""
+        """The lines that are surely new; ``known`` are ids by fingerprint. Those that may be known are kept back."""
         self._ids.update(known.values())
-        new = []
-        for line in (each for each in lines if each.fingerprint not in known):
-            free = self._free(line) if self._lines else {}
-            fitting = (id_ for id_, text in free.items() if self._fits(text, line))
-            before = self._before.get(line.fingerprint)
-            if (id_ := before if before in free else next(fitting, None)) is not None:
+        unknown = [each for each in lines if each.fingerprint not in known]
+        self._read({each.booked_on for each in unknown} - self._days)
+        self._doubted += (each for each in unknown if (each.booked_on, each.amount) in self._lines)
+        return [each for each in unknown if (each.booked_on, each.amount) not in self._lines]
+
+    def settle(self) -> None:
+        """Once all were sifted: find the known lines that no fingerprint took, by their texts."""
+        for lines in self._lines.values():
+            for id_ in self._ids.intersection(lines):
+                del lines[id_]
+        for line in self._doubted:
+            if (id_ := self._before.get(line.fingerprint, 0)) in self._free(line):
                 self._take(id_, line)
-            elif free and not self._is_online and any(first < line.booked_on < last for first, last in self._periods):
-                self._doubted.append(line)
+        taken, left = set(self._prints.values()), []
+        for line in (each for each in self._doubted if each.fingerprint not in taken):
+            if id_ := next((id_ for id_, known in self._free(line).items() if self._fits(known, line)), 0):
+                self._take(id_, line)
             else:
-                new.append(line)
-        return new
+                left.append(line)
+        self._doubted = left
 
     def twins(self) -> Iterator[tuple[Movement, str]]:
-        """Once all were sifted: each twin, with the text of the known line that no other one is."""
-        for line in self._doubted:
-            for text in list(self._free(line).values())[:1]:
-                yield Movement(0, line.booked_on, Decimal(line.amount).scaleb(-2), self._said(line)), text
+        """Once settled: each twin, with the text of the known line that no other one is."""
+        for line in () if self._is_online else self._doubted:
+            if (known := next(iter(self._free(line).values()), None)) is not None:
+                yield Movement(0, line.booked_on, Decimal(line.amount).scaleb(-2), self._said(line)), known.said
 
     def rest(self, *, are_same: bool) -> list[StatementLine]:
         """Those that were kept back and are new."""
         new = []
         for line in self._doubted:
-            if are_same and (free := self._free(line)):
+            if are_same and not self._is_online and (free := self._free(line)):
                 self._take(next(iter(free)), line)
                 self.is_answered = True
             else:
                 new.append(line)
         return new
 
-    def shared(self) -> dict[str, Any] | None:
+    def shared(self) -> dict[str, object] | None:
         """The known lines that were found, as a statement keeps them."""
         found = [list(each) for each in runs(sorted(self._ids), len(self._ids))]
         return {"runs": found, "prints": self._prints} if found else None
 
-    def _free(self, line: StatementLine) -> dict[int, str]:
-        same = self._lines.get((line.booked_on, line.amount), {})
-        return {id_: text for id_, text in same.items() if id_ not in self._ids}
+    def _read(self, days: set[date]) -> None:
+        self._days |= days
+        if told := [day for day in days if any(first <= day <= last for first, last in self._periods)]:
+            earlier = BankLine.statement_id.in_(self._is_same_layout)
+            query = select(BankLine).where(earlier, BankLine.booked_on.in_(told)).order_by(BankLine.id)
+            for line in self._session.scalars(query):
+                known = _Known(self._said(line), line.reference, self._is_same_layout[line.statement_id])
+                self._lines.setdefault((line.booked_on, int(line.amount.scaleb(2))), {})[line.id] = known
+
+    def _free(self, line: StatementLine) -> dict[int, _Known]:
+        return self._lines[line.booked_on, line.amount]
 
     def _take(self, id_: int, line: StatementLine) -> None:
+        del self._free(line)[id_]
         self._ids.add(id_)
         self._prints[str(id_)] = line.fingerprint
 
@@ -90,5 +113,12 @@ class Overlap:
             return fold(line.email or line.payer)
         return line.text if line.payer in line.text else f"{line.text} {line.payer}"
 
-    def _fits(self, text: str, line: StatementLine) -> bool:
-        return text == self._said(line) if self._is_online else are_same_words(text, self._said(line))
+    def _fits(self, known: _Known, line: StatementLine) -> bool:
+        """In one layout the bank only adds words to a line, or takes some away; its reference stays."""
+        said, is_same_reference = self._said(line), known.reference == line.reference
+        if self._is_online:
+            return known.said == said and (not known.is_same_layout or (is_same_reference and bool(line.reference)))
+        if not known.is_same_layout:
+            return are_same_words(known.said, said)
+        short, long = sorted((set(fold(each).split()) for each in (known.said, said)), key=len)
+        return is_same_reference and short <= long and are_same_words(known.said, said)

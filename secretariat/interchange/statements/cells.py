@@ -127,6 +127,11 @@ def mark_of(cells: Iterable[str]) -> str:
     return "." if between == "," else ","
 
 
+def cell_at(cells: Sequence[str], at: int | None) -> str:
+    """An empty text where there is no such column, or the row stops before it."""
+    return cells[at] if at is not None and at < len(cells) else ""
+
+
 def joined(parts: Iterable[str]) -> str:
     """Texts on one line, none of which says again what another one says."""
     texts = [text for part in parts if part and (text := " ".join(part.split()))]

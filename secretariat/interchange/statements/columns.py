@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import NamedTuple
+from datetime import date
 
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, _
@@ -22,27 +22,12 @@ from secretariat.interchange.statements.cells import (
     order_of,
 )
 from secretariat.interchange.statements.shapes import Question, Unclear
+from secretariat.interchange.statements.sieve import CURRENCY, Places, Sieve, sieve_of
+from secretariat.interchange.statements.sums import Money, Moves, Numbers, are_apart, denies, meets, sum_of
 
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.\w+")
 _IBAN = re.compile(r"[A-Z]{2}\d\d[\dA-Z ]{11,36}")
-_CURRENCY = re.compile(r"AUD|CAD|CHF|CZK|DKK|EUR|GBP|HUF|MAD|NOK|NZD|PLN|RON|SEK|TND|USD|XPF")
 _SHOWN = 3
-
-
-class Money(NamedTuple):
-    """A column of amounts: the sign before its decimals, and whether it holds what went ``out`` or came ``in``."""
-
-    at: int
-    mark: str
-    way: str = ""
-
-    def read(self, cells: Sequence[str]) -> int | None:
-        """What it adds to the account; nothing when the cell cannot be read."""
-        amount = amount_of(cells[self.at], self.mark) if self.at < len(cells) and cells[self.at] else 0
-        return amount if amount is None or self.way != "out" else -abs(amount)
-
-
-Moves = Sequence[Money]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,45 +43,39 @@ class Columns:
     newest_first: bool
     value_day: int | None
     texts: tuple[int, ...]
-    payer: int | None
+    payer: tuple[int, ...]
     iban: int | None
     email: int | None
     reference: int | None
-    status: int | None
+    sieve: Sieve
     account: int | None
-    currency: str
     is_online: bool
     fee: Money | None
 
 
-class _Numbers(NamedTuple):
-    """The amounts of a column, line by line."""
-
-    at: int
-    mark: str
-    values: list[int | None]
-
-    def money(self, way: str = "") -> Money:
-        return Money(self.at, self.mark, way)
-
-
 class Judge:
-    """Looks at the first lines of a list. Raises ``UnreadableFile`` for one that tells of no account."""
+    """Looks at the first lines of a list. Raises ``UnreadableFile`` for one that tells of no account.
 
-    def __init__(self, rows: Sequence[Row]) -> None:
+    ``last`` is the row that ends a text without ending its own line.
+    """
+
+    def __init__(self, rows: Sequence[Row], last: Row | None = None) -> None:
         self._answers: Mapping[str, str] = {}
+        self._last = last
         width = max((len(row.cells) for row in rows), default=0)
         filled = [(*row.cells, *("",) * (width - len(row.cells))) for row in rows]
         counts = [sum(1 for cells in filled if is_day(cells[at])) for at in range(width)]
         first_day = counts.index(max(counts)) if any(counts) else 0
-        self._lines = [cells for cells in filled if is_day(cells[first_day]) and _has_amount(cells)]
+        dated = [at for at, cells in enumerate(filled) if is_day(cells[first_day]) and _has_amount(cells)]
+        self._rows, self._lines = [rows[at] for at in dated], [filled[at] for at in dated]
         if not self._lines:
             raise _no_statement()
         self._headers = _headers(filled, first_day, self._lines[0])
         if {"".join(folded_words(header)) for header in self._headers} >= words.LEDGER:
             raise UnreadableFile(N_("This is a ledger (FEC), not a statement: download the statement from your bank."))
         self._said = [set(folded_words(header)) for header in self._headers or ("",) * width]
-        self._columns = [[cells[at] for cells in self._lines if cells[at]] for at in range(width)]
+        self._columns = self._unsieved = _columns(self._lines)
+        self._places = Places(first_day, self._said)
         days = [at for at, cells in enumerate(self._columns) if sum(map(is_day, cells)) * 5 >= len(self._lines) * 3]
         self._days = sorted(days or [first_day], key=lambda at: words.day_rank(self._said[at]))
         self._taken: set[int | None] = {*self._days}
@@ -109,26 +88,33 @@ class Judge:
     def columns(self, answers: Mapping[str, str]) -> Columns:
         """What each column holds. Raises :class:`Unclear` when only the user can tell."""
         self._answers = answers
-        day, sign = self._days[0], None
-        moves, balance, newest_first = self._moves()
+        sieve = sieve_of(self._rows, self._places, self._last, answers)
+        kept = [cells for row, cells in zip(self._rows, self._lines, strict=True) if sieve.keeps(row)]
+        self._lines = kept or self._lines
+        self._columns = _columns(self._lines)
+        day, sign, numbers = self._days[0], None, list(self._numbers())
+        moves, balance, newest_first, fee = self._moves(numbers)
         self._taken |= {each.at for each in moves} | {balance.at if balance else None}
         account = self._take(self._account())
         iban = self._take(self._shaped(_IBAN, words.OTHERS))
         email = self._take(self._shaped(_EMAIL))
-        currency = self._take(self._shaped(_CURRENCY))
-        status = self._take(self._called(words.STATUS))
+        self._taken |= {self._shaped(CURRENCY), sieve.status}
         is_online = email is not None and balance is None and len(moves) == 1
         if not is_online:
             moves, sign = self._signed(moves, is_proved=balance is not None and self._follows(moves, newest_first))
-        fee = self._fee(moves[0]) if is_online else None
+        if fee is None:
+            moves, fee = self._gross(moves, numbers, is_proved=balance is not None, is_online=is_online)
+        order = self._order(day, moves)
+        if balance is None and not is_online:
+            days = [day_of(cells[day], order) for cells in self._lines]
+            balance, newest_first = self._told_balance(numbers, days, (*moves, fee) if fee else moves, sign)
         reference = self._take(self._called(words.REFERENCE))
-        payer = self._take(self._called(words.OTHERS, but=words.ACCOUNT))
+        payer = self._payer()
         return Columns(
-            headers=self._headers, day=day, order=self._order(day, moves), moves=moves, balance=balance,
+            headers=self._headers, day=day, order=order, moves=moves, balance=balance,
             sign=sign, newest_first=newest_first, texts=self._texts(), payer=payer, iban=iban,
             value_day=next((at for at in self._days[1:] if words.day_rank(self._said[at]) > 2), None), email=email,
-            reference=reference, status=status, account=account, is_online=is_online, fee=fee,
-            currency=self._columns[currency][0] if currency is not None else "",
+            reference=reference, sieve=sieve, account=account, is_online=is_online, fee=fee,
         )  # fmt: skip
 
     def _take(self, at: int | None) -> int | None:
@@ -150,9 +136,8 @@ class Judge:
 
     # Money
 
-    def _moves(self) -> tuple[Moves, Money | None, bool]:
-        """The columns whose sum is the movement, the one of the balance, and whether the newest line is the first."""
-        numbers = list(self._numbers())
+    def _moves(self, numbers: Sequence[Numbers]) -> tuple[Moves, Money | None, bool, Money | None]:
+        """The columns whose sum is the movement; as far as a balance proves them: itself, its order, fees beside."""
         known = {str(each.at + 1): each for each in numbers}
         places = {each.at for each in numbers} | {at for at, cells in enumerate(self._columns) if not cells}
         sides = [each for each in (self._side(places, "out"), self._side(places, "in")) if each]
@@ -162,22 +147,62 @@ class Judge:
         if self._answers.get("column") in known:
             chosen = [(known[self._answers["column"]].money(),)]
         elif not sides:
-            pairs = [(a.money("out"), b.money("in")) for a in numbers for b in numbers if _are_apart(a, b)]
+            pairs = [(a.money("out"), b.money("in")) for a in numbers for b in numbers if are_apart(a, b)]
             chosen = [*((each.money(),) for each in numbers), *pairs]
             chosen.sort(key=lambda moves: not self._said[moves[0].at] & words.AMOUNT)
-        for moves in chosen:
-            values = [_sum(moves, cells) for cells in self._lines]
-            for balance in numbers:
-                least = 1 if self._said[balance.at] & words.BALANCE else 2
-                if balance.at not in {each.at for each in moves} and (way := _meets(balance.values, values, least)):
-                    return moves, balance.money(), way < 0
-        moves = chosen[0] if len(chosen) == 1 else self._alone(numbers)
-        days = [day for cells in self._lines if (day := day_of(cells[self._days[0]]))]
-        is_one = len(self._lines) == 1
-        balances = (each.money() for each in numbers if is_one and self._said[each.at] & words.BALANCE)
-        return moves, next(balances, None), bool(days) and days[0] > days[-1]
+        proofs = []
+        for fee in (None, *self._fees(numbers)):
+            for moves in chosen:
+                parts = (*moves, fee) if fee else moves
+                values = [sum_of(parts, cells) for cells in self._lines]
+                for balance in (each for each in numbers if all(each.at != part.at for part in parts)):
+                    if share := meets(balance.values, values, 1 if self._said[balance.at] & words.BALANCE else 2):
+                        proofs.append((abs(share), (moves, balance.money(), share < 0, fee)))
+        if proofs:
+            return max(proofs, key=lambda proof: proof[0])[1]
+        return chosen[0] if len(chosen) == 1 else self._alone(numbers), None, False, None
 
-    def _numbers(self) -> Iterator[_Numbers]:
+    def _told_balance(
+        self, numbers: Sequence[Numbers], days: Sequence[date | None], moves: Moves, sign: int | None
+    ) -> tuple[Money | None, bool]:
+        """The column that is called the balance though it proved nothing, and whether the newest line is the first.
+
+        One that denies the lines is kept, so that what is missing is told.
+        """
+        values = [sum_of(moves, cells) for cells in self._lines]
+        if sign is not None:
+            ways = (words.way_of(cells[sign]) for cells in self._lines)
+            values = [way * abs(each or 0) for way, each in zip(ways, values, strict=True)]
+        called = [each for each in numbers if self._said[each.at] & words.BALANCE and each.at not in self._taken]
+        sure = [each for each in called if len(days) == 1 or denies(days, each.values, values)]
+        known = [day for day in days if day]
+        balance = sure[0].money() if sure and len(sure) == len(called) else None
+        return balance, bool(known) and known[0] > known[-1]
+
+    def _fees(self, numbers: Sequence[Numbers]) -> list[Money]:
+        """The columns of what a bank or a platform keeps, where they hold any."""
+        return [each.fee() for each in numbers if words.is_fee(self._said[each.at]) and any(each.values)]
+
+    def _gross(
+        self, moves: Moves, numbers: Sequence[Numbers], *, is_proved: bool, is_online: bool
+    ) -> tuple[Moves, Money | None]:
+        """What was paid, and what was kept of it: a member owes no fee, and the account has not the whole."""
+        fees = [each for each in self._fees(numbers) if each.at not in self._taken]
+        others = [(each.money(),) for each in numbers if each.at not in self._taken]
+        for fee in fees:
+            for other in (each for each in others if each[0].at != fee.at):
+                for gross, net in ((moves, other), (other, moves)):
+                    if all(sum_of((*gross, fee), cells) == sum_of(net, cells) for cells in self._lines):
+                        return gross, fee
+        if not fees or is_proved or "net" in self._said[moves[0].at]:
+            return moves, None
+        answer = "apart" if is_online else self._answers.get("fees", "")
+        if answer not in ("apart", "within"):
+            apart = _("{column}: taken from the account on top of the amount", column=self._shown(fees[0].at))
+            raise Unclear(Question("fees", (("apart", apart), ("within", _("The amount counts them already")))))
+        return moves, fees[0] if answer == "apart" else None
+
+    def _numbers(self) -> Iterator[Numbers]:
         """The columns that hold amounts: no numbers of accounts, cheques or operations."""
         for at, cells in enumerate(self._columns):
             mark = mark_of(cells)
@@ -189,7 +214,7 @@ class Judge:
                 or all(cell.isdecimal() and (len(cell) > 8 or cell[0] == "0") for cell in cells)
             )
             if read and len(read) * 2 >= len(cells) and not is_code and at not in self._days:
-                yield _Numbers(at, mark, values)
+                yield Numbers(at, mark, values)
 
     def _side(self, places: Collection[int], way: str) -> Money | None:
         """The column of amounts, or without any, whose header says money out, or money in, and not both."""
@@ -200,7 +225,7 @@ class Judge:
                 return Money(at, mark_of(self._columns[at]), way)
         return None
 
-    def _alone(self, numbers: Sequence[_Numbers]) -> Moves:
+    def _alone(self, numbers: Sequence[Numbers]) -> Moves:
         """The amounts of a list whose balance, if any, proves nothing."""
         if self._shaped(_EMAIL) is not None and not any(said & words.MONEY for said in self._said):
             raise _no_statement()  # people, with their birthdays
@@ -210,17 +235,12 @@ class Judge:
         if all(each.values == found[0].values for each in found):
             return (found[0].money(),)
         below = [each for each in found if any((value or 0) < 0 for value in each.values)]
-        if len(found) == 2 and _are_apart(*found):
+        if len(found) == 2 and are_apart(*found):
             spent = below[0] if len(below) == 1 else found[self._answered_sign(found[0].at) != "out"]
             return tuple(each.money("out" if each is spent else "in") for each in found)
         if len(below) == 1:
             return (below[0].money(),)
         raise Unclear(Question("column", tuple((str(each.at + 1), self._shown(each.at)) for each in found)))
-
-    def _fee(self, amounts: Money) -> Money | None:
-        """The column of what a platform keeps of each payment, unless the amounts are told without it."""
-        found = (each for each in self._numbers() if each.at not in self._taken and self._said[each.at] & words.FEES)
-        return None if "net" in self._said[amounts.at] else next((each.money("out") for each in found), None)
 
     def _follows(self, moves: Moves, newest_first: bool) -> bool:
         """Whether the days do not deny the order in which the balances met: equal debits look like credits reversed."""
@@ -230,7 +250,7 @@ class Judge:
 
     def _signed(self, moves: Moves, *, is_proved: bool) -> tuple[Moves, int | None]:
         """The amounts with what they do, and the column that says « débit » or « crédit » beside them, if any."""
-        amounts = self._columns[moves[0].at]
+        amounts = self._unsieved[moves[0].at]
         if moves[0].way or any("+" in cell or (amount_of(cell, moves[0].mark) or 0) < 0 for cell in amounts):
             return moves, None
         for at, cells in enumerate(self._columns):
@@ -278,9 +298,18 @@ class Judge:
         ]  # fmt: skip
         return min(found, key=lambda at: bool(self._said[at] & (words.ASIDE | words.TEXT)), default=None)
 
+    def _payer(self) -> tuple[int, ...]:
+        """The column of the other side, behind that of its first name."""
+        name = self._take(self._called(words.OTHERS, but=words.ACCOUNT | {"prenom"}))
+        if name is None:
+            return ()
+        called = (self._said[name] - {"nom"}) | {"prenom"}
+        first = self._take(self._said.index(called) if called in self._said else None)
+        return (name,) if first is None else (first, name)
+
     def _texts(self) -> tuple[int, ...]:
         """What people read: the columns called so, whatever they hold this time, or all texts."""
-        left = [at for at, said in enumerate(self._said) if at not in self._taken and not said & words.ASIDE]
+        left = [at for at, said in enumerate(self._said) if at not in self._taken and not said & words.UNTOLD]
         told = [at for at in left if self._said[at] & words.TEXT and not self._said[at] & words.ACCOUNT]
         return tuple(told or filter(self._is_text, left))
 
@@ -304,6 +333,10 @@ def _no_statement() -> UnreadableFile:
     )
 
 
+def _columns(lines: Sequence[Sequence[str]]) -> list[list[str]]:
+    return [list(filter(None, cells)) for cells in zip(*lines, strict=True)]
+
+
 def _has_amount(cells: Collection[str]) -> bool:
     return any(cell and amount_of(cell) is not None and not is_day(cell) for cell in cells)
 
@@ -316,31 +349,3 @@ def _headers(rows: Sequence[tuple[str, ...]], day: int, first: tuple[str, ...]) 
             is_usual = any(words.USUAL & set(folded_words(cell)) for cell in filled)
             return cells if is_usual or len(filled) * 2 > sum(map(bool, first)) else ()
     return ()
-
-
-def _sum(moves: Moves, cells: Sequence[str]) -> int | None:
-    read = [each.read(cells) for each in moves]
-    return None if None in read else sum(value or 0 for value in read)
-
-
-def _are_apart(first: _Numbers, second: _Numbers) -> bool:
-    """Whether each line fills one of two columns, and both are used."""
-    both = list(zip(first.values, second.values, strict=True))
-    is_split = first.at != second.at and all(bool(a) != bool(b) for a, b in both)
-    return is_split and any(first.values) and any(second.values)
-
-
-def _meets(balances: Sequence[int | None], moves: Sequence[int | None], least: int) -> int:
-    """Whether each balance is the one before it and the movement: 1 from the oldest on, -1 from the newest, else 0.
-
-    ``least`` is how many of them are no chance.
-    """
-    steps = [
-        (after - before, two, -one)
-        for before, after, one, two in zip(balances, balances[1:], moves, moves[1:], strict=False)
-        if before is not None and after is not None and one and two
-    ]
-    if len(steps) < least:
-        return 0
-    met = [sum(1 for step in steps if step[0] == step[way]) for way in (1, 2)]
-    return 0 if max(met) * 5 < len(steps) * 4 else 1 if met[0] >= met[1] else -1

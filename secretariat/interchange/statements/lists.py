@@ -4,87 +4,96 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
 
 from secretariat.base.text import fold
 from secretariat.interchange.shapes import Row
 from secretariat.interchange.statements import words
-from secretariat.interchange.statements.cells import amount_of, day_of, joined, mark_of
+from secretariat.interchange.statements.cells import amount_of, cell_at, day_of, is_day, joined, mark_of
 from secretariat.interchange.statements.columns import Columns
 from secretariat.interchange.statements.shapes import Begun, Ended, Event, Line, Unread
+from secretariat.interchange.statements.sieve import account_in
+from secretariat.interchange.statements.sums import sum_of
 
 _ABOVE = 40
 _DAYS = re.compile(r"\b(?:\d{1,2}[-/.]\d{1,2}[-/.](?:\d{4}|\d{2})|\d{4}-\d\d-\d\d)\b")
 _IBAN = re.compile(r"\b[A-Z]{2}\d\d(?: ?[A-Z0-9]{4}){3,7}(?: ?[A-Z0-9]{1,3})?\b")
 _NUMBER = re.compile(r"(?<![\w/.,:-])(?=(?:[A-Z*]*\d){4})[A-Z0-9*]{5,34}(?![\w/.,:-]*\d)")
 _MONEY = re.compile(r"(?<![\d/.-])-?(?:\d{1,3}(?:[ .\u00a0\u202f']\d{3})+|\d+)[.,]\d\d(?=\D*$)")
-_BALANCES = r"(?:ancien |nouveau |opening |closing )?(?:solde|saldo|balance)"
-_IS_BALANCE = re.compile(
-    _BALANCES + r"(?: (?:initial|final|precedent|anterieur|anterior|crediteur|debiteur|au|le|du|brought|carried|forward"
-    r"|b/f|c/f|en (?:debut|fin) de periode))*[\d/ .:-]*"
-    r"|tota(?:l|ux) des (?:mouvements|operations|debits|credits)"
-)
-_MAY_BE_BALANCE = re.compile("sold|sald|balance|tota", re.IGNORECASE)
 _OPENING = re.compile(r"\b(?:debut|initial|ouverture|opening|precedent|ancien|anterieur|anterior|inicial|iniziale)")
 
 
 def read(rows: Iterable[Row], columns: Columns) -> Iterator[Event]:
     """The movements; what stands above them tells the account, what stands below may tell its balance."""
-    above: list[tuple[str, ...]] = []
+    above: list[Row] = []
     number, is_begun, is_again = "", False, False
-    is_above = bool(columns.headers)
+    is_above, sieve = bool(columns.headers), columns.sieve
+    day: date | None = None
     for row in rows:
         if columns.headers and row.cells == columns.headers[: len(row.cells)]:
             is_again, is_begun, is_above = is_again or is_begun, False, False
             continue
-        event = None if is_above else _read(row, columns)
+        if row.line == sieve.again:
+            is_again, is_begun = True, False
+        event = None if is_above or sieve.is_balance(row) else _read(row, columns)
         if event is None:
-            above = [*above[-_ABOVE:], row.cells]
+            above = [*above[-_ABOVE:], row]
             continue
-        own = _cell(row.cells, columns.account)
+        day = event.booked_on if isinstance(event, Line) else day
+        own = cell_at(row.cells, columns.account)
         if not is_begun or own != number:
-            about = _about(above)
-            yield Begun(number=own or about.number, currency=columns.currency or about.currency, is_again=is_again)
+            about = _about(above, columns, day, is_above=True)
+            yield Begun(number=own or about.number, currency=sieve.currency or about.currency, is_again=is_again)
             yield about.told
             above, number, is_begun = [], own, True
-        yield event
         if isinstance(event, Line) and columns.fee and (fee := columns.fee.read(row.cells)):
-            text = joined([columns.headers[columns.fee.at], event.payer])
-            yield Line(event.booked_on, fee, text, reference=event.reference)
+            yield from _with_fee(event, fee, columns.headers[columns.fee.at], newest_first=columns.newest_first)
+        else:
+            yield event
     if is_begun:
-        yield _about(above).told
+        about = _about(above, columns, day, is_above=False)
+        yield about.told._replace(number=about.number if any(map(sieve.is_balance, above)) else "")
+
+
+def _with_fee(line: Line, fee: int, name: str, *, newest_first: bool) -> Sequence[Line]:
+    """A movement and its fee, in the order of the file; the balance that it told is that after both."""
+    text = joined([name, line.payer or line.text])
+    kept = Line(line.booked_on, fee, text, reference=line.reference, balance=line.balance)
+    paid = line if line.balance is None else line._replace(balance=line.balance - fee)
+    return (kept, paid) if newest_first else (paid, kept)
 
 
 def _read(row: Row, columns: Columns) -> Event | None:
     """The movement of a row, or nothing for one that tells something else."""
     cells = row.cells
-    written = _cell(cells, columns.day)
+    if row.line == columns.sieve.cut:
+        return Unread(row.line, joined(cells))
+    written = cell_at(cells, columns.day)
     day = day_of(written, columns.order)
     amounts = [each.read(cells) for each in columns.moves]
-    is_filled = any(_cell(cells, each.at) for each in columns.moves)
-    if not is_filled or not any(map(str.isdecimal, written)):
+    text = joined(cell_at(cells, at) for at in columns.texts)
+    payer = " ".join(" ".join(cell_at(cells, at) for at in columns.payer).split())
+    if not any(cell_at(cells, each.at) for each in columns.moves) or (not payer and words.is_balance(text)):
         return None
-    if not words.is_booked(_cell(cells, columns.status)):
+    is_dated = any(map(str.isdecimal, written))
+    if not is_dated and (written or not text or None in amounts or words.MAY_BE_BALANCE.search(joined(cells))):
+        return None
+    if not columns.sieve.is_booked(row) or (not is_dated and any(map(is_day, cells))):
         return Unread(row.line)
-    text = joined(_cell(cells, at) for at in columns.texts)
-    if _MAY_BE_BALANCE.search(text) and _IS_BALANCE.fullmatch(fold(text)):
-        return None
+    if columns.sieve.is_foreign(row):
+        return Unread(row.line, is_foreign=True)
     if day is None or None in amounts:
-        wrong = (_cell(cells, each.at) for each, value in zip(columns.moves, amounts, strict=True) if value is None)
-        return Unread(row.line, written if day is None else next(wrong))
+        wrong = (cell_at(cells, each.at) for each, value in zip(columns.moves, amounts, strict=True) if value is None)
+        return Unread(row.line, (written or text) if day is None else next(wrong))
     amount = sum(value or 0 for value in amounts)
     if columns.sign is not None:
-        amount = words.way_of(_cell(cells, columns.sign)) * abs(amount)
-    payer = joined([_cell(cells, columns.payer)])
+        amount = words.way_of(cell_at(cells, columns.sign)) * abs(amount)
     return Line(
-        day, amount, text or payer, payer=payer, email=_cell(cells, columns.email),
-        iban=_cell(cells, columns.iban).replace(" ", ""), reference=_cell(cells, columns.reference),
-        value_on=day_of(_cell(cells, columns.value_day), columns.order),
-        balance=columns.balance.read(cells) if columns.balance and _cell(cells, columns.balance.at) else None,
+        day, amount, text or payer, payer=payer, email=cell_at(cells, columns.email),
+        iban=cell_at(cells, columns.iban).replace(" ", ""), reference=cell_at(cells, columns.reference),
+        value_on=day_of(cell_at(cells, columns.value_day), columns.order),
+        balance=columns.balance.read(cells) if columns.balance and cell_at(cells, columns.balance.at) else None,
     )  # fmt: skip
-
-
-def _cell(cells: Sequence[str], at: int | None) -> str:
-    return cells[at] if at is not None and at < len(cells) else ""
 
 
 class _About:
@@ -96,11 +105,20 @@ class _About:
         self.told = Ended()
 
 
-def _about(rows: Iterable[Sequence[str]]) -> _About:
-    """The number of the account, its period and its balances, as far as they are told."""
+def _about(rows: Iterable[Row], columns: Columns, beside: date | None, *, is_above: bool) -> _About:
+    """The number of the account, its period and its balances, as far as they are told ``beside`` a movement's day."""
     about = _About()
     surest = 0
-    for cells in rows:
+    for row in rows:
+        cells = row.cells
+        if columns.sieve.is_balance(row):
+            day, amount = day_of(cell_at(cells, columns.day), columns.order), sum_of(columns.moves, cells)
+            about.number = account_in(cells) or about.number
+            if day < beside if day and beside and day != beside else is_above != columns.newest_first:
+                about.told = about.told._replace(opening=amount)
+            else:
+                about.told = about.told._replace(closing=amount, closing_on=day)
+            continue
         text = " ".join(cells)
         said = fold(text)
         days = sorted(day for found in _DAYS.findall(text) if (day := day_of(found)))

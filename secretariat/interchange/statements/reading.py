@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict
 from datetime import date
@@ -23,6 +24,7 @@ from secretariat.interchange.tables import raw_rows, signature
 _BLOCK = 2_000
 _SAMPLE = 3_000
 _SHOWN = 20
+_MOST = 10**12  # hundredths: no movement is larger, and a million of them still add up in a database
 # What two copies of a text have in common when one of them lost its accents.
 _LOST = pattern(r"[^a-z0-9]+")
 
@@ -79,7 +81,8 @@ def _reader(
     rows: Callable[[], Iterable[Row]] = (
         partial(qif.rows, mended(decode(data)[0])) if kind == "qif" else raw_rows(data, file_name)
     )
-    judge = Judge(list(islice(rows(), _SAMPLE)))
+    is_open = not kind and not data.startswith((b"PK", b"\xd0\xcf")) and data.rstrip(b"\0")[-1:] not in b"\r\n>"
+    judge = Judge(list(islice(rows(), _SAMPLE)), next(iter(deque(rows(), 1)), None) if is_open else None)
     layout = signature(judge.layout)
     try:
         columns = judge.columns({**remembered.get(layout, {}), **answers})
@@ -119,6 +122,9 @@ class _Walk:
                 at = self._place(Begun())
             section = self.sections[at]
             if isinstance(event, Line):
+                if abs(event.amount) >= _MOST:
+                    message = N_("The amount of “{text}” cannot be true: download the statement once more.")
+                    raise UnreadableFile(message, text=event.text)
                 self._add(section, event)
                 before = self._days.get(at, event.booked_on)
                 self.turns[at].add((event.booked_on > before) - (event.booked_on < before))
@@ -126,6 +132,8 @@ class _Walk:
                 yield at, event
             elif isinstance(event, Ended):
                 _end(section, event)
+            elif event.is_foreign:
+                section.foreign += 1
             elif not event.cell:
                 section.pending += 1
             else:
@@ -161,6 +169,7 @@ class _Walk:
 
 def _end(section: Section, ended: Ended) -> None:
     """What the bank says of the balance counts before what the lines told."""
+    section.number = section.number or ended.number
     if ended.closing is not None:
         section.closing, section.closing_on = ended.closing, ended.closing_on
     if ended.opening is not None:

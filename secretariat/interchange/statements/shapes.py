@@ -40,20 +40,22 @@ class Ended(NamedTuple):
     opening: int | None = None
     first_on: date | None = None
     last_on: date | None = None
+    number: str = ""
 
 
 class Unread(NamedTuple):
-    """A line that is left out: one that the bank has not booked, or ``cell``, which could not be read."""
+    """A line that is left out: one that is not booked, one in another currency, or ``cell``, which cannot be read."""
 
     at: int
     cell: str = ""
+    is_foreign: bool = False
 
 
 Event = Begun | Line | Ended | Unread
 
 
 class Question(NamedTuple):
-    """What only the user can say of a list: ``about`` is ``column``, ``sign``, ``days`` or ``twins``; each answer."""
+    """What only the user can say of a list: ``about`` is one word, and behind ``state`` the state that is meant."""
 
     about: str
     choices: tuple[tuple[str, str], ...]
@@ -97,6 +99,7 @@ class Section:
     count: int = 0
     total: int = 0
     pending: int = 0
+    foreign: int = 0
     unread_count: int = 0
     unread: list[tuple[int, str]] = field(default_factory=list)
     """The first of them: their line in the file, and the cell."""

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Sequence
+from functools import lru_cache
 
 from secretariat.base.text import fold
 from secretariat.interchange.layout import folded_words
@@ -45,7 +47,8 @@ TEXT = _set("""
     transaction verwendungszweck wording
 """)
 REFERENCE = _set("cheque chequenumber e2e end id identifiant no num numero number ref reference referenz")
-FEES = _set("commission commissions fee fees frais")
+_FEES = _set("commission commissions fee fees frais")
+_BESIDE_FEES = _set("after apres avant before brut gross hors inclus inscription livraison net")
 STATUS = _set("etat state status statut")
 FRENCH = _set("libelle montant solde valeur")
 ASIDE = _set("""
@@ -53,14 +56,19 @@ ASIDE = _set("""
     fee fees foreign frais ht local locale original origine personnelle pointage rate sous statut subcategory tag tags
     taux tax taxe tva type vat
 """)
+UNTOLD = ASIDE | _set("amount montant moyen verse versement")
+"""Of columns that are no part of the text of a line."""
+EUROS = _set("eur euro euros")
+ELSEWHERE = _set("etrangere fee foreign frais local locale orig original origine")
+"""Of a currency that is not that of the account."""
 _IN_ALL = _set("inclusive incl including ttc")
 _SHORT = _set("af bij dare in out uit")
 _BOOKED = _set("""
-    boekdatum booked booking buchung buchungstag completed comptabilisation comptable posted posting settled
-    settlement
+    boekdatum booked booking buchung buchungstag completed comptabilisation comptable fin posted posting
+    settled settlement
 """)
-_VALUE = _set("rente rentedatum val valeur valor value valuta valutadatum wertstellung")
-_LATER = _set("creation created initiated started transaction")
+_VALUE = _set("available rente rentedatum val valeur valor value valuta valutadatum versement wertstellung")
+_LATER = _set("creation created debut initiated started transaction")
 MONEY = OUT | IN | AMOUNT | BALANCE
 LEDGER = _set("journalcode ecriturenum comptenum")
 _DAY = _set("data date dateop datum fecha jour")
@@ -70,9 +78,23 @@ USUAL = MONEY | TEXT | _BOOKED | _VALUE | _DAY
 _SPENT = _set("- af afschrijving d dare dbit debet debit dr out s soll sortie uit")
 _CAME = _set("+ avere bij c cr crdt credit h haben in entree")
 _NOT_BOOKED = _set("""
-    annule annulee cancelled canceled declined encours en_attente en_cours expired failed pending pendente refuse
-    refusee rejected rejete rejetee reverted rembourse remboursee refunded void
+    abandonne abandonnee annule annulee attente cancelled canceled cours declined denied echec echoue echouee encours
+    expire expired expiree failed pending pendente processing refuse refusee rejected rejete rejetee renvoye renvoyee
+    reverted rembourse remboursee refunded void
 """)
+_DONE = _set("""
+    accepte acceptee accepted authorized autorise available booked complete completed comptabilise comptabilisee
+    effectue effectuee execute executed executee paid paye payee posted processed reussi settled succeeded termine
+    terminee traite traitee valide validee
+""")
+_BUT = _set("non not partial partially partiel partiellement pas")
+_BALANCE_TEXT = re.compile(
+    r"(?:(?:ancien|nouveau|opening|closing) (?:solde|balance)|(?:solde|saldo|balance)(?: (?:initial|final|precedent"
+    r"|anterieur|anterior|crediteur|debiteur|au|le|brought|carried|forward|b/f|c/f|en (?:debut|fin) de periode))+"
+    r"|tota(?:l|ux) des (?:mouvements|operations|debits|credits))(?: (?:au|crediteur|debiteur))*[\d/ .:-]*"
+    r"|(?:solde|saldo|balance)(?: du)? \d+[-/.]\d+[-/.]\d+"
+)
+MAY_BE_BALANCE = re.compile("sold|sald|balance|tota", re.IGNORECASE)
 
 
 def is_side(said: Sequence[str], meaning: Collection[str]) -> bool:
@@ -93,6 +115,11 @@ def is_aside(said: Collection[str], more: Collection[str] = ()) -> bool:
     return any(word in ASIDE or word in more for word in said) and not _IN_ALL & set(said)
 
 
+def is_fee(said: set[str]) -> bool:
+    """Whether a header names what a bank keeps: « Commission » does, « Avant commission » does not."""
+    return bool(said & _FEES) and not said & _BESIDE_FEES
+
+
 def day_rank(said: Collection[str]) -> int:
     """Which of several days comes first: that on which the bank books, before that from which it counts."""
     ranks = ((_BOOKED, 0), (_VALUE, 3), (_LATER, 2))
@@ -105,6 +132,18 @@ def way_of(cell: str) -> int:
     return -1 if word in _SPENT else 1 if word in _CAME else 0
 
 
-def is_booked(cell: str) -> bool:
-    """Whether a movement that has this state is one of the account."""
-    return not cell or fold(cell).replace(" ", "_") not in _NOT_BOOKED
+@lru_cache(maxsize=100)
+def is_booked(state: str) -> bool | None:
+    """Whether a movement that has this state is one of the account; nothing where its words do not tell."""
+    said = set(folded_words(state))
+    return None if said & _BUT else False if said & _NOT_BOOKED else True if said & _DONE else None
+
+
+def key(state: str) -> str:
+    """A state as its answer is remembered."""
+    return "-".join(folded_words(state))
+
+
+def is_balance(text: str) -> bool:
+    """Whether a text is what only a bank writes: « Solde au 30/11/2026 », but not « Solde 2026 »."""
+    return bool(MAY_BE_BALANCE.search(text) and _BALANCE_TEXT.fullmatch(fold(text)))

@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
-from secretariat.bank.phrases import taken_text
+from secretariat.bank.phrases import OF_ONE_FILE, left_out_texts, taken_text
 from secretariat.bank.rows import AccountRow, TakenFile
 from secretariat.bank.transfer import Unanswered, WhichAccount
 from secretariat.base.errors import Refusal
@@ -73,7 +73,8 @@ class Bringing(Panel):
         )  # fmt: skip
 
     def _tell(self, file: Path, taken: TakenFile) -> None:
-        said, count = taken_text(taken), sum(each.unread_count for each in taken.statements)
+        said = " ".join((taken_text(taken), *left_out_texts(taken.statements)))
+        count = sum(each.unread_count for each in taken.statements)
         if count:
             at, cell = next(first for each in taken.statements for first in each.unread)
             said += " " + ngettext(
@@ -99,7 +100,8 @@ class Bringing(Panel):
             self._context.notify(str(refusal), kind="warning")
             return
         kept = _("“{file}”: the answer is kept for the next files of this bank.", file=file.name)
-        self._file.setText(file.name if shown else kept)
+        is_kept = isinstance(refusal, Unanswered) and refusal.question.about not in OF_ONE_FILE
+        self._file.setText(kept if is_kept else file.name)
         self._lines.setText(shown)
         self._lines.setVisible(bool(shown))
         self._unseen.start(QApplication.doubleClickInterval())

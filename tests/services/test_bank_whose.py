@@ -1,0 +1,82 @@
+"""A file goes to the account that it goes on from, and brings no line that another file told in other words."""
+
+from __future__ import annotations
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.bank.phrases import left_out_texts
+from secretariat.bank.transfer import Unanswered, Untrue, WhichAccount
+from tests.helpers.tables import tables_of
+from tests.interchange.statement_samples import CFONB_FRANCS
+from tests.services.import_files import found
+from tests.services.test_bank import APRIL, HEADERS, KNOWN, take
+
+SAVINGS = HEADERS + "27/04/2026;VIR DU COMPTE COURANT;;500,00;20500,00\n"
+HEAD = "Date;Libellé;Montant\n"
+
+
+@pytest.fixture
+def bank(app: Application) -> Application:
+    return found(app)
+
+
+@pytest.mark.parametrize(("first", "second"), [
+    (APRIL, SAVINGS), (APRIL, SAVINGS.replace("/04", "/06")), (KNOWN, HEAD + "15/04/2026;INTERETS;7,00\n"),
+    (KNOWN, "Created,Description,Amount\n2026-05-13,ORME,60.00\n2026-05-14,PAYOUT,-60.00\n"),
+], ids=["balance", "later balance", "same days", "layout"])  # fmt: skip
+def test_a_file_that_does_not_go_on_from_the_only_account_is_asked(bank: Application, first: str, second: str) -> None:
+    take(bank, first)
+    before = tables_of(bank.store)
+    with pytest.raises(WhichAccount, match="ne fait pas suite"):
+        take(bank, second)
+    assert tables_of(bank.store) == before
+    take(bank, second, adds_account=True)
+    assert [take(bank, each).added_count for each in (first, second)] == [0, 0]
+
+
+def test_two_accounts_of_one_bank_are_told_apart_by_their_balances(bank: Application) -> None:
+    take(bank, APRIL)
+    take(bank, SAVINGS, adds_account=True)
+    names = [
+        take(bank, f"{HEADERS}27/05/2026;VIR AUBE;;10,00;{balance}\n").statements[0].account
+        for balance in ("20510,00", "2813,78")
+    ]
+    assert (names, bank.bank.missing()) == (["Compte 2", "Compte bancaire"], ())
+
+
+def test_a_line_that_the_bank_lengthens_is_the_same_and_another_name_is_asked(bank: Application) -> None:
+    take(bank, KNOWN)
+    later = HEAD + "17/04/2026;VIR {} COTISATION 2026 MERCI;50,00\n27/04/2026;X;-3,00\n30/04/2026;FRAIS;-1,00\n"
+    with pytest.raises(Unanswered, match="autre nom"):
+        take(bank, later.format("SORBIER"))
+    assert [take(bank, later.format("ORME")).added_count for _twice in range(2)] == [1, 0]
+
+
+def test_a_line_that_stands_before_its_known_likeness_does_not_take_its_place(bank: Application) -> None:
+    take(bank, KNOWN)
+    assert take(bank, KNOWN.replace("17/04", "17/04/2026;VIR ORME COTISATION 2026 BIS;50,00\n17/04")).added_count == 1
+
+
+def test_a_file_with_a_day_far_ahead_is_refused(bank: Application) -> None:
+    with pytest.raises(Untrue, match="27/04/2062"):
+        take(bank, KNOWN.replace("27/04/2026", "27/04/2062"))
+
+
+def test_an_account_in_francs_takes_neither_euros_nor_cents(bank: Application) -> None:
+    take(bank, CFONB_FRANCS)
+    (account,) = bank.bank.accounts()
+    with pytest.raises(WhichAccount, match="EUR"):
+        take(bank, KNOWN.replace("Montant", "Montant euros"), account_id=account.id)
+    with pytest.raises(Untrue, match="centimes"):
+        take(bank, KNOWN.replace("50,00", "50,50"), account_id=account.id)
+
+
+def test_what_is_left_out_is_said_and_a_state_is_asked_once(bank: Application) -> None:
+    text = "Date;Libellé;Montant;Devise;État\n13/03/2026;A;-1,00;EUR;Payé\n14/03/2026;B;-2,00;USD;Payé\n"
+    text += "15/03/2026;C;-3,00;EUR;Gelé\n"
+    with pytest.raises(Unanswered) as asked:
+        take(bank, text)
+    assert asked.value.question.shown == "15/03/2026 · C · -3,00 · EUR · Gelé"
+    assert len(left_out_texts(take(bank, text, answers={"state gele": "no"}).statements)) == 2
+    assert take(bank, text.replace("/03/", "/04/")).added_count == 1
