@@ -160,7 +160,7 @@ class Application:
             _later("members.entailed:members_entailed"),
             _later("mailing.entailed:mailings_entailed"),
         )
-        store.sequels = (_later("application.matches:follow_payments"),)
+        store.sequels = (_later("application.matches:follow_payments"), _later("application.matches:follow_locks"))
         store.checks = (_later("books.entailed:refuse_locked"),)
         self.copies = Copies(
             store,

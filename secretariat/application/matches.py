@@ -9,6 +9,7 @@ from decimal import Decimal
 from sqlalchemy import Subquery, select
 from sqlalchemy.orm import Session
 
+from secretariat.association.records import Lock
 from secretariat.bank.records import BankMatch
 from secretariat.bank.rules.known import Ticket
 from secretariat.base.formats import short_date
@@ -18,6 +19,8 @@ from secretariat.events.records import Event, Registration
 from secretariat.events.rules import RegistrationState
 from secretariat.members.records import Party
 from secretariat.store.units import WriteUnit
+
+_TIED = (Payment.__tablename__, BankMatch.__tablename__)
 
 
 def matches() -> Subquery:
@@ -44,6 +47,19 @@ def follow_payments(unit: WriteUnit) -> None:
         from secretariat.bank.service.releasing import release_lines  # every action comes here, and few need it
 
         unit.session.info["released"] = release_lines(unit, cancelled)
+    if unit.kind != "do" and any(each.table in _TIED for each in unit.images):
+        from secretariat.bank.service.releasing import keep_matches_true
+
+        keep_matches_true(unit)
+
+
+def follow_locks(unit: WriteUnit) -> None:
+    """Let the lines of the days that a unit unlocked count on those days."""
+    if unit.changed(Lock, "unlocked_on"):
+        from secretariat.bank.service.reopening import reopen_lines
+        from secretariat.dues.service.payments import end_payment
+
+        reopen_lines(unit, end_payment)
 
 
 def lines_entailed(unit: WriteUnit) -> Iterator[str]:

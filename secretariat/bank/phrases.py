@@ -154,7 +154,10 @@ def done_text(line: Movement, shares: Sequence[Share], currency: str) -> str:
     """What became of one line."""
     first, shown = shares[0], amount_text(abs(line.amount), currency)
     if first.kind is MatchKind.BOUNCE:
+        shown = amount_text(-first.amount, currency)
         return _("The payment of {name} came back: {amount} are owed again.", name=first.name, amount=shown)
+    if first.kind in (MatchKind.REFUND, MatchKind.CREDIT):
+        return _("{amount} refunded to {name}", amount=shown, name=first.name) + "."
     if first.kind is MatchKind.IGNORED:
         return _("Line of {amount} ignored: it stays in the list.", amount=shown)
     names = enumeration(list(dict.fromkeys(share_texts(share)[0] for share in shares)))

@@ -89,8 +89,8 @@ class BankMatch(Record):
 
     A payment, a bounce and a refund name their payment, which ``is_recorded`` by the match or was typed before; what is
     classed has a heading, and perhaps a ``label``. Payers and texts are remembered by their matches, as long as those
-    are ``is_remembered``. The match of a line whose day was locked ``counts_on`` the first day that was open. A
-    transfer that took the day of its line had been ``typed_on`` another. A credit names its refund, and no payment.
+    are ``is_remembered``. The match of a line whose day was locked ``counts_on`` the first day that was open. What
+    took the day of its line had been ``typed_on`` another. A credit names its refund, and no payment.
     """
 
     __tablename__ = "bank_match"

@@ -14,6 +14,8 @@ from secretariat.books.rules.chart import Account
 from secretariat.books.rules.periods import Span, receipts_declared_by
 from secretariat.books.rules.totals import Term
 
+_NAMED = 5  # payments whose numbers are said
+
 
 def span_text(span: Span) -> str:
     """« du 1er janvier au 31 décembre 2026 »."""
@@ -67,6 +69,7 @@ def difference_text(accounts: Accounts, total: Total) -> str:
 def gap_words(gap: Gap, code: str) -> tuple[str, str]:
     """What is missing, and what becomes of it in the accounts."""
     count, amount = gap.count, _both_ways(gap, code) if gap.spent else money(gap.amount, code)
+    numbers = ", ".join(gap.pieces[:_NAMED]) + "…" * (count > _NAMED)
     match gap.lack:
         case Lack.NO_STATEMENT:
             return _("No bank statement"), _("Nothing was checked against the bank")
@@ -82,6 +85,20 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
             first, last = map(short_date, gap.days)
             said = _("Two statements disagree from {first} to {last}", first=first, last=last)
             return said, _("{account}: a movement may be counted twice", account=gap.account)
+        case Lack.APART:
+            assert gap.amount is not None
+            said, amount = _("The accounts differ from the statements"), money(abs(gap.amount), code)
+            if gap.amount > 0:
+                return said, _("{amount} more than at the bank", amount=amount)
+            return said, _("{amount} less than at the bank", amount=amount)
+        case Lack.LATER:
+            said = ngettext("{count} bank line is explained after the period",
+                            "{count} bank lines are explained after the period", count)  # fmt: skip
+            return said, _("{amount}, in the suspense account", amount=amount)
+        case Lack.UNSEEN:
+            said = ngettext("{count} payment or refund is on no statement",
+                            "{count} payments or refunds are on no statement", count)  # fmt: skip
+            return said, _("{amount}, counted at the bank: {numbers}", amount=amount, numbers=numbers)
         case Lack.TWICE:
             said = ngettext("{count} bank line seems to be typed already",
                             "{count} bank lines seem to be typed already", count)  # fmt: skip
@@ -95,7 +112,8 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
         case Lack.GONE_BACK:
             said = ngettext("{count} cancelled payment is still at the bank",
                             "{count} cancelled payments are still at the bank", count)  # fmt: skip
-            return said, _("{amount} came in, and no line of the bank takes them out again", amount=amount)
+            return said, _("{amount} came in, and no line of the bank takes them out again: {numbers}", amount=amount,
+                           numbers=numbers)  # fmt: skip
         case Lack.BOUNCES:
             said = ngettext("{count} unpaid cheque to see to", "{count} unpaid cheques to see to", count)
             return said, _("{amount}, still counted as received", amount=amount)

@@ -37,13 +37,16 @@ class Lack(enum.StrEnum):
     STATEMENT = "statement"
     DISAGREEING = "disagreeing"
     LATE_LINES = "late_lines"
+    APART = "apart"
     TWICE = "twice"
     CHEQUES = "cheques"
     KEPT = "kept"
     BOUNCES = "bounces"
     GONE_BACK = "gone_back"
     LINES = "lines"
+    LATER = "later"
     SLIPS = "slips"
+    UNSEEN = "unseen"
     CREDITS = "credits"
     LEFT = "left"
 
@@ -52,7 +55,7 @@ class Lack(enum.StrEnum):
 class Gap:
     """So many things of one kind that are missing; of a statement, its ``days`` and the name of its ``account``.
 
-    Of lines of the bank, ``amount`` is what came in less what was ``spent``.
+    Of lines of the bank, ``amount`` is what came in less what was ``spent``. ``pieces`` are the numbers of payments.
     """
 
     lack: Lack
@@ -61,6 +64,7 @@ class Gap:
     spent: Decimal = Decimal(0)
     days: Span | None = None
     account: str = ""
+    pieces: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -14,7 +14,7 @@ from secretariat.cli.context import CommandContext, command, group
 from secretariat.cli.dues import due_called, member_numbered
 from secretariat.dues.commands import AssignPayment, BankCheque, CancelPayment, RefundCredit, SharePayment
 from secretariat.dues.rows import PaymentRow
-from secretariat.dues.rules import allocate
+from secretariat.dues.rules import Ending, allocate
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -40,6 +40,7 @@ def add_commands(commands: Any) -> None:
     sharing.add_argument("references", nargs="+", metavar="COT-…")
     assigning.add_argument("member", metavar=_("MEMBER"))
     cancelling.add_argument("--reason", required=True, metavar="TEXT")
+    cancelling.add_argument("--ending", choices=[each.value for each in Ending], help=_("unless it was a mistake"))
     refunding.add_argument("amount", metavar=_("AMOUNT"))
     for each in (banking, cancelling, refunding):
         each.add_argument("--on", metavar=_("DATE"), default="")
@@ -89,7 +90,8 @@ def cancel(context: CommandContext, arguments: Any) -> None:
     """``payments cancel``."""
     app, row = context.app, payment_numbered(context.app, arguments.number)
     on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else None
-    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason=arguments.reason, ended_on=on))
+    told = {"reason": arguments.reason, "ended_on": on, "ending": arguments.ending and Ending(arguments.ending)}
+    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, **told))
     _say(app, arguments, _("Payment {number} cancelled", number=row.number))
 
 

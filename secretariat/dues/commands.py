@@ -232,7 +232,7 @@ class CancelPayment:
     """Cancel a payment with its reason: it keeps its number and pays nothing any more.
 
     ``ended_on`` is the day on which the money went back, as the bank says it; today unless told. ``ending`` says
-    how it did, where it was no mistake.
+    how it did. Without either it was a mistake, which counts for no day that is open.
     """
 
     id: int

@@ -13,18 +13,21 @@ from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.service.explaining import MatchedMeanwhile
 from secretariat.bank.service.releasing import HeldByLine
 from secretariat.base.errors import Invalid
+from secretariat.books.commands import Unlock
 from secretariat.books.rows import Lack
 from secretariat.books.rules import Locked
 from secretariat.books.rules.chart import Account
 from secretariat.books.rules.periods import Span
 from secretariat.dues.commands import CancelPayment, RefundCredit
-from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules import Ending, PaymentMethod
 from secretariat.dues.rules.reminders import Hold
+from secretariat.dues.service.payments import NotAtHand
 from tests.helpers.tables import assert_undoable
 from tests.services.bank_sample import BRUME, arrive, take
 from tests.services.books_sample import YEAR, explain, pay
 from tests.services.dues_sample import called
 
+on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 LOCKED = Span(YEAR.first_on, date(2027, 5, 10))
 OPEN = Span(date(2027, 5, 11), YEAR.last_on)
 
@@ -177,3 +180,167 @@ def test_a_cheque_that_is_kept_is_said_on_the_transfer_of_its_member(app: Applic
     pay(app, brume, 200, method=PaymentMethod.CHEQUE, cheque_number="1", deposit_from=date(2027, 9, 1))
     (row,) = arrive(app, BRUME)
     assert (row.is_certain, row.proposals[0].clues[-1].values) == (False, {"amount": 200, "day": date(2027, 9, 1)})
+
+
+CAME = "03/05/2027;PRLV SEPA ATELIER BRUME COT-2027-0001;;600,00"
+WENT = {Ending.BOUNCED: "08/05/2027;IMPAYE PRLV ATELIER BRUME;600,00;",
+        Ending.REFUNDED: "08/05/2027;VIR REMBOURSEMENT ATELIER BRUME;600,00;"}  # fmt: skip
+THIRD = date(2027, 5, 3)
+
+
+def until(day: int) -> Span:
+    return Span(YEAR.first_on, date(2027, 5, day))
+
+
+def lacks(app: Application, span: Span = YEAR) -> dict[Lack, Decimal | None]:
+    return {gap.lack: gap.amount for gap in app.books.accounts(span).gaps if gap.lack is not Lack.STATEMENT}
+
+
+def end(app: Application, ending: Ending | None = None, on: date | None = None) -> None:
+    row = app.dues.payments()[0]
+    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Dit", ending=ending, ended_on=on))
+
+
+@on_a_file
+@pytest.mark.parametrize("is_typed", [False, True], ids=["its line first", "typed first"])
+@pytest.mark.parametrize(("method", "ending"), [(PaymentMethod.DEBIT, Ending.BOUNCED),
+                                                (PaymentMethod.CHEQUE, Ending.BOUNCED),
+                                                (PaymentMethod.TRANSFER, Ending.REFUNDED)])  # fmt: skip
+def test_a_payment_that_went_back_still_has_its_coming_and_is_never_paid_anew_for_certain(
+    app: Application, brume: int, method: PaymentMethod, ending: Ending, is_typed: bool
+) -> None:
+    pay(app, brume, 600, THIRD, method=method)
+    if is_typed:
+        end(app, ending)
+    take(app, arrive(app, CAME, WENT[ending])[1])
+    (row,) = app.bank.waiting()
+    assert not row.is_certain
+    take(app, row)
+    assert (len(app.dues.payments()), lacks(app)) == (1, {})
+    assert [balances(app, until(day)) for day in (7, 8)] == [(600, 0, 1500), (0, 0, 2100)]
+
+
+def test_a_bounce_that_was_typed_has_the_day_of_the_bank_while_it_is_matched(app: Application, brume: int) -> None:
+    pay(app, brume, 600, THIRD, method=PaymentMethod.DEBIT)
+    end(app, Ending.BOUNCED)
+    (row,) = arrive(app, WENT[Ending.BOUNCED])
+    assert_undoable(app, lambda: take(app, row))
+    assert balances(app, until(8))[2] == 2100
+    app.bank.unmatch(row.id)
+    assert balances(app, until(8))[2] == 1500
+
+
+@on_a_file
+def test_no_undoing_makes_a_payment_good_that_a_line_shows_unpaid(app: Application, brume: int) -> None:
+    pay(app, brume, 600, THIRD, method=PaymentMethod.DEBIT)
+    end(app, Ending.BOUNCED, date(2027, 5, 8))
+    entry_id = app.history(limit=1)[0].id
+    take(app, *arrive(app, WENT[Ending.BOUNCED]))
+    with pytest.raises(HeldByLine, match="08/05/2027"):
+        app.undo(entry_id)
+
+
+@on_a_file
+@pytest.mark.parametrize("typed_on", [None, 5, 8, 12])
+@pytest.mark.parametrize("method", [PaymentMethod.CASH, PaymentMethod.CARD])
+def test_what_a_line_gives_back_leaves_the_bank_however_it_came(
+    app: Application, brume: int, method: PaymentMethod, typed_on: int | None
+) -> None:
+    pay(app, brume, 600, THIRD, method=method)
+    if typed_on:
+        end(app, Ending.REFUNDED, date(2027, 5, typed_on))
+    take(app, *arrive(app, WENT[Ending.REFUNDED]))
+    assert (balances(app, until(7))[0], balances(app, until(8)), lacks(app)) == (0, (-600, 0, 2100), {})
+
+
+@on_a_file
+@pytest.mark.parametrize("method", [PaymentMethod.CHEQUE, PaymentMethod.TRANSFER])
+def test_a_mistake_counts_for_no_day_and_is_no_line(app: Application, brume: int, method: PaymentMethod) -> None:
+    payment_id = pay(app, brume, 600, THIRD, method=method)
+    end(app)
+    assert balances(app, until(20)) == (0, 0, 2100)
+    for row in arrive(app, "04/05/2027;REMISE CHEQUE;;600,00", WENT[Ending.REFUNDED]):
+        assert not any(each.shares[0].payment_id for each in row.proposals)
+        with pytest.raises(Invalid, match="annulé"):
+            explain(app, row.id, MatchKind.PAYMENT if row.line.amount > 0 else MatchKind.REFUND, payment_id=payment_id)
+
+
+@on_a_file
+def test_a_cheque_that_is_kept_is_no_line_yet(app: Application, brume: int) -> None:
+    kept = pay(app, brume, 600, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
+    with pytest.raises(Invalid, match="gardé"):
+        explain(app, arrive(app, BRUME)[0].id, MatchKind.PAYMENT, payment_id=kept)
+
+
+def test_a_cheque_that_the_bank_credited_is_no_mistake(app: Application, brume: int) -> None:
+    app.dues.make_slip([pay(app, brume, 600, method=PaymentMethod.CHEQUE)])
+    take(app, *arrive(app, "01/06/2027;REMISE CHEQUES;;600,00"))
+    with pytest.raises(HeldByLine, match="REM-2027-001"):
+        end(app)
+
+
+def test_a_payment_comes_back_unpaid_after_a_part_was_refunded(app: Application, brume: int) -> None:
+    take(app, *arrive(app, CAME.replace("600", "700")))
+    take(app, *arrive(app, "05/05/2027;VIR REMBOURSEMENT ATELIER BRUME;100,00;"))
+    (row,) = arrive(app, WENT[Ending.BOUNCED].replace("600", "700"))
+    assert [each.amount for each in row.proposals[0].shares] == [-600, -100]
+    assert_undoable(app, lambda: take(app, row))
+    assert (balances(app), lacks(app)) == ((-100, 0, 2100), {})
+    with pytest.raises(NotAtHand, match="reste"):
+        app.bank.unmatch(row.id - 1)
+    app.bank.unmatch(row.id)
+    assert balances(app) == (-100, 700, 1500)
+
+
+@on_a_file
+@pytest.mark.parametrize("is_typed", [False, True])
+def test_a_payer_who_is_no_member_is_found_by_name_both_ways(app: Application, brume: int, is_typed: bool) -> None:
+    pay(app, None, 100, THIRD, payer="Inconnu SA")
+    if is_typed:
+        (row,) = app.dues.payments()
+        app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=Decimal(100), refunded_on=THIRD))
+    rows = arrive(app, "03/05/2027;VIR INCONNU SA;;100,00", "08/05/2027;VIR REMBOURSEMENT INCONNU SA;100,00;")
+    assert not any(clue.verdict == "against" for row in rows for clue in row.proposals[0].clues)
+    for row in rows:
+        take(app, row)
+    assert (balances(app), lacks(app)) == ((0, 0, 2100), {})
+
+
+@pytest.mark.parametrize("is_typed", [False, True])
+def test_unlocking_puts_late_lines_on_their_days_with_what_they_recorded(
+    app: Application, brume: int, is_typed: bool
+) -> None:
+    if is_typed:
+        pay(app, brume, 600, THIRD)
+    app.books.lock(LOCKED.last_on)
+    take(app, *arrive(app, CAME))
+    take(app, *arrive(app, WENT[Ending.BOUNCED]))
+    app.books.unlock(Unlock(first_on=YEAR.first_on, reason="Le relevé de mai"))
+    assert [balances(app, until(day)) for day in (2, 3, 7, 8)] == [(0, 0, 2100), *[(600, 0, 1500)] * 2, (0, 0, 2100)]
+    assert lacks(app, LOCKED) == {}
+
+
+@on_a_file
+def test_money_that_a_lock_holds_twice_is_told_in_its_period_only(app: Application, brume: int) -> None:
+    pay(app, brume, 600, THIRD)
+    arrive(app, BRUME)
+    app.books.lock(LOCKED.last_on)
+    take(app, *app.bank.waiting())
+    assert (lacks(app, LOCKED), lacks(app, OPEN)) == ({Lack.APART: 600, Lack.LATER: 600}, {})
+
+
+@on_a_file
+def test_a_line_waits_in_the_accounts_for_a_slip_of_a_later_day(app: Application, brume: int) -> None:
+    app.dues.make_slip([pay(app, brume, 600, method=PaymentMethod.CHEQUE)])
+    take(app, *arrive(app, "28/05/2027;REMISE CHEQUES;;600,00"))
+    assert (balances(app, until(31)), lacks(app, until(31))) == ((600, -600, 2100), {Lack.LATER: 600})
+    assert (balances(app), lacks(app)) == ((600, 0, 1500), {})
+
+
+@on_a_file
+def test_a_transfer_that_the_statements_should_show_by_now_is_named(app: Application, brume: int) -> None:
+    pay(app, brume, 250, THIRD)
+    pay(app, brume, 350, date(2027, 5, 25))
+    take(app, *arrive(app, "01/05/2027;FRAIS;1,00;", "31/05/2027;FRAIS;2,00;"))
+    (gap,) = (each for each in app.books.accounts(YEAR).gaps if each.lack is Lack.UNSEEN)
+    assert (gap.amount, gap.pieces) == (250, ("PAI-2027-0001",))

@@ -76,7 +76,7 @@ def test_calls_transfers_cheques_their_slip_and_a_bounce_are_the_usual_entries(
     explain(app, statement(app, (date(2027, 6, 3), "REMISE", 900)), MatchKind.SLIP, slip_id=slip_id)
     go_to(clock, JANUARY)
     version = next(row.version for row in app.dues.payments() if row.id == second)
-    app.dues.cancel_payment(CancelPayment(id=second, version=version, reason="Impayé"))
+    app.dues.cancel_payment(CancelPayment(id=second, version=version, reason="Impayé", ending=Ending.BOUNCED))
     assert moves(app, YEAR, Cause.CALLED) == [{"4110": amount, "7560": -amount} for amount in (600, 300, 1200)]
     assert moves(app) == [
         {"5120": 1000, "4110": -1000}, {"5112": 600, "4110": -600}, {"5112": 300, "4110": -300},
@@ -192,6 +192,7 @@ def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: Fi
     assert lacking(app) == {
         Lack.STATEMENT: (1, (date(2027, 12, 24), YEAR.last_on)), Lack.CHEQUES: (1, 1200), Lack.BOUNCES: (1, 600),
         Lack.LINES: (1, 45), Lack.SLIPS: (1, 600), Lack.CREDITS: (1, 25), Lack.LEFT: (1, 300),
+        Lack.UNSEEN: (1, 25),
     }  # fmt: skip
     app.books.lock(YEAR.last_on)
     before = app.books.accounts(YEAR).entries

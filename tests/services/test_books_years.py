@@ -17,9 +17,11 @@ from secretariat.application import Application
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
+from secretariat.books.commands import Unlock
 from secretariat.books.reads.stories import Stories
 from secretariat.books.rules import Locked
 from secretariat.books.rules.chart import Account
+from secretariat.books.rules.comparing import apart
 from secretariat.books.rules.periods import Span
 from secretariat.dues import commands
 from secretariat.dues.rules import Ending, PaymentMethod
@@ -143,6 +145,21 @@ class Treasurer:
         sample.statement(self.app, (self._day(), f"VIR {row.name}", amount))
         take(self.app, self.chance.choice([each for each in self.app.bank.waiting() if each.proposals]))
 
+    def do_both_ways(self) -> None:
+        """A payment comes and goes back on a statement, and the two lines are decided in any order."""
+        row, day = self.chance.choice(self.app.dues.payments()), self._day()
+        back = self.chance.choice(("IMPAYE", "REMBOURSEMENT"))
+        last = sample.statement(self.app, (day - timedelta(days=2), f"PRLV {row.name}", row.amount),
+                                (day, f"{back} {row.name}", -row.amount))  # fmt: skip
+        for line_id in self.chance.sample((last - 1, last), 2):
+            found = [each for each in self.app.bank.waiting() if each.id == line_id and each.proposals]
+            take(self.app, found[0])
+
+    def do_credit_slip(self) -> None:
+        slip = self.chance.choice(self.app.dues.slips())
+        line_id = sample.statement(self.app, (self._day(), slip.number, slip.total))
+        sample.explain(self.app, line_id, MatchKind.SLIP, slip_id=slip.id)
+
     def do_remove_file(self) -> None:
         account = self.chance.choice(self.app.bank.accounts())
         self.app.bank.remove_statement(self.chance.choice(self.app.bank.statements(account.id)).id)
@@ -218,6 +235,9 @@ def test_whatever_is_done_locked_figures_stay_the_journal_balances_and_all_say_t
         assert not any(sum(amount for _post, amount in entry.amounts) for entry in accounts.entries)
     _assert_each_payment_is_somewhere_whole(app)
     _assert_the_file_says_what_the_screens_say(app, tmp_path / "a.zip")
+    app.books.unlock(Unlock(first_on=YEAR.first_on, reason="Lignes tardives"))
+    _assert_each_payment_is_somewhere_whole(app)
+    _assert_the_bank_moves_as_its_statements_do(app)
     app.let_go()
 
 
@@ -229,10 +249,29 @@ def _assert_each_payment_is_somewhere_whole(app: Application) -> None:
         days = {day for each in story.shares for day in (each.begins_on, each.ends_on) if day}
         for day in days | {each.on for each in story.refunds}:
             row = stories.payment_rows[id_]
-            assert story.amount_on(day) + story.refunded_by(day) in (row.amount, *[0] * bool(row.cancelled_on))
+            left = story.amount_on(day)
+            assert left + story.refunded_by(day) == row.amount or (row.cancelled_on and not left)
     entries = app.books.accounts(Span(YEAR.first_on, app.today)).entries
     banked = {entry.piece: entry.on_account(Account.BANK) for entry in entries if entry.piece.startswith("REM-")}
     assert banked == {slip.number: slip.total for slip in app.dues.slips() if not slip.cancelled_on}
+
+
+def _assert_the_bank_moves_as_its_statements_do(app: Application) -> None:
+    """On every day they differ by what is typed and on no line yet; once all has its line, by nothing."""
+    for span in (YEAR, NEXT_YEAR):
+        assert not any(each.difference for each in app.books.accounts(span).totals)
+    whole = Span(YEAR.first_on, app.today)
+    with app.store.read() as unit:
+        stories = Stories(unit.session)
+    entries, lines = app.books.accounts(whole).entries, stories.lines.values()
+    assert all(each.on for line in lines for each in line.typed), "no line is of what never counted"
+    for day in {entry.on for entry in entries}:
+        assert not apart(entries, lines, stories.unseen, Span(YEAR.first_on, day)), day
+    for row in app.bank.waiting():
+        sample.explain(app, row.id, MatchKind.CLASSED, heading=Heading.OTHER)
+    unseen = [each for each in stories.unseen if each.on and each.account is Account.BANK]
+    moved = sum(entry.on_account(Account.BANK) for entry in app.books.accounts(whole).entries)
+    assert moved == sum(line.amount for line in app.bank.lines()) + sum(each.amount for each in unseen)
 
 
 def _assert_the_file_says_what_the_screens_say(app: Application, archive: Path) -> None:

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import Select, exists, func, select
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import first_open_day
@@ -34,7 +34,7 @@ from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import LATEST, Ledger, counts, plans, stands
 from secretariat.dues.reads.slips import kept_cheques
 from secretariat.dues.records import Allocation, Campaign, Due, Invoice, Payment, Refund, Slip
-from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.members.records import Contact, Membership, Party
 
 Tickets = Callable[[Session, date], Sequence[Ticket]]
@@ -57,13 +57,15 @@ def known(session: Session, since: date, today: date | None = None, tickets: Tic
         Slip.cancelled_on.is_(None), ~exists().where(BankMatch.slip_id == Slip.id)
     )
     newcomers = [
-        Uncalled(due.party_id, campaign.year, due.amount)
+        Uncalled(party_id, campaign.year, amount)
         for campaign, plan in (uncalled(session, today) if today else ())
-        for due in plan.dues
+        for party_id, amount in (
+            *((due.party_id, due.owed) for due in plan.dues), *((each.party_id, None) for each in plan.left_out)
+        )
     ]
     return Known(
         members=list(_members(session)), dues=list(_dues(session)), open_on=open_on,
-        payments=list(_payments(session, early, open_on)),
+        payments=list(_payments(session, early)),
         slips=[Deposit(*row) for row in session.execute(slips)], tickets=tickets(session, early) if tickets else (),
         lessons=list(_lessons(session, since - _REMEMBERED)), online=online_days(session), uncalled=newcomers,
         credits=list(_credits(session, early)),
@@ -114,44 +116,56 @@ def _dues(session: Session) -> Iterator[Owed]:
         yield Owed(id_, party_id, reference, year, called_on, amount - paid, invoices.get(id_, ""), parts)
 
 
-def _payments(session: Session, since: date, open_on: date) -> Iterator[Paid]:
-    """Those that were truly received, and that no line took back."""
-    gone = exists().where(BankMatch.payment_id == Payment.id, BankMatch.kind != MatchKind.PAYMENT)
-    counted = Allocation.begins_on.is_not(None) & (
-        Allocation.ends_on.is_(None) | (Allocation.ends_on > Allocation.begins_on) | Payment.ending.is_not(None)
-    )
+def was_received() -> ColumnElement[bool]:
+    """Whether the bank may have had a payment: no cheque that is kept, and no mistake that never left the office."""
+    begun = exists().where(Allocation.payment_id == Payment.id, Allocation.begins_on.is_not(None)).correlate(Payment)
+    return begun & (Payment.cancelled_on.is_(None) | Payment.ending.is_not(None) | Payment.slip_id.is_not(None))
+
+
+def _payments(session: Session, since: date) -> Iterator[Paid]:
+    """Those that were truly received. Coming and going back have a line each, in whichever order they are decided."""
+    its, recent = BankMatch.payment_id == Payment.id, Payment.paid_on >= since
+    counted = Allocation.ends_on.is_(None) | (Allocation.ends_on > Allocation.begins_on) | Payment.ending.is_not(None)
     where: defaultdict[int, dict[int, int]] = defaultdict(dict)
-    parts = select(Allocation.payment_id, Due.id, Due.party_id).select_from(Allocation).join(Payment).outerjoin(Due)
-    for payment_id, due_id, party_id in session.execute(parts.where(counted, Payment.paid_on >= since)):
-        where[payment_id].update({due_id: party_id} if due_id else {})
+    parts = select(Allocation.payment_id, Due.id, Due.party_id).select_from(Allocation).join(Payment).join(Due)
+    for payment_id, due_id, party_id in session.execute(parts.where(counted, recent)):
+        where[payment_id][due_id] = party_id
+    ends = select(Payment.id, func.max(Allocation.ends_on)).join(Allocation).where(Payment.cancelled_on.is_not(None))
+    ended = dict(session.execute(ends.where(recent).group_by(Payment.id)).all())
+    refunded = dict(session.execute(select(Refund.payment_id, func.sum(Refund.amount)).group_by("payment_id")).all())
     query = select(
         Payment.id, Payment.number, func.coalesce(Party.name, Payment.payer), Payment.paid_on, Payment.amount,
-        Payment.party_id, Payment.cheque_number, Payment.method, Payment.cancelled_on,
-        Payment.slip_id.is_(None) & ~exists().where(BankMatch.payment_id == Payment.id),
+        Payment.party_id, Payment.cheque_number, Payment.method,
+        Payment.slip_id.is_(None) & ~exists().where(its, BankMatch.kind == MatchKind.PAYMENT),
+        exists().where(its, BankMatch.kind != MatchKind.PAYMENT),
     ).outerjoin(Party, Party.id == Payment.party_id)  # fmt: skip
-    for id_, number, name, paid_on, amount, payer_id, cheque, method, cancelled_on, is_free in session.execute(
-        query.where(Payment.paid_on >= since, ~gone).order_by(Payment.id)
+    for id_, number, name, paid_on, amount, payer_id, cheque, method, is_free, is_gone in session.execute(
+        query.where(recent, was_received()).order_by(Payment.id)
     ):
-        if id_ in where:
-            is_cheque, parties = method is PaymentMethod.CHEQUE, {*filter(None, [payer_id]), *where[id_].values()}
-            yield Paid(
-                id_, number, name, paid_on, amount, tuple(parties), tuple(where[id_]), cheque, is_cheque,
-                is_awaited=bool(is_free) and (is_cheque or cancelled_on is None), is_spare=not where[id_],
-                is_movable=method is PaymentMethod.TRANSFER and paid_on >= open_on,
-            )  # fmt: skip
+        parties = {*filter(None, [payer_id]), *where[id_].values()}
+        yield Paid(
+            id_, number, name, paid_on, amount, tuple(parties), tuple(where[id_]), cheque,
+            is_cheque=method is PaymentMethod.CHEQUE, is_awaited=bool(is_free), is_spare=not where[id_],
+            is_transfer=method is PaymentMethod.TRANSFER, is_cash=method is PaymentMethod.CASH,
+            ended_on=ended.get(id_), is_gone=bool(is_gone),
+            refunded=refunded.get(id_, ZERO),
+        )  # fmt: skip
 
 
 def _credits(session: Session, since: date) -> Iterator[Credit]:
-    """Those that members hold, the oldest first; then the refunds that wait for their line."""
-    whose = (Payment.id, Payment.number, Payment.party_id)
-    held = select(*whose, func.sum(Allocation.amount)).join(Allocation).where(Allocation.due_id.is_(None), counts())
-    typed = select(*whose, Refund.amount, Refund.id, Refund.refunded_on).join(Refund).where(
+    """Those that payments hold, the oldest first; then the refunds that wait for their line."""
+    whose = (Payment.id, Payment.number, Payment.party_id, Party.name, Payment.payer)
+    named = select(*whose).select_from(Payment).outerjoin(Party, Party.id == Payment.party_id)
+    held = named.add_columns(func.sum(Allocation.amount)).join(Allocation, Allocation.payment_id == Payment.id)
+    held = held.where(Allocation.due_id.is_(None), counts())
+    typed = named.add_columns(Refund.amount, Refund.id, Refund.refunded_on)
+    typed = typed.join(Refund, Refund.payment_id == Payment.id).where(
         Refund.refunded_on >= since, Refund.method != PaymentMethod.CASH,
         ~exists().where(BankMatch.refund_id == Refund.id),
     )  # fmt: skip
     for query in (held.group_by(*whose), typed):
-        found = session.execute(query.where(Payment.party_id.is_not(None)).order_by(Payment.id))
-        yield from (Credit(*row) for row in found)
+        for id_, number, party_id, name, payer, *more in session.execute(query.order_by(Payment.id)):
+            yield Credit(id_, number, party_id, name or payer, *more)
 
 
 def _lessons(session: Session, since: date) -> Iterator[Lesson]:

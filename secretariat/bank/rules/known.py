@@ -50,18 +50,20 @@ class Owed(NamedTuple):
 
 
 class Uncalled(NamedTuple):
-    """What the running ``year`` would ask of a member who joined since it was called."""
+    """What the running ``year`` would ask of a member who joined since it was called; no ``amount`` where the scale
+    cannot tell."""
 
     party_id: int
     year: int
-    amount: Decimal
+    amount: Decimal | None
 
 
 class Paid(NamedTuple):
     """A payment for some members and dues.
 
-    It ``is_awaited`` as long as no line and no slip stands for it, and ``is_spare`` when it went to no due. A
-    transfer of a day that is open ``is_movable``: it takes the day of its line.
+    It ``is_awaited`` as long as no line and no slip stands for it, and ``is_spare`` when it went to no due. One that
+    went back counted until it ``ended_on`` a day, and ``is_gone`` once a line shows that; so much of it was
+    ``refunded`` before.
     """
 
     id: int
@@ -75,7 +77,11 @@ class Paid(NamedTuple):
     is_cheque: bool = False
     is_awaited: bool = True
     is_spare: bool = False
-    is_movable: bool = False
+    is_transfer: bool = False
+    is_cash: bool = False
+    ended_on: date | None = None
+    is_gone: bool = False
+    refunded: Decimal = Decimal(0)
 
 
 class Deposit(NamedTuple):
@@ -93,7 +99,8 @@ class Credit(NamedTuple):
 
     payment_id: int
     number: str
-    party_id: int
+    party_id: int | None
+    name: str
     amount: Decimal
     refund_id: int | None = None
     refunded_on: date | None = None

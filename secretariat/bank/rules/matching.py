@@ -18,7 +18,18 @@ from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Deposit, Known, Lesson, Movement, Paid, Ticket
 from secretariat.bank.rules.owing import FAR, NEAR, Owing, typed_clue, typed_share
 from secretariat.bank.rules.payers import Lead, Payers
-from secretariat.bank.rules.proposals import CERTAIN, PROBABLE, TWICE, About, Clue, Proof, Proposal, Share, classed
+from secretariat.bank.rules.proposals import (
+    CERTAIN,
+    PROBABLE,
+    TWICE,
+    About,
+    Clue,
+    Proof,
+    Proposal,
+    Share,
+    classed,
+    named_clue,
+)
 from secretariat.bank.rules.texts import BOUNCED, CHEQUES, DEBITED, PAID_OUT, REFUNDED, Said, mark, numbers
 from secretariat.base.i18n import N_
 from secretariat.base.text import fold
@@ -68,7 +79,7 @@ class _Matcher:
         self._payers, self._open_on = Payers(known), known.open_on
         self._owing = Owing(known, self._payers)
         self._credits = Credits(known)
-        self._payouts = Payouts(known.online) if known.online else None
+        self._payouts = Payouts(known.online)
         self._slips: defaultdict[Decimal, list[Deposit]] = defaultdict(list)
         self._awaited: defaultdict[Decimal, list[Paid]] = defaultdict(list)
         self._cheques: defaultdict[Decimal, list[Paid]] = defaultdict(list)
@@ -80,10 +91,13 @@ class _Matcher:
         for slip in known.slips:
             self._slips[slip.total].append(slip)
         for paid in sorted(known.payments, key=_PAID_ON):
-            for key in filter(None, (*paid.party_ids, paid.cheque_number.lstrip("0"))):
-                self._paid[key, paid.amount].append(paid)
             if paid.is_awaited:
                 self._awaited[paid.amount].append(paid)
+            if paid.is_gone or paid.refunded == paid.amount:
+                continue
+            for key in (*(paid.party_ids or [None]), *filter(None, [paid.cheque_number.lstrip("0")])):
+                for amount in {paid.amount, paid.amount - paid.refunded}:
+                    self._paid[key, amount].append(paid)
             if paid.is_cheque:
                 self._cheques[paid.amount].append(paid)
         for ticket in known.tickets:
@@ -179,7 +193,11 @@ class _Matcher:
             near = _between(self._awaited.get(line.amount, []), line.booked_on, NEAR, NEAR)
             for paid in near:
                 score = (PROBABLE if len(near) == 1 else _HINTED) if is_cheques and paid.is_cheque else _WEAK
-                yield Proposal((typed_share(paid),), score, (*others, typed_clue(paid, line, self._open_on)))
+                dated = typed_clue(paid, line, self._open_on)
+                if said.names(paid.name):
+                    yield Proposal((typed_share(paid),), max(score, PROBABLE), (named_clue(paid.name), dated))
+                else:
+                    yield Proposal((typed_share(paid),), score, (*others, dated))
 
     def _online(self, said: Said) -> Iterator[Proposal]:
         """A ticket that was paid at HelloAsso, its fee, or what HelloAsso pays out."""
@@ -190,7 +208,7 @@ class _Matcher:
         if line.is_online and line.amount < 0 and not line.email:
             clue = Clue(About.AMOUNT, "for", N_("kept of a payment before it was paid out"))
             yield Proposal((classed(line.amount, Heading.FEES),), CERTAIN, (clue,), Proof.FEE)
-        if line.amount > 0 and self._payouts is not None and not line.is_online and PAID_OUT.search(said.folded):
+        if line.amount > 0 and not line.is_online and PAID_OUT.search(said.folded):
             share = classed(line.amount, Heading.TRANSFER, "HelloAsso")
             if days := self._payouts.days(line):
                 message, values = N_("the payments from {first} to {last}"), {"first": days[0], "last": days[1]}
@@ -211,8 +229,12 @@ class _Matcher:
             theirs = self._paid.get((lead.party_id, -line.amount), [])[: -_FEW - 1 : -1]
             theirs.sort(key=lambda paid: not (paid.is_cheque if is_bounce else paid.is_spare))
             if not (is_bounce or any(paid.is_spare for paid in theirs)):  # a whole payment too many is given back whole
-                yield from self._credits.proposals(line, lead, self._payers.members[lead.party_id].name)
+                yield from self._credits.proposals(line, lead)
             found += ((paid, lead.score - less - rank, lead.clues) for rank, paid in enumerate(theirs))
+        if not any(lead.is_payer for lead in leads):
+            theirs = [paid for paid in self._paid.get((None, -line.amount), [])[-_SHOWN:] if said.names(paid.name)]
+            found += ((paid, PROBABLE + 2, (named_clue(paid.name),)) for paid in theirs)
+            yield from () if is_bounce else self._credits.of_strangers(said)
         if is_bounce:
             last = _between(self._cheques.get(-line.amount, []), line.booked_on, FAR, 0)
             found += ((paid, PROBABLE if len(last) == 1 else _WEAK, ()) for paid in last)
@@ -223,10 +245,18 @@ class _Matcher:
                 other = Clue(About.REFERENCE, "against", message, {"number": paid.cheque_number})
                 score, clues = score - _OTHER_CHEQUE, (*clues[:2], other)
             if paid.paid_on <= max(line.booked_on, self._open_on):
-                kind = MatchKind.BOUNCE if is_bounce else MatchKind.REFUND
-                share = Share(kind, line.amount, payment_id=paid.id, name=paid.name, number=paid.number)
-                same = Clue(About.AMOUNT, "for", N_("that of the payment of {day}"), {"day": paid.paid_on})
-                yield Proposal((share,), score, (*clues, same))
+                yield _going_back(line, paid, MatchKind.BOUNCE if is_bounce else MatchKind.REFUND, score, clues)
+
+
+def _going_back(line: Movement, paid: Paid, kind: MatchKind, score: int, clues: Sequence[Clue]) -> Proposal:
+    """What was refunded of a payment does not go back again: if the bank takes that too, it is lost until repaid."""
+    share = Share(kind, paid.refunded - paid.amount, payment_id=paid.id, name=paid.name, number=paid.number)
+    if lost := line.amount - share.amount:
+        message = N_("{amount} of it had been refunded: noted as an expense, to be asked back")
+        clue = Clue(About.AMOUNT, "open", message, {"amount": paid.refunded})
+        return Proposal((share, classed(lost, Heading.OTHER, f"{paid.name} {paid.number}")), score, (*clues, clue))
+    message = N_("what is left of the payment of {day}") if paid.refunded else N_("that of the payment of {day}")
+    return Proposal((share,), score, (*clues, Clue(About.AMOUNT, "for", message, {"day": paid.paid_on})))
 
 
 def _figures(said: Said) -> list[str]:

@@ -78,8 +78,12 @@ class Owing:
         for paid in self._typed.get((lead.party_id, said.line.amount), ()):
             days = abs((said.line.booked_on - paid.paid_on).days)
             quoted = next((due for due in lead.quoted if due.id in paid.due_ids), None)
-            if quoted or days <= FAR:
-                is_near = days <= NEAR and not paid.is_cheque
+            if paid.ended_on is not None:  # the line is its coming, or the member pays anew: only a person knows
+                if (since := (said.line.booked_on - paid.ended_on).days) <= NEAR and days <= FAR:
+                    clues = (*lead.clues, typed_clue(paid, said.line, self._open_on), _reference(said, lead, quoted))
+                    yield Proposal((typed_share(paid),), lead.score + (1 if since <= 0 else -1), clues)
+            elif quoted or days <= FAR:
+                is_near = days <= NEAR and not (paid.is_cheque or paid.is_cash)
                 clues = (*lead.clues, typed_clue(paid, said.line, self._open_on), _reference(said, lead, quoted))
                 score = lead.score + 1 if is_near else lead.score - (1 if quoted else _MORE)
                 yield Proposal((typed_share(paid),), score, clues, _proof(said, lead, quoted) if is_near else None)
@@ -87,6 +91,10 @@ class Owing:
     def _of_newcomer(self, said: Said, lead: Lead) -> Proposal:
         amount, (party_id, year, asked) = said.line.amount, self._uncalled[lead.party_id]
         name, is_exact = self._members[party_id].name, amount == asked
+        if asked is None:
+            message = N_("not called for {year}, for want of a headcount or a price: this will pay its call")
+            clues = (*lead.clues, Clue(About.AMOUNT, "open", message, {"year": str(year)}))
+            return Proposal((Share(MatchKind.PAYMENT, amount, party_id, name=name),), lead.score - _MORE, clues)
         share = Share(MatchKind.PAYMENT, amount, party_id, name=name, left=max(asked - amount, ZERO), is_called=True)
         message, values = N_("the scale asks {owed} for {year}"), {"owed": asked, "year": str(year)}
         clues = (*lead.clues, Clue(About.AMOUNT, "for" if is_exact else "open", message, values))
@@ -163,7 +171,11 @@ def typed_share(paid: Paid) -> Share:
 def typed_clue(paid: Paid, line: Movement, open_on: date) -> Clue:
     """When it was received, and whether the bank knows better."""
     days, message = abs((line.booked_on - paid.paid_on).days), N_("the same amount was typed as received on {day}")
-    if days and paid.is_movable and line.booked_on >= open_on:
+    if paid.ended_on is not None:
+        message = N_("typed as received on {day}, gone back on {ended}")
+        return Clue(About.DATE, "open", message, {"day": paid.paid_on, "ended": paid.ended_on})
+    is_moved = line.booked_on < paid.paid_on or (days and paid.is_transfer)
+    if is_moved and min(line.booked_on, paid.paid_on) >= open_on:
         message = N_("typed as received on {day}: it takes the day of the bank")
     return Clue(About.DATE, "for" if days <= NEAR else "open", message, {"day": paid.paid_on})
 

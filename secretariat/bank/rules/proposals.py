@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import Any, Literal, NamedTuple
 
@@ -84,6 +84,17 @@ class Proposal(NamedTuple):
     @property
     def is_certain(self) -> bool:
         return self.score >= CERTAIN
+
+
+def is_guess(proposals: Sequence[Proposal]) -> bool:
+    """Whether the first of them is to be chosen on purpose: only an amount speaks for it, or as much for the next."""
+    scores = [each.score for each in proposals[:2]]
+    return bool(scores) and (scores[0] < NAMED or scores[1:] == scores[:1])
+
+
+def named_clue(name: str) -> Clue:
+    """The line names who paid."""
+    return Clue(About.NAME, "for", N_("“{name}” is in the text"), {"name": name})
 
 
 def classed(amount: Decimal, heading: Heading, label: str = "") -> Share:

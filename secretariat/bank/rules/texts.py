@@ -97,6 +97,11 @@ class Said:
         hints = _RECEIVED if line.amount > 0 else _SPENT
         self.hint = next(((heading, found[0]) for heading, sign in hints if (found := sign.search(self.folded))), None)
 
+    def names(self, payer: str) -> bool:
+        """Whether all the words that tell who a payer is are in the line."""
+        telling = {word for word in words(sort_name(payer)) if word not in _IDLE}
+        return bool(telling) and telling.issubset(self.words)
+
 
 class Naming(NamedTuple):
     """How well a line names a member, by which ``name``, and with which of its words, by their places."""

@@ -9,18 +9,18 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute
 
 from secretariat.association.reads import first_open_day
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.reads.known import movements, uncalled
+from secretariat.bank.reads.known import movements, uncalled, was_received
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.known import Movement
 from secretariat.bank.rules.proposals import Share
 from secretariat.bank.rules.texts import CHEQUES, payer_in
-from secretariat.bank.service.payments import redate
+from secretariat.bank.service.payments import follow_bank
 from secretariat.base.errors import Invalid, NotFound, Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _
@@ -129,17 +129,10 @@ class Explaining:
             raise Invalid({"shares": refusal.errors["amount"]}) from refusal
 
     def _redate(self, line: Movement, share: Share) -> date | None:
-        """A transfer was received when the bank says so; the day that had been typed, if it was another."""
-        if share.kind is not MatchKind.PAYMENT or share.payment_id is None:
+        if share.payment_id is None:
             return None
         payment = self._unit.get(Payment, share.payment_id)
-        typed_on, day = payment.paid_on, self._day(line)
-        if payment.method is not PaymentMethod.TRANSFER or typed_on == day:
-            return None
-        if min(typed_on, line.booked_on) < self._open_on:
-            return None
-        redate(self._unit, payment, day)
-        return typed_on
+        return follow_bank(self._unit, payment, share.kind, min(line.booked_on, self._today), self._open_on)
 
     def _check(self, line: Movement, shares: Sequence[Share]) -> None:
         if rest := line.amount - sum(share.amount for share in shares):
@@ -185,9 +178,14 @@ class Explaining:
             return False
         payment, is_ending = self._unit.get(Payment, share.payment_id), share.kind in self.ENDING
         same = (BankMatch.payment_id == payment.id) & BankMatch.kind.in_(self.ENDING if is_ending else (share.kind,))
-        is_spared = is_ending or payment.method is PaymentMethod.CHEQUE  # one that came back was at the bank before
-        amount = -payment.amount if is_ending else payment.amount
-        self._refuse_other(share, payment.number, amount, same, None if is_spared else payment.cancelled_on)
+        read = self._unit.session.scalar
+        is_received = read(select(was_received()).select_from(Payment).where(Payment.id == payment.id))
+        amount = payment.amount
+        if is_ending:
+            amount = (read(select(func.sum(Refund.amount)).where(Refund.payment_id == payment.id)) or 0) - amount
+        self._refuse_other(share, payment.number, amount, same, None if is_received else payment.cancelled_on)
+        if not is_received:
+            raise _wrong(N_("The cheque {number} is kept: first note that it went to the bank."), number=payment.number)
         if not is_ending:
             if payment.slip_id is not None:
                 raise _wrong(N_("The payment {number} is on a slip: match the slip."), number=payment.number)

@@ -20,7 +20,7 @@ from secretariat.bank.rows import BankSheet, MatchRow
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.proposals import Proposal
 from secretariat.bank.service.explaining import EndPayment, Explaining, GiveBack, RaiseDues, RecordPayments
-from secretariat.bank.service.payments import redate, revive, void
+from secretariat.bank.service.payments import as_typed, revive, void
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
@@ -129,7 +129,7 @@ def take_back(unit: WriteUnit, matches: Sequence[BankMatch], today: date) -> Non
     """Undo all that these matches did to payments, and forget them."""
     back = select(BankMatch.id, BankMatch.payment_id, BankLine.booked_on).join(BankLine)
     endings = unit.session.execute(back.where(BankMatch.kind.in_(Explaining.ENDING))).all()
-    own, days = {match.id for match in matches}, {id_: day for id_, _payment_id, day in endings}
+    own = {match.id for match in matches}
     came_back = {payment_id: day for id_, payment_id, day in endings if id_ not in own}
     open_on, recorded = first_open_day(unit.session), []
     for match in matches:
@@ -141,10 +141,9 @@ def take_back(unit: WriteUnit, matches: Sequence[BankMatch], today: date) -> Non
                 raise CameBack(message, day=short_date(came_back[match.payment_id]))
             recorded.append(match.payment_id)
         elif match.is_recorded:
-            since = match.counts_on or min(days[match.id], match.matched_on)
-            revive(unit, unit.get(Payment, match.payment_id), -match.amount, since)
-        elif match.typed_on is not None and match.typed_on >= open_on and match.payment_id not in came_back:
-            redate(unit, unit.get(Payment, match.payment_id), match.typed_on)
+            revive(unit, unit.get(Payment, match.payment_id), -match.amount)
+        elif match.typed_on and match.typed_on >= open_on:
+            as_typed(unit, unit.get(Payment, match.payment_id), match.kind, match.typed_on)
     void(unit, recorded, today)
     for match in matches:
         unit.session.delete(match)

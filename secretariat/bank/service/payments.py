@@ -9,10 +9,11 @@ from itertools import chain
 
 from sqlalchemy import func, select
 
+from secretariat.bank.rules.kinds import MatchKind
 from secretariat.base.i18n import _
 from secretariat.dues.reads import open_charges, refuse_refunded
-from secretariat.dues.records import Allocation, Due, Payment, Refund
-from secretariat.dues.rules import allocate
+from secretariat.dues.records import Allocation, Due, Payment, Refund, Slip
+from secretariat.dues.rules import PaymentMethod, allocate
 from secretariat.store.units import WriteUnit
 
 _BLOCK = 5_000
@@ -27,6 +28,49 @@ def redate(unit: WriteUnit, payment: Payment, day: date) -> None:
             each.begins_on = day if each.begins_on == payment.paid_on else max(each.begins_on, day)
             each.ends_on = each.ends_on and max(each.ends_on, day)
     payment.paid_on = day
+
+
+def follow_bank(unit: WriteUnit, payment: Payment, kind: MatchKind, day: date, open_on: date) -> date | None:
+    """Let what was typed take the day of its line, where both are open; the day that it had, if it was changed.
+
+    Nothing comes or goes back after the bank says that it did, and a transfer comes just then.
+    """
+    if kind is not MatchKind.PAYMENT:
+        return _end_earlier(unit, payment, day) if day >= open_on else None
+    typed_on, is_transfer = payment.paid_on, payment.method is PaymentMethod.TRANSFER
+    if payment.cancelled_on or min(typed_on, day) < open_on or not (day < typed_on or (is_transfer and day > typed_on)):
+        return None
+    redate(unit, payment, day)
+    return typed_on
+
+
+def _end_earlier(unit: WriteUnit, payment: Payment, day: date) -> date | None:
+    """Only where nothing else happened to the payment since that day, so that it can be put back as it was."""
+    parts = _allocations(unit, [payment.id])
+    since = [each.begins_on or date.max for each in parts]
+    since += unit.session.scalars(select(Refund.refunded_on).where(Refund.payment_id == payment.id))
+    since += unit.session.scalars(select(Slip.deposited_on).where(Slip.id == payment.slip_id))
+    typed_on = max(each.ends_on or date.min for each in parts)
+    if not max(since) < day < typed_on:
+        return None
+    _move_end(unit, payment, day)
+    return typed_on
+
+
+def _move_end(unit: WriteUnit, payment: Payment, day: date) -> None:
+    parts = _allocations(unit, [payment.id])
+    ended_on = max(each.ends_on or date.min for each in parts)
+    for each in parts:
+        if each.ends_on == ended_on:
+            each.ends_on = day
+
+
+def as_typed(unit: WriteUnit, payment: Payment, kind: MatchKind, typed_on: date) -> None:
+    """Give back the day that :func:`follow_bank` took; a payment that went back since keeps that of the bank."""
+    if kind is not MatchKind.PAYMENT:
+        _move_end(unit, payment, typed_on)
+    elif payment.ending is None and payment.slip_id is None:
+        redate(unit, payment, typed_on)
 
 
 def void(unit: WriteUnit, payment_ids: Sequence[int], today: date) -> None:
@@ -47,13 +91,16 @@ def void(unit: WriteUnit, payment_ids: Sequence[int], today: date) -> None:
                 unit.touch(unit.get(Due, each.due_id))  # no payment bears the name of its member
 
 
-def revive(unit: WriteUnit, payment: Payment, amount: Decimal, since: date) -> None:
-    """Let an amount that was said to have gone back on a day count on from that day.
+def revive(unit: WriteUnit, payment: Payment, amount: Decimal) -> None:
+    """Let an amount that was said to have gone back count on from the day on which it stopped.
 
     It pays what its dues still owe: what others paid meanwhile is left as credit.
     """
-    ended = (each for each in _allocations(unit, [payment.id]) if each.ends_on is not None and each.ends_on >= since)
-    due_ids = {each.due_id for each in ended if each.due_id is not None}
+    days = [(each.begins_on, each.ends_on, each.due_id) for each in _allocations(unit, [payment.id])]
+    ended = [(first, last, due_id) for first, last, due_id in days if first and last]
+    came_on = max(payment.paid_on, min(first for first, _last, _due_id in ended))
+    since = max((last for first, last, _due_id in ended if last > first), default=came_on)
+    due_ids = {due_id for _first, last, due_id in ended if due_id is not None and last >= since}
     payment.cancelled_on, payment.cancel_reason, payment.ending = None, "", None
     for due_id, part in allocate(amount, chain(*open_charges(unit.session, (), due_ids).values())).shares:
         unit.add(Allocation(payment_id=payment.id, due_id=due_id, amount=part, begins_on=since))

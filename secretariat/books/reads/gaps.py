@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Container, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
@@ -13,11 +14,14 @@ from secretariat.bank import reads as bank
 from secretariat.bank.reads.matching import typed_already
 from secretariat.bank.rules import FindingKind
 from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.owing import NEAR
 from secretariat.bank.rules.texts import BOUNCED
 from secretariat.base.text import fold
 from secretariat.books.reads.stories import Stories
 from secretariat.books.rows import Booked, Gap, Lack
 from secretariat.books.rules.chart import Account
+from secretariat.books.rules.comparing import apart
+from secretariat.books.rules.entries import Entry
 from secretariat.books.rules.periods import DAY, Span
 from secretariat.dues.reads import debts
 from secretariat.dues.reads.ledger import LATEST
@@ -31,7 +35,9 @@ _AWAITED = timedelta(days=40)
 """The statement of a month that is running has not come yet."""
 
 
-def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span, today: date) -> tuple[Gap, ...]:
+def gaps(
+    session: Session, stories: Stories, entries: Sequence[Entry], lines: Sequence[Booked], span: Span, today: date
+) -> tuple[Gap, ...]:
     """The gravest first."""
     waiting = [row for id_, row in stories.line_rows.items() if id_ not in stories.matches]
     waiting = [row for row in waiting if span.holds(stories.lines[row.id].on)]
@@ -44,14 +50,20 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
     slips = [row for id_, row in stories.slip_rows.items() if id_ not in matched and span.holds(row.deposited_on)]
     received = [story for story in stories.payments.values() if story.amount_on(span.last_on)]
     in_hand = [story for story in received if story.held_in is Account.CHEQUES and story.banking is None]
+    gone_back = [row for row in _gone_back(stories, matched) if span.holds(row.cancelled_on)]
+    explained = [line for line in stories.lines.values() if line.explained_on and span.holds(line.on)]
     amounts: dict[Lack, list[Decimal]] = {
         Lack.LATE_LINES: [row.amount for row in late if span.holds(row.booked_on)],
         Lack.TWICE: [line.amount for line in twice],
-        Lack.CHEQUES: [story.brought_on(LATEST) for story in in_hand],
+        Lack.CHEQUES: [story.amount for story in in_hand if story.amount_on(LATEST) or story.refunds],
         Lack.KEPT: [each.amount for each in kept_cheques(session) if each.paid_on <= span.last_on],
         Lack.BOUNCES: [-line.amount for line in bounces],
-        Lack.GONE_BACK: [row.amount for row in _gone_back(stories, matched) if span.holds(row.cancelled_on)],
         Lack.LINES: [line.amount for line in waiting if line not in bounces],
+        Lack.LATER: [
+            line.amount if line.waits(span.last_on)
+            else sum((each.amount for each in line.typed if not each.counts(span.last_on)), ZERO)
+            for line in explained
+        ],
         Lack.SLIPS: [row.total for row in slips if lines and row.deposited_on <= told_until],
         Lack.CREDITS: [
             sum((share.amount for share in each.shares if share.due_id is None and share.ends_on is None), ZERO)
@@ -60,12 +72,39 @@ def gaps(session: Session, stories: Stories, lines: Sequence[Booked], span: Span
         Lack.LEFT: [row.balance for row in debts(session, today, Due.called_on <= span.last_on) if row.has_left],
     }  # fmt: skip
     counted = {lack: [amount for amount in each if amount] for lack, each in amounts.items()}
-    others = (
-        Gap(lack=lack, count=len(each), amount=sum(each, ZERO), spent=-sum((one for one in each if one < 0), ZERO))
-        for lack, each in counted.items()
-        if each
-    )
-    return (*_no_statement(session, stories, span), *_statements(session, span, today), *others)
+    found = [_added(lack, each) for lack, each in counted.items() if each]
+    if gone_back:
+        rests = [row.amount - stories.payments[row.id].refunded_by(LATEST) for row in gone_back]
+        found.append(_added(Lack.GONE_BACK, rests, tuple(row.number for row in gone_back)))
+    missing = list(_statements(session, span, today))
+    said = {row.number for row in (*stories.slip_rows.values(), *gone_back)}
+    found += _unseen(stories, span, [each.days for each in missing if each.lack is Lack.STATEMENT], said)
+    if difference := apart(entries, stories.lines.values(), stories.unseen, span):
+        found.append(Gap(lack=Lack.APART, amount=difference))
+    return (*_no_statement(session, stories, span), *missing, *sorted(found, key=lambda gap: [*Lack].index(gap.lack)))
+
+
+def _added(lack: Lack, amounts: Sequence[Decimal], pieces: tuple[str, ...] = ()) -> Gap:
+    spent = -sum((each for each in amounts if each < 0), ZERO)
+    return Gap(lack=lack, count=len(amounts), amount=sum(amounts, ZERO), spent=spent, pieces=pieces)
+
+
+def _unseen(stories: Stories, span: Span, missing: Sequence[Span | None], said: Container[str]) -> Iterator[Gap]:
+    """Payments and refunds that the statements should show by now, and that no line which waits can be."""
+    if not (days := [row.booked_on for row in stories.line_rows.values() if not row.is_online]):
+        return
+    told = Span(max(days[0], span.first_on), days[-1] - timedelta(days=NEAR))
+    waiting = Counter(row.amount for id_, row in stories.line_rows.items() if id_ not in stories.matches)
+    net: dict[str, Decimal] = {}
+    overdue = set()
+    for each in stories.unseen:
+        if each.account is Account.BANK and each.on and each.on <= span.last_on and each.piece not in said:
+            net[each.piece] = net.get(each.piece, ZERO) + each.amount
+            if told.holds(each.on) and not any(hole and hole.holds(each.on) for hole in missing):
+                waiting[each.amount] -= 1
+                overdue.update([each.piece] if waiting[each.amount] < 0 else ())
+    if pieces := tuple(sorted(piece for piece in overdue if net[piece])):
+        yield _added(Lack.UNSEEN, [net[piece] for piece in pieces], pieces)
 
 
 def _no_statement(session: Session, stories: Stories, span: Span) -> Iterator[Gap]:

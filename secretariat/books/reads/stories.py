@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import Any
 
 from sqlalchemy import select
@@ -23,6 +24,7 @@ from secretariat.books.rules.entries import (
     Outflow,
     PaymentStory,
     Share,
+    Typed,
     account_of,
     statement_piece,
 )
@@ -37,6 +39,7 @@ class Stories:
     """``dues``, ``payments`` and ``lines`` by id, in a constant number of statements; the ``…_rows`` are their records.
 
     Lines in another currency are left out. One that was told after its day was locked enters after that lock.
+    What is typed stands with its line, or among the ``unseen``.
     """
 
     def __init__(self, session: Session) -> None:
@@ -49,13 +52,16 @@ class Stories:
         self.payment_rows = self._rows(Payment)
         self.dues = self._dues()
         self.payments = {id_: self._payment(row) for id_, row in self.payment_rows.items()}
-        self.refunded: dict[int, int] = {}  # the payment of each refund
+        self._refunds = self._rows(Refund)
+        self.refunded = {id_: row.payment_id for id_, row in self._refunds.items()}
         self._share()
         self._locks, self.line_rows = standing_locks(session), self._line_rows()
         self.matches: dict[int, list[Any]] = {}
         for match in self._rows(BankMatch).values():
             self.matches.setdefault(match.line_id, []).append(match)
         self.lines = {id_: self._line(row) for id_, row in self.line_rows.items()}
+        self.unseen: list[Typed] = []
+        self._tie()
 
     def _rows(self, kind: Any, *which: Any) -> dict[int, Any]:
         return {row.id: row for row in self._session.execute(select(kind.__table__).where(*which).order_by(kind.id))}
@@ -81,6 +87,7 @@ class Stories:
         slip = self.slip_rows.get(row.slip_id)
         return PaymentStory(
             number=row.number,
+            amount=row.amount,
             party_id=row.party_id,
             name=self.members[row.party_id][1] if row.party_id else row.payer,
             held_in=Account.CHEQUES if row.deposit_from else _HELD_IN.get(row.method, Account.BANK),
@@ -88,9 +95,6 @@ class Stories:
         )
 
     def _share(self) -> None:
-        for row in self._rows(Refund).values():
-            account, self.refunded[row.id] = _HELD_IN.get(row.method, Account.BANK), row.payment_id
-            self.payments[row.payment_id].refunds.append(Outflow(row.refunded_on, row.amount, account))
         passing: dict[int, Share] = {}
         for row in self._rows(Allocation, Allocation.begins_on.is_not(None)).values():
             due = self.dues.get(row.due_id)
@@ -106,6 +110,39 @@ class Stories:
             story, row = self.payments[id_], self.payment_rows[id_]
             if row.cancelled_on and not story.shares and (row.ending or story.banking):  # else it was never made
                 story.passing = share._replace(amount=row.amount)
+
+    def _tie(self) -> None:
+        """Money leaves the account of its line, if that was explained by then: no earlier day is changed."""
+        shown: dict[tuple[MatchKind, int], LineStory] = {
+            (MatchKind.REFUND if each.kind is MatchKind.BOUNCE else each.kind,
+             each.payment_id or each.slip_id or each.refund_id): line
+            for id_, line in self.lines.items()
+            for each in self.matches.get(id_, ())
+        }  # fmt: skip
+
+        def note(kind: MatchKind, id_: int, typed: Typed) -> None:
+            (shown[kind, id_].typed if (kind, id_) in shown else self.unseen).append(typed)
+
+        def left(kind: MatchKind, id_: int, on: date) -> Account | None:
+            line = shown.get((kind, id_))
+            return None if line is None or line.waits(on) else line.account
+
+        for id_, row in self.slip_rows.items():
+            note(MatchKind.SLIP, id_, Typed(row.number, row.deposited_on, row.total, Account.BANK))
+        for id_, row in self._refunds.items():
+            story, on = self.payments[row.payment_id], row.refunded_on
+            account = left(MatchKind.CREDIT, id_, on) or _HELD_IN.get(row.method, Account.BANK)
+            story.refunds.append(Outflow(on, row.amount, account))
+            story.passing = story.passing and story.passing._replace(amount=story.passing.amount - row.amount)
+            note(MatchKind.CREDIT, id_, Typed(story.number, on, -row.amount, account))
+        for id_, story in self.payments.items():
+            note(MatchKind.PAYMENT, id_, Typed(story.number, story.came_on, story.amount, story.held_in))
+            if self.payment_rows[id_].cancelled_on is not None:
+                ends = (each.ends_on for each in (*story.shares, story.passing) if each)
+                went_on = max(filter(None, ends), default=None)
+                day, rest = went_on or date.max, story.amount - story.refunded_by(date.max)
+                story.taken_from = left(MatchKind.REFUND, id_, day)
+                note(MatchKind.REFUND, id_, Typed(story.number, went_on, -rest, story.leaves(day)))
 
     def _line_rows(self) -> dict[int, Any]:
         session = self._session

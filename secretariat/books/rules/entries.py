@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -116,6 +116,18 @@ class Outflow(NamedTuple):
     account: Account
 
 
+class Typed(NamedTuple):
+    """Money that a payment, a refund or a slip moves on an account, in or out; ``on`` no day if it never counted."""
+
+    piece: str
+    on: date | None
+    amount: Decimal
+    account: Account
+
+    def counts(self, on: date) -> bool:
+        return self.on is not None and self.on <= on
+
+
 @dataclass(slots=True, kw_only=True)
 class DueStory:
     """All that happened to a due; ``year_on`` is the first day of the year that it is for."""
@@ -142,17 +154,25 @@ class DueStory:
 class PaymentStory:
     """All that happened to a payment; its money is ``held_in`` an account until it is banked.
 
-    One that came and went on the same day counted for no day, and has no shares: it is ``passing``.
+    One that came and went on the same day counted for no day, and has no shares: it is ``passing``. It is
+    ``taken_from`` the account whose line had shown it going back by then, whichever way it came.
     """
 
     number: str
     name: str
+    amount: Decimal
     held_in: Account
     banking: Banking | None = None
     shares: list[Share] = field(default_factory=list)
     party_id: int | None = None
     refunds: list[Outflow] = field(default_factory=list)
     passing: Share | None = None
+    taken_from: Account | None = None
+
+    @property
+    def came_on(self) -> date | None:
+        begun = (each.begins_on for each in (*self.shares, self.passing) if each is not None)
+        return min((*begun, *(each.on for each in self.refunds)), default=None)
 
     def amount_on(self, on: date) -> Decimal:
         return sum((share.amount for share in self.shares if share.counts(on)), ZERO)
@@ -161,17 +181,20 @@ class PaymentStory:
         return sum((each.amount for each in self.refunds if each.on <= on), ZERO)
 
     def brought_on(self, on: date) -> Decimal:
-        """What goes to the bank on a day: all of it, also where some was refunded, or it comes back that very day."""
-        if self.passing is not None and self.passing.begins_on == on:
-            return self.passing.amount
-        return max(self.amount_on(day) + self.refunded_by(day) for day in (on, on - timedelta(days=1)))
+        """What goes to the bank on a day: all of it once it came, whatever was refunded or went back."""
+        return self.amount if (self.came_on or date.max) <= on else ZERO
+
+    def leaves(self, on: date) -> Account:
+        """Where it goes back from. On the day of its slip a cheque is received, brought, and only then comes back."""
+        return self.taken_from or (self.banking.account if self.banking and self.banking.on <= on else self.held_in)
 
 
 @dataclass(slots=True, kw_only=True)
 class LineStory:
     """A line of the bank. Its ``parts`` are those that no payment or slip tells, each with its account.
 
-    Until it is ``explained_on`` a day, all its ``amount`` waits: that is its own day unless a lock held it.
+    Until it is ``explained_on`` a day, all its ``amount`` waits: that is its own day unless a lock held it. What is
+    ``typed`` of it waits until that counts too; what was typed as leaving another account is put back there.
     """
 
     on: date
@@ -180,12 +203,17 @@ class LineStory:
     text: str
     account: Account
     parts: list[tuple[Account, Decimal]]
+    typed: list[Typed] = field(default_factory=list)
 
     def waits(self, on: date) -> bool:
         return self.explained_on is None or on < self.explained_on
 
     def parts_on(self, on: date) -> list[tuple[Account, Decimal]]:
-        return [(Account.WAITING, self.amount)] if self.waits(on) else self.parts
+        if self.waits(on):
+            return [(Account.WAITING, self.amount)]
+        ahead = [(Account.WAITING, each.amount) for each in self.typed if not each.counts(on)]
+        left = (each for each in self.typed if each.counts(on) and each.amount < 0)
+        return [*self.parts, *ahead, *((each.account, each.amount) for each in left if each.account != self.account)]
 
 
 def statement_piece(on: date) -> str:
@@ -263,10 +291,9 @@ def _of_payment(payment: PaymentStory) -> Iterator[Entry]:
         moves += [(passing.begins_on, ((_post_of(passing), sign * passing.amount),)) for sign in (-1, 1)]
     for on, moved in moves:
         came, banking = -sum((amount for _post, amount in moved), ZERO), payment.banking
-        # On the day of its slip a cheque is first received, then brought, and only then comes back.
-        is_banked = banking is not None and (banking.on < on or (banking.on == on and came < 0))
+        account = banking.account if banking and banking.on < on else payment.held_in
         cause = Cause.RECEIVED if came > 0 else Cause.RETURNED if came else Cause.MOVED
-        yield entry(on, cause, banking.account if banking and is_banked else payment.held_in, dict(moved))
+        yield entry(on, cause, payment.leaves(on) if came < 0 else account, dict(moved))
     for each in payment.refunds:
         yield entry(each.on, Cause.REFUNDED, each.account, {credit: each.amount})
 
@@ -295,7 +322,8 @@ def _of_line(line: LineStory) -> Iterator[Entry]:
         amounts = [(Post(line.account), amount) for _account, amount in parts]
         return _added([*amounts, *((Post(account), -amount) for account, amount in parts)])
 
-    for on, moved in _moves({line.on, line.explained_on or line.on}, stands):
+    days = {line.on, line.explained_on or line.on, *(max(each.on or line.on, line.on) for each in line.typed)}
+    for on, moved in _moves(days, stands):
         yield Entry(on, Book.BANK, statement_piece(line.on), Cause.LINE, moved, line.text)
 
 

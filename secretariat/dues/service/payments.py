@@ -11,6 +11,7 @@ from typing import Any
 from sqlalchemy import select
 
 from secretariat.association.actions import Actions, reading
+from secretariat.association.reads import first_open_day
 from secretariat.base.dates import add_months
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.formats import money, short_date
@@ -22,7 +23,7 @@ from secretariat.dues.commands import CancelPayment, RecordPayment, SharePayment
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import credits_of
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Allocation, Due, Payment, Slip
+from secretariat.dues.records import Allocation, Due, Payment, Refund, Slip
 from secretariat.dues.rows import PaymentDraft
 from secretariat.dues.rules import ZERO, Allotment, Charge, Ending, PaymentMethod, TooMuch, after, allocate
 from secretariat.dues.service.doubles import beside_kept, payer_of, refuse_same
@@ -172,7 +173,8 @@ class PaymentActions(Actions):
                 raise PaymentCancelled(N_("The payment {number} was cancelled already."), number=payment.number)
             unit.label(N_("Payment {number} cancelled"), number=payment.number)
             today = self._today(unit)
-            ended_on = command.ended_on or today
+            first = min(max(payment.paid_on, first_open_day(unit.session)), today)
+            ended_on = command.ended_on or (today if command.ending else first)
             if not payment.paid_on <= ended_on <= today:
                 refusal = Refusal(N_("The payment was received on {date}: type a day from then until today."),
                                   date=short_date(payment.paid_on))  # fmt: skip
@@ -198,9 +200,13 @@ def end_payment(
 ) -> None:  # fmt: skip
     """Give back what a payment paid since a day; one that was never made counts for no day at all.
 
-    A cheque does not come back before the day of its slip. Raises ``PartRefunded``.
+    What was refunded of it stays so. The rest does not go back before that, nor a cheque before the day of its slip.
+    Raises ``PartRefunded`` for a mistake, or where nothing is left.
     """
-    reads.refuse_refunded(unit.session, [payment.id])
+    refunds = unit.session.scalars(select(Refund).where(Refund.payment_id == payment.id)).all()
+    if ending is None or sum(each.amount for each in refunds) == payment.amount:
+        reads.refuse_refunded(unit.session, [payment.id])
+    ended_on = ended_on and max([ended_on, *(each.refunded_on for each in refunds)])
     payment.cancelled_on, payment.cancel_reason, payment.ending = today, reason, ending
     if ended_on is not None and payment.slip_id is not None:
         ended_on = max(ended_on, unit.get(Slip, payment.slip_id).deposited_on)

@@ -80,8 +80,10 @@ def give_back(unit: WriteUnit, payment_id: int, amount: Decimal, on: date, metho
 
 
 def take_back(unit: WriteUnit, refund_id: int) -> None:
-    """Let what was refunded be credit again, from the day of the refund on. Raises ``NotFound``."""
+    """Let what was refunded be credit again, from the day of the refund on. Raises ``NotFound``, ``NotAtHand``."""
     refund = unit.get(Refund, refund_id)
+    if (payment := unit.get(Payment, refund.payment_id)).cancelled_on is not None:
+        raise NotAtHand(N_("The rest of the payment {number} went back since: first undo that."), number=payment.number)
     unit.add(Allocation(payment_id=refund.payment_id, due_id=None, amount=refund.amount, begins_on=refund.refunded_on))
-    unit.touch(unit.get(Payment, refund.payment_id))
+    unit.touch(payment)
     unit.delete(refund)

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from secretariat.bank.phrases import amount_text, typed_in
 from secretariat.bank.rows import MatchRow
 from secretariat.bank.rules.kinds import Heading, MatchKind
-from secretariat.bank.rules.proposals import Proposal, Share, classed
+from secretariat.bank.rules.proposals import Proposal, Share, classed, is_guess
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _, pgettext
@@ -61,7 +61,7 @@ class LinePane(Panel):
         self.proposals: Sequence[Proposal] = ()
         self.sharing: SharingCard | None = None
         self._payers: Sequence[PayerRow] = ()
-        self._rank = 0
+        self._rank: int | None = None
         self._shown: Sequence[QWidget] = ()
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.setAccessibleName(_("Line of the bank"))
@@ -71,7 +71,7 @@ class LinePane(Panel):
         told = Panel("soft", margins=(16, 8, 16, 8))
         told.add(row(Picture("bank"), (column(self._text, self._about, spacing=0), 1), self._amount, spacing=14))
         self._else = self._something_else()
-        parts = (told, self.problem, self._cards, self._else, (QWidget(), 100))
+        parts = (self.problem, self._cards, self._else, (QWidget(), 100))
         self._content = boxed(column(*parts, spacing=10, margins=(24, 0)))
         self._scroll = ScrollColumn(self._content)
         self._keys = pgettext("keys of Grant, Event, Gift, Bank fees, Other", "GEDFO")
@@ -83,7 +83,7 @@ class LinePane(Panel):
         steps = (icon_button(icon, name, on=partial(self.stepped.emit, by), steps=True)
                  for icon, name, by in (("up", _("Previous line"), -1), ("down", _("Next line"), 1)))  # fmt: skip
         self._head = boxed(row(self.title, None, *steps, margins=(24, 0)))
-        self.add(self._head, (self._scroll, 1), row(self._hints, margins=(24, 0)))
+        self.add(self._head, row(told, margins=(24, 0)), (self._scroll, 1), row(self._hints, margins=(24, 0)))
 
     def _something_else(self) -> Card:
         self.member = named(PayerEdit(), _("Another member"))
@@ -152,8 +152,11 @@ class LinePane(Panel):
     def _is_open(self) -> bool:
         return self.row is not None and not (self.row.shares or self.row.is_locked or self._is_read_only)
 
-    def _offer(self, proposals: Sequence[Proposal], rank: int = 0) -> None:
+    def _offer(self, proposals: Sequence[Proposal], rank: int | None = None) -> None:
+        """Entrée is pressed in a rhythm: it takes no guess that was not chosen."""
         assert self.row is not None
+        if rank is None and not is_guess(proposals):
+            rank = 0
         self.proposals, self._rank, self.sharing = proposals, rank, None
         cards: list[QWidget] = [self._explained(self.row)] if self.row.shares else []
         for at, each in enumerate(proposals):
@@ -165,6 +168,9 @@ class LinePane(Panel):
         elif self.row.counts_on is not None:
             said = _("This line is of a locked period: what it is counts on {day}.", day=date_text(self.row.counts_on))
             cards.insert(len(cards) if self.row.shares else 0, ResultStrip("neutral", said))
+        if rank is None and self._is_open:
+            said = _("Nothing tells enough what this line is: choose with its key, or say something else below.")
+            cards.insert(0, ResultStrip("warn", said))
         self._put(*cards)
         self._else.setVisible(self._is_open)
         self._scroll.verticalScrollBar().setValue(0)
@@ -208,7 +214,7 @@ class LinePane(Panel):
             self.decided.emit(self.row, shares)
 
     def _accept(self) -> None:
-        if self.proposals:
+        if self.proposals and self._rank is not None:
             self._decide(self.proposals[self._rank].shares)
 
     def _choose(self, rank: int) -> None:
@@ -237,7 +243,7 @@ class LinePane(Panel):
 
     def _share(self) -> None:
         assert self.row is not None
-        shares = self.proposals[self._rank].shares if self.proposals else ()
+        shares = self.proposals[self._rank].shares if self.proposals and self._rank is not None else ()
         self.sharing = SharingCard(self.row, shares, self._payers, typed_in(self.row.currency))
         self.sharing.asked.connect(self._decide)
         self.sharing.closed.connect(self.step_back)
@@ -255,7 +261,7 @@ class LinePane(Panel):
             if self.row is not None and self.row.id == line.id:
                 none = _("This member made no payment of this amount that could come back: class the line.")
                 self.problem.set_result("warn", "" if found else none)
-                self._offer(found or line.proposals)
+                self._offer(found or line.proposals, 0 if found else None)
                 self.left.emit()
 
         act(self._context, lambda _progress: bank.proposals_for(line.id, party_id), on_done=offer, owner=self)

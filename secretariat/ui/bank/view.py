@@ -51,8 +51,8 @@ class BankView(QWidget):
         self.left = AccountPane(self._take_key, is_read_only=is_read_only)
         self.certain = CertainPane(is_read_only=is_read_only)
         self.line, self.bringing = LinePane(context), Bringing(context)
-        further = button(_("File for the accountant"), on=lambda: context.go_to(Accountant()))
-        self.done = EmptyState("checkcircle", "", "", [further], tone="ok")
+        self.further = button(_("File for the accountant"), on=self._go_further)
+        self.done = EmptyState("checkcircle", "", "", [self.further], tone="ok")
         self._right = stacked(centred(self.done, "window"), self.certain, self.line)
         bring = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.bringing.choose)
         bring.setEnabled(not is_read_only)
@@ -179,6 +179,7 @@ class BankView(QWidget):
             done = _("Lines of another account wait.") if self.sheet.waiting_count else _("Every line is explained.")
             title = _("Choose a line") if account.waiting else done
             self.done.set_texts(title, said)
+            self.further.setText(_("See these lines") if self._elsewhere() else _("File for the accountant"))
             self._right.setCurrentIndex(0)
         elif entry.row is None:
             self._right.setCurrentWidget(self.certain)
@@ -226,6 +227,17 @@ class BankView(QWidget):
         self._account = next(each for each in self.sheet.accounts if each.account.id == account_id)
         self._fill(from_start=True)
         self.take_focus()
+
+    def _elsewhere(self) -> list[int]:
+        """The accounts whose lines wait, once none of this one does."""
+        is_done = self._account is not None and not self._account.waiting
+        return [each.account.id for each in self.sheet.accounts if is_done and each.waiting_count]
+
+    def _go_further(self) -> None:
+        if others := self._elsewhere():
+            self._choose_account(others[0])
+        else:
+            self._context.go_to(Accountant())
 
     def _taken(self, taken: TakenFile) -> None:
         self._wanted, self._has_come = taken.statements[0].account, bool(taken.added_count)

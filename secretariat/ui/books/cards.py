@@ -47,12 +47,15 @@ def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
         Lack.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLines()),
         Lack.STATEMENT: ("bank", pgettext("books", "Import"), BankLines()),
         Lack.DISAGREEING: ("alert", _("See to it"), BankLines()),
+        Lack.APART: ("alert", pgettext("books", "See"), BankLines()),
+        Lack.LATER: ("clock", pgettext("books", "See"), BankLines()),
+        Lack.UNSEEN: ("alert", pgettext("books", "See"), Payments()),
         Lack.TWICE: ("link", pgettext("books", "Match"), BankLines()),
         Lack.LATE_LINES: ("lock", _("Unlock…"), None),
         Lack.CHEQUES: ("cheque", _("Bring to the bank"), NewSlip()),
         Lack.KEPT: ("clock", pgettext("books", "See"), NewPayment()),
         Lack.BOUNCES: ("alert", _("See to it"), BankLines()),
-        Lack.GONE_BACK: ("alert", _("See to it"), BankLines()),
+        Lack.GONE_BACK: ("alert", pgettext("books", "See"), Payments()),
         Lack.LINES: ("link", _("Explain"), BankLines()),
         Lack.SLIPS: ("cheque", pgettext("books", "Match"), BankLines()),
         Lack.CREDITS: ("euro", pgettext("books", "See"), Payments()),
@@ -99,11 +102,12 @@ class GapsCard(Card):
             clear(self._lines)
             for gap in gaps:
                 is_open = not is_locked or gap.lack not in (Lack.NO_STATEMENT, Lack.STATEMENT, Lack.DISAGREEING)
-                self._lines.addWidget(self._line(gap, accounts.association.currency, can_write and is_open))
+                is_held = is_locked and gap.lack in (Lack.APART, Lack.LATER)  # unlocking puts lines on their days
+                self._lines.addWidget(self._line(gap, accounts.association.currency, can_write and is_open, is_held))
             show_added(self._lines)
 
-    def _line(self, gap: Gap, code: str, has_remedy: bool) -> QWidget:
-        (icon, verb, place), (said, detail) = _remedy(gap.lack), gap_words(gap, code)
+    def _line(self, gap: Gap, code: str, has_remedy: bool, is_held: bool) -> QWidget:
+        (icon, verb, place), (said, detail) = _remedy(Lack.LATE_LINES if is_held else gap.lack), gap_words(gap, code)
         words = column(_wrapped(said, "medium"), _wrapped(detail, "small"), spacing=0)
         made = row(Tile(icon, "bad" if icon == "bank" else "warn", 32), (words, 1), spacing=10)
         if has_remedy:

@@ -197,6 +197,7 @@ class _EndingSegment(Segment):
 
     def set_value(self, key: str | None) -> None:
         self.choose(key or "mistake")
+        self.value_changed.emit(self.current())
 
 
 def refund_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> SideForm:
@@ -230,10 +231,13 @@ def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Dra
     form = Form()
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True,
              help=_("For example: cheque returned unpaid. Kept in the history."))
-    form.add("ending", _("What happened"), _EndingSegment(),
-             help=_("After a mistake, its line of the bank, if it has one, is to be decided again."))
-    form.add("ended_on", _("Since"), DateEdit(Tense.PAST, today, today=lambda: today), required=True,
+    how, day = _EndingSegment(), DateEdit(Tense.PAST, today, today=lambda: today)
+    form.add("ending", _("What happened"), how,
+             help=_("A mistake counts for no day. Its line of the bank, if it has one, is to be decided again."))
+    form.add("ended_on", _("Since"), day, required=True,
              help=_("The day that the bank says: until then it stays received."))
+    day.setEnabled(False)
+    how.value_changed.connect(lambda key: day.setEnabled(key != "mistake"))
     sentence = _("{number}, {amount} from {name}: the payment keeps its number and its dues are owed again.",
                  number=payment.number, amount=money(payment.amount, code), name=payment.name)
     sentence += " " + _("If only the member is wrong, do not cancel: “Change the member”.")
@@ -241,7 +245,7 @@ def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Dra
     def make(values: Mapping[str, Any]) -> CancelPayment:
         ending = None if values["ending"] == "mistake" else Ending(values["ending"])
         return CancelPayment(id=payment.id, version=payment.version, reason=values["reason"],
-                             ended_on=values["ended_on"], ending=ending)
+                             ended_on=values["ended_on"] if ending else None, ending=ending)
 
     return SideForm(_("Cancel the payment"), sentence, form, make, verb=_("Cancel the payment"), drafts=drafts,
                     draft_name=f"payment-cancelled:{payment.id}")
