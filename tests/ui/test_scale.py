@@ -250,3 +250,27 @@ def test_francs_have_no_decimals_anywhere(qtbot, look, app, hands: Hands) -> Non
         said = " ".join(each.text() for each in shown.page.findChildren(QLabel) if each.isVisible())
         assert ("FCFP" in said, "€" in said, re.search(r"\d,\d+\sF", said)) == (True, False, None)
     shown.close()
+
+
+def test_shift_tab_goes_back_up_the_amounts_and_an_arrow_leaves_one(view: ScaleView, hands: Hands) -> None:
+    rows = view.cards[0].rows
+    for keys, reached in ((("Tab", "Tab", "Shift+Backtab"), rows[1].amount), (("Home", "Left"), rows[1].to_edit)):
+        for key in keys:
+            hands.press(key)
+        assert QApplication.focusWidget() is reached
+
+
+def test_calling_by_a_scale_that_waits_for_its_vote_says_so(opened: MainWindow, hands: Hands) -> None:
+    dues, next_on = an_app(opened).dues, an_app(opened).directory.assembly_votes().next_on
+    assert next_on is not None
+    lines = dues.scale_sheet().scales[0].lines
+    dues.save_scale(SaveScale(name="Après", effective_on=next_on.replace(day=1), lines=lines))
+    draft = dues.campaign_draft(next_on.year + 1)
+    dialog = CallYearDialog(opened, opened.context, draft)
+    dialog.show()
+    hands.wait()
+    assert "pas encore voté" in dialog.vote.text()
+    dialog.form.set_values({"scale_id": next(each.id for each in draft.scales if each.years)})
+    dialog.form.changed.emit("scale_id")
+    assert not dialog.vote.isVisible()
+    dialog.reject()

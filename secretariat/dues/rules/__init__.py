@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 from secretariat.base.errors import Refusal
@@ -13,6 +13,8 @@ from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, round_half_up
 
 ZERO = Decimal("0.00")
+TERM = timedelta(days=30)
+"""The least time that is given to pay a call."""
 Reason = tuple[str, Mapping[str, object]]
 
 

@@ -25,14 +25,13 @@ from secretariat.dues.reads.payments import credits_of
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Campaign, Due, DueLine, Scale
 from secretariat.dues.rows import CampaignDraft, CampaignPreview, CampaignSheet
-from secretariat.dues.rules import LineKind, Prorata
+from secretariat.dues.rules import TERM, LineKind, Prorata
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER
 from secretariat.dues.service.payments import move
 from secretariat.mailing.records import Mailing, Message
 from secretariat.store.units import WriteUnit
 
 _BLOCK = 5_000
-TERM = timedelta(days=30)
 """The least time that is left to pay what is asked."""
 
 

@@ -19,9 +19,9 @@ from secretariat.dues.reads.headcounts import changed_calls, headcount_sheet, he
 from secretariat.dues.reads.ledger import LATEST, plans
 from secretariat.dues.records import Due, DueLine, Instalment
 from secretariat.dues.rows.headcounts import Answers, HeadcountRow, HeadcountSheet, HeadcountTally
-from secretariat.dues.rules import ZERO, LineKind
+from secretariat.dues.rules import TERM, ZERO, LineKind
 from secretariat.dues.rules.headcounts import CORRECTED_ALONE, counted_from
-from secretariat.dues.service.campaigns import TERM, YearClosed
+from secretariat.dues.service.campaigns import YearClosed
 from secretariat.dues.service.payments import keep_as_credit
 from secretariat.members.changes.editing import set_headcount
 from secretariat.members.records import Headcount, Party
@@ -89,7 +89,7 @@ class HeadcountActions(Actions):
             if sheet is None or not rows or {row.due_id: row.change for row in rows} != dict(command.changes):
                 raise CallsChanged(N_("These calls changed meanwhile: look at the list again, then correct them."))
             for row in rows:
-                _correct(unit, row, today)
+                _correct(unit, row, sheet, today)
             amount = signed_money(sum((row.change for row in rows), ZERO), sheet.currency)
             if len(rows) == 1:
                 unit.label(N_("Call of {name} corrected, {amount}"), name=rows[0].name, amount=amount)
@@ -97,15 +97,19 @@ class HeadcountActions(Actions):
                 unit.label(N_("{count} calls corrected, {amount}"), count=len(rows), amount=amount)
 
 
-def _correct(unit: WriteUnit, row: HeadcountRow, on: date) -> None:
+def _correct(unit: WriteUnit, row: HeadcountRow, sheet: HeadcountSheet, on: date) -> None:
     due, basis = unit.get(Due, row.due_id), row.basis
     assert basis is not None
     reason = _("Headcount of {declared} instead of {known}", declared=row.declared, known=due.headcount)
+    former = due.headcount
+    if former is None:  # it was called in the bracket whose price it paid
+        reason = _("Headcount of {declared}", declared=row.declared)
+        former = next(line.from_headcount for line in sheet.lines[row.category_id] if line.bracket == due.bracket)
     kind = LineKind.COMPLEMENT if row.change > 0 else LineKind.REDUCTION
     for each, amount in ((kind, row.change - row.tax), (LineKind.VAT, row.tax)):
         if amount:
             unit.add(DueLine(due_id=due.id, kind=each, amount=amount, reason=reason, noted_on=on,
-                             former_headcount=due.headcount))  # fmt: skip
+                             former_headcount=former))  # fmt: skip
     due.headcount, due.bracket, due.full_amount = row.declared, row.bracket, row.full_amount
     left = basis.called - basis.paid
     if row.change > 0:

@@ -15,12 +15,16 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text, money
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.progress import Progress
+from secretariat.directory.rows import AssemblyVotes
 from secretariat.dues.commands import CallDues, CallMissing
 from secretariat.dues.phrases.scales import PRORATAS
 from secretariat.dues.rows import CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.dues.rules import TERM
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
+from secretariat.ui.dues.scale_vote import unvoted_text
+from secretariat.ui.live import Live
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import boxed, button, clear, column, fill, label, line, row
 from secretariat.ui.widgets.dates import DateEdit
@@ -134,7 +138,8 @@ class CallDialog(SheetDialog):
             self._by_category.addWidget(boxed(row((label(words), 1), amount, spacing=12)))
         self._show_left_out(preview)
         self.go.setEnabled(preview.count > 0)
-        self.go.setText(ngettext("Call {count} due", "Call {count} dues", preview.count))
+        verb = ngettext("Call {count} due", "Call {count} dues", preview.count)
+        self.go.setText(verb if preview.count else _("Nobody to call"))
 
     def _show_left_out(self, preview: CampaignPreview) -> None:
         clear(self._left_out)
@@ -230,6 +235,8 @@ class CallYearDialog(CallDialog):
         form.changed.connect(lambda _key: self._say_ahead())
         scales = ComboField([(scale.id, scale.name) for scale in draft.scales])
         form.add("scale_id", _("Scale"), scales)
+        self.vote, self._votes = label("", "small", tone="warn", wrap=True), AssemblyVotes()
+        form.add_widget(self.vote)
         form.add("prorata", _("Who joins during the year pays"), ComboField(
             [(method, _(text)) for method, text in PRORATAS.items()]))
         form.set_values({"scale_id": draft.scale_id, "prorata": draft.prorata})
@@ -237,6 +244,14 @@ class CallYearDialog(CallDialog):
         self.build(Calling(command=self._command, preview=dues.campaign_preview, carry_out=dues.call_dues),
                    f"call:{draft.year}")
         self._say_ahead()
+        form.changed.connect(lambda _key: self._say_vote(self._votes))
+        self._live = Live(self, context, lambda app: app.directory.assembly_votes(), self._say_vote)
+
+    def _say_vote(self, votes: AssemblyVotes) -> None:
+        self._votes, chosen = votes, self.form.values()["scale_id"]
+        said = "".join(unvoted_text(each, votes) for each in self._draft.scales if each.id == chosen)
+        self.vote.setText(said)
+        self.vote.setVisible(bool(said))
 
     def _say_ahead(self) -> None:
         draft, day = self._draft, self.form.values()["called_on"]
@@ -267,7 +282,7 @@ class CallMissingDialog(CallDialog):
             _("Who joined since, and those whose headcount or category was missing."),
         )
         self._campaign = campaign
-        self.add_days(today, max(campaign.due_on, today))
+        self.add_days(today, max(campaign.due_on, today + TERM))
         dues = context.opened.dues
         self.build(Calling(command=self._command, preview=dues.missing_preview, carry_out=dues.call_missing),
                    f"call:missing:{campaign.id}")

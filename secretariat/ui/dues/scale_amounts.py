@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from itertools import islice, pairwise
+from itertools import islice
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
@@ -25,7 +24,10 @@ _ON = (Qt.Key.Key_Tab, Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 
 class ScaleAmounts(QWidget):
-    """One card for each category, then the reductions. Tab and Entrée go down the amounts, as in a spreadsheet."""
+    """One card for each category, then the reductions.
+
+    As in a spreadsheet, Tab and Entrée go down the amounts, with Maj up, and the arrows leave one sideways.
+    """
 
     changed = Signal()
     complete_asked = Signal()
@@ -123,11 +125,23 @@ class ScaleAmounts(QWidget):
             set_tab_order(self, controls)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent) or event.key() not in _ON:
+        if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
-        amounts: Sequence[QWidget] = [each.amount for each in self.rows()]
-        following = next((second for first, second in pairwise(amounts) if first is watched), None)
-        if following is None or event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier:
+        held, rows = event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier, list(self.rows())
+        at = next((at for at, each in enumerate(rows) if each.amount is watched), None)
+        if at is None:
+            return False
+        own, beside = rows[at], list[QWidget]()
+        place = None if held or own.amount.hasSelectedText() else own.amount.cursorPosition()
+        if event.key() == Qt.Key.Key_Backtab or (event.key() in _ON and held == Qt.KeyboardModifier.ShiftModifier):
+            beside = [each.amount for each in rows[:at][-1:]]
+        elif event.key() in _ON and not held:
+            beside = [each.amount for each in rows[at + 1 :][:1]]
+        elif event.key() == Qt.Key.Key_Left and place == 0:
+            beside = [own.to_edit]
+        elif event.key() == Qt.Key.Key_Right and place == len(own.amount.text()):
+            beside = [own.remove]
+        if (following := next((each for each in beside if each.isVisibleTo(self)), None)) is None:
             return False
         following.setFocus(Qt.FocusReason.TabFocusReason)
         keep_in_sight(following)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 
 from PySide6.QtWidgets import QMenu, QWidget
@@ -20,6 +20,7 @@ from secretariat.ui.widgets.basics import Pill, button, row
 from secretariat.ui.widgets.plain import PlainMenu
 
 _OFFERED = 30
+_LATE = timedelta(days=183)  # assemblies often vote the scale of a year that has begun
 _UNDECIDED = (ResolutionState.PENDING, ResolutionState.OPEN)
 
 
@@ -55,10 +56,10 @@ class ScaleVote(QWidget):
         self._say()
 
     def _say(self) -> None:
-        found, scale, next_on = self.resolution, self._scale, self._votes.next_on
+        found, scale = self.resolution, self._scale
         if found is None:
-            is_coming = not (scale and scale.years) and next_on and next_on <= (self._effective_on or date.min)
-            said = _("To be voted on {day}", day=date_text(next_on)) if next_on and is_coming else ""
+            next_on = _coming(scale, self._effective_on, self._votes)
+            said = _("To be voted on {day}", day=date_text(next_on)) if next_on else ""
             self.pill.set_state(said, "info", "wait")
         elif found.state in _UNDECIDED:
             self.pill.set_state(_("To be voted on {day}", day=date_text(found.held_on)), "info", "wait")
@@ -88,6 +89,24 @@ class ScaleVote(QWidget):
             app = self._context.opened
             command = TieScale(id=self._scale.id, resolution_id=resolution.id if resolution else None)
             act(self._context, lambda _progress: app.dues.tie_scale(command), owner=self)
+
+
+def unvoted_text(scale: ScaleRow, votes: AssemblyVotes) -> str:
+    """What is to be known before dues are called by a scale; nothing of one that is voted, or waits for no vote."""
+    found = next((each for each in votes.resolutions if each.id == scale.resolution_id), None)
+    day = _coming(scale, scale.effective_on, votes) if found is None else found.held_on
+    if day is None or (found is not None and found.state is ResolutionState.ADOPTED):
+        return ""
+    if found is not None and found.state not in _UNDECIDED:
+        return _("The assembly of {day} did not adopt this scale.", day=date_text(day))
+    return _("This scale is not voted yet: the assembly meets on {day}. Once called, its amounts no longer change.",
+             day=date_text(day))  # fmt: skip
+
+
+def _coming(scale: ScaleRow | None, effective_on: date | None, votes: AssemblyVotes) -> date | None:
+    """The day of the assembly that a scale without a resolution seems to wait for."""
+    is_new = effective_on is not None and not (scale and scale.years)
+    return votes.next_on if is_new and votes.next_on and votes.next_on - _LATE <= (effective_on or date.min) else None
 
 
 def _named(resolution: PutToVote) -> str:
