@@ -33,7 +33,7 @@ class ReadersColumn(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self._readers = readers
-        self._has_detail = self._is_narrow = False
+        self._detail_title, self._is_narrow = "", False
         self.add = button(_("Add"), "link", icon="plus", on=self.find_by_name)
         self._head = boxed(row(label(_("Readers"), "sub"), None, self.add, margins=(16, 10, 12, 0)))
         self.chips = ChipBar()
@@ -69,8 +69,8 @@ class ReadersColumn(QFrame):
 
     def show_readers(self, detail_title: str) -> None:
         """Show who was read; the row being read stays."""
-        if bool(detail_title) != self._has_detail:
-            self._has_detail = bool(detail_title)
+        if detail_title != self._detail_title:
+            self._detail_title = detail_title
             shown = columns(self._readers, detail_title)
             self.table.rows_model().set_columns(shown)
             self.table.layout_of_columns.follow(shown)
@@ -86,7 +86,7 @@ class ReadersColumn(QFrame):
         self._head.setVisible(not is_narrow or is_picked)
         self._look.setVisible(not is_narrow)
         self.aside.set_low(is_narrow)
-        narrow, wide = _WIDTHS_WITH_DETAIL if self._has_detail else _WIDTHS
+        narrow, wide = _WIDTHS_WITH_DETAIL if self._detail_title else _WIDTHS
         self.setFixedWidth(narrow if is_narrow else wide)
 
     def say_counts(self) -> None:
