@@ -338,9 +338,10 @@ class SameFile(Program):
 
 @dataclass(frozen=True)
 class MembersImport(Program):
-    """A list of members to take over, which may be known already."""
+    """A list of members to take over, which may be known already; of orders, only those of these ``payers``."""
 
     file: Path | None = None
+    payers: tuple[str, ...] = ()
 
 
 class Identity(Program):

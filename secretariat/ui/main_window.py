@@ -200,13 +200,13 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
     def close_association(self) -> None:
         self.opening.close_current(then=self.show_welcome)
 
-    def import_members(self, source: Path | None = None) -> None:
+    def import_members(self, source: Path | None = None, payers: tuple[str, ...] = ()) -> None:
         """Open the import of members, on a file that was dropped or on none yet."""
         if self.context.app is None:
             return
         from secretariat.ui.members.import_wizard import open_import
 
-        open_import(self, self.context, source)
+        open_import(self, self.context, source, payers)
 
     # Search everywhere
 

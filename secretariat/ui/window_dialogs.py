@@ -39,8 +39,8 @@ class WindowDialogs:
         )
 
         match place:
-            case MembersImport(file):
-                self.import_members(file)
+            case MembersImport(file, payers):
+                self.import_members(file, payers)
             case Identity():
                 self.show_association()
             case SendingAccount():

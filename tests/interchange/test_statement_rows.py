@@ -141,3 +141,8 @@ def test_a_payment_of_helloasso_names_its_payer_and_says_nothing_of_its_transfer
         "Campagne;Moyen de paiement\n60,00;21/03/2026;15/03/2026;Oui;Odin;Hugo;h@ecume.example;Écume;Adhésion;Carte\n"
     )[1]
     assert line[1:5] == (date(2026, 3, 15), 6000, "Écume Adhésion", "Hugo Odin")
+
+
+def test_the_id_of_a_transaction_is_no_text() -> None:
+    text = "Date,Amount,Counterparty name,Transaction ID,Reference\n2026-03-13,-9.00,Orme,qt_001,FAC 12\n"
+    assert read(text)[1][0][3:8] == ("FAC 12", "Orme", "", "", "qt_001")

@@ -80,3 +80,10 @@ def test_what_is_left_out_is_said_and_a_state_is_asked_once(bank: Application) -
     assert asked.value.question.shown == "15/03/2026 · C · -3,00 · EUR · Gelé"
     assert len(left_out_texts(take(bank, text, answers={"state gele": "no"}).statements)) == 2
     assert take(bank, text.replace("/03/", "/04/")).added_count == 1
+
+
+@pytest.mark.parametrize(("balance", "off"), [("130,00", []), ("100,00", [-30])])
+def test_balances_of_the_days_of_the_downloads_are_checked_too(bank: Application, balance: str, off: list[int]) -> None:
+    take(bank, f"Solde au 30/04/2026;150,00\n\n{KNOWN}")
+    later = f"Solde au 26/05/2026;{balance}\n\n{HEAD}27/04/2026;X;-3,00\n23/05/2026;LOYER;-20,00\n"
+    assert [each.finding.amount for each in take(bank, later, account_id=1).findings] == off

@@ -267,4 +267,4 @@ def test_orders_of_people_who_join_lead_on_to_their_records(opened: MainWindow, 
         file.write_text(f"Date;Nom;Email;Formule;Montant\n22/03/2027;Odin;{name}@x.example;{product};61,00\n", "utf-8")
         shown(opened).bringing.take(file)
         hands.wait(READ_MS)
-    assert asked == [MembersImport(file)]
+    assert asked == [MembersImport(file, ("adhesions@x.example",))]

@@ -34,7 +34,8 @@ from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import LATEST, Ledger, counts, plans, stands
 from secretariat.dues.reads.slips import kept_cheques
 from secretariat.dues.records import Allocation, Campaign, Due, Invoice, Payment, Refund, Slip
-from secretariat.dues.rules import ZERO, PaymentMethod
+from secretariat.dues.rules import TERM, ZERO, PaymentMethod
+from secretariat.dues.rules.scales import bracket_text
 from secretariat.members.records import Contact, Membership, Party
 
 Tickets = Callable[[Session, date], Sequence[Ticket]]
@@ -57,11 +58,7 @@ def known(session: Session, since: date, today: date | None = None, tickets: Tic
         Slip.cancelled_on.is_(None), ~exists().where(BankMatch.slip_id == Slip.id)
     )
     newcomers = [
-        Uncalled(party_id, campaign.year, amount)
-        for campaign, plan in (uncalled(session, today) if today else ())
-        for party_id, amount in (
-            *((due.party_id, due.owed) for due in plan.dues), *((each.party_id, None) for each in plan.left_out)
-        )
+        each for campaign, plan in (uncalled(session, today) if today else ()) for each in _asked(campaign.year, plan)
     ]
     return Known(
         members=list(_members(session)), dues=list(_dues(session)), open_on=open_on,
@@ -77,8 +74,16 @@ def uncalled(session: Session, today: date) -> Iterator[tuple[Campaign, Plan]]:
     """The campaign that runs, if one does, with the dues of those whom it has not called."""
     runs = (Campaign.closed_on.is_(None), Campaign.starts_on <= today, Campaign.ends_on >= today)
     for campaign in session.scalars(select(Campaign).where(*runs).order_by(Campaign.year.desc()).limit(1)).all():
-        terms = made_from(Terms, campaign, called_on=today, due_on=max(today, campaign.due_on), campaign_id=campaign.id)
+        due_on = max(today + TERM, campaign.due_on)
+        terms = made_from(Terms, campaign, called_on=today, due_on=due_on, campaign_id=campaign.id)
         yield campaign, plan_calls(session, terms)
+
+
+def _asked(year: int, plan: Plan) -> Iterator[Uncalled]:
+    yield from (Uncalled(due.party_id, year, due.owed) for due in plan.dues)
+    yield from (Uncalled(each.party_id, year, None) for each in plan.left_out)
+    for (party_id, price), due in plan.by_price.items():
+        yield Uncalled(party_id, year, due.owed, price, bracket_text(due.bracket))
 
 
 def online_days(session: Session) -> list[tuple[date, Decimal]]:

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
+from itertools import pairwise
 from typing import Protocol
 
 _TELLING = 6
@@ -71,6 +72,19 @@ def is_same_account(one: str, other: str) -> bool:
 
 def findings(statements: Sequence[Told], sums: Mapping[date, Decimal]) -> Iterator[Finding]:
     """What is missing in the statements of an account; ``sums`` are those of all its lines, by day."""
+    found = list(_of_periods(statements, sums))
+    yield from found
+    closed = sorted((each.closing_on or each.last_on, each.closing, _ends_there(each))
+                    for each in statements if each.closing is not None)  # fmt: skip
+    for (first, before, is_end), (last, after, is_end_too) in pairwise(closed):
+        if not (is_end and is_end_too) and not any(first <= each.last_on and each.first_on <= last for each in found):
+            # A balance of the day of a download: that day may have gone on.
+            off = after - before - sum(amount for day, amount in sums.items() if first < day <= last)
+            if off not in {a - b for a in (0, sums.get(first, 0)) for b in (0, sums.get(last, 0))}:
+                yield _gap(last, last, off)
+
+
+def _of_periods(statements: Sequence[Told], sums: Mapping[date, Decimal]) -> Iterator[Finding]:
     before: Told | None = None
     reached: date | None = None
     for each in sorted(statements, key=lambda told: (told.first_on, told.last_on)):

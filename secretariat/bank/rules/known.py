@@ -51,11 +51,13 @@ class Owed(NamedTuple):
 
 class Uncalled(NamedTuple):
     """What the running ``year`` would ask of a member who joined since it was called; no ``amount`` where the scale
-    cannot tell."""
+    cannot tell. Of one whose headcount is not known, also what it would ask in the ``bracket`` of each ``price``."""
 
     party_id: int
     year: int
     amount: Decimal | None
+    price: Decimal | None = None
+    bracket: str = ""
 
 
 class Paid(NamedTuple):

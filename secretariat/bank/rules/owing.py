@@ -9,7 +9,7 @@ from decimal import Decimal
 from itertools import combinations
 
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.known import Known, Movement, Owed, Paid
+from secretariat.bank.rules.known import Known, Movement, Owed, Paid, Uncalled
 from secretariat.bank.rules.payers import Lead, Payers
 from secretariat.bank.rules.proposals import PROBABLE, About, Clue, Proof, Proposal, Share, classed
 from secretariat.bank.rules.texts import BILLED, Said
@@ -32,7 +32,9 @@ class Owing:
         self._open: defaultdict[int, dict[int, Owed]] = defaultdict(dict)
         self._by_amount: defaultdict[Decimal, list[Owed]] = defaultdict(list)
         self._typed: defaultdict[tuple[int, Decimal], list[Paid]] = defaultdict(list)
-        self._uncalled = {each.party_id: each for each in known.uncalled}
+        self._uncalled: defaultdict[int, dict[Decimal | None, Uncalled]] = defaultdict(dict)
+        for each in known.uncalled:
+            self._uncalled[each.party_id][each.price] = each
         self._kept = {each.party_id: each for each in reversed(known.kept)}
         for due in known.dues:
             if due.left > 0 and due.party_id in self._members:
@@ -62,8 +64,9 @@ class Owing:
     def _possible(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
         for lead in leads:
             yield from self._typed_before(said, lead)
-            if lead.party_id in self._uncalled and not self._open[lead.party_id]:
-                yield self._of_newcomer(said, lead)
+            prices = self._uncalled.get(lead.party_id, {})
+            if (newcomer := prices.get(said.line.amount) or prices.get(None)) and not self._open[lead.party_id]:
+                yield self._of_newcomer(said, lead, newcomer)
             else:
                 yield from self._of_one(said, lead)
         yield from self._of_several(said, leads)
@@ -88,8 +91,8 @@ class Owing:
                 score = lead.score + 1 if is_near else lead.score - (1 if quoted else _MORE)
                 yield Proposal((typed_share(paid),), score, clues, _proof(said, lead, quoted) if is_near else None)
 
-    def _of_newcomer(self, said: Said, lead: Lead) -> Proposal:
-        amount, (party_id, year, asked) = said.line.amount, self._uncalled[lead.party_id]
+    def _of_newcomer(self, said: Said, lead: Lead, newcomer: Uncalled) -> Proposal:
+        amount, (party_id, year, asked, price, bracket) = said.line.amount, newcomer
         name, is_exact = self._members[party_id].name, amount == asked
         if asked is None:
             message = N_("not called for {year}, for want of a headcount or a price: this will pay its call")
@@ -97,6 +100,9 @@ class Owing:
             return Proposal((Share(MatchKind.PAYMENT, amount, party_id, name=name),), lead.score - _MORE, clues)
         share = Share(MatchKind.PAYMENT, amount, party_id, name=name, left=max(asked - amount, ZERO), is_called=True)
         message, values = N_("the scale asks {owed} for {year}"), {"owed": asked, "year": str(year)}
+        if price is not None:  # its headcount corrects the call once it is known
+            message = N_("no headcount known: the price of bracket {bracket}, {owed} for {year}")
+            is_exact, values = False, values | {"bracket": bracket}
         clues = (*lead.clues, Clue(About.AMOUNT, "for" if is_exact else "open", message, values))
         if is_exact:
             return Proposal((share,), lead.score, clues, _proof(said, lead, None) if _fits(said, year) else None)

@@ -69,9 +69,10 @@ class Explaining:
                 self._foreign.update(() if currency in ("", self._currency.code) else line[:1])
         if len(self.lines) != len(commands):
             raise NotFound(N_("This line is no longer there, or was named twice: look at the list again."))
-        newcomers = {share.party_id for each in commands for share in each.shares if share.is_called}
+        newcomers = {share.party_id: share.amount for each in commands for share in each.shares if share.is_called}
         for campaign, plan in uncalled(unit.session, today) if newcomers else ():
-            if theirs := tuple(due for due in plan.dues if due.party_id in newcomers):
+            priced = (due for (party_id, price), due in plan.by_price.items() if newcomers.get(party_id) == price)
+            if theirs := (*(due for due in plan.dues if due.party_id in newcomers), *priced):
                 first = min(map(self._day, self.lines.values()))  # nothing of theirs is paid in advance
                 call(unit, campaign, replace(plan, dues=theirs), min(max(first, campaign.called_on), today))
         parties = {share.party_id for each in commands for share in each.shares if share.party_id}

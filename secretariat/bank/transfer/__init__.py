@@ -101,10 +101,15 @@ class Arrival:
             raise Unanswered(twins_question(pairs, self._accounts[0].currency))
         for at, section in enumerate(sections):
             rest = others[at].rest(are_same=twins == "same")
+            for refund in others[at].refunds(section):
+                rest.append(refund)
+                section.count, section.total = section.count + 1, section.total + refund.amount
+                section.pending -= 1
+                section.first_on, section.last_on = section.first_on or refund.booked_on, refund.booked_on
             for start in range(0, len(rest), _BLOCK):  # a file that tells an account twice keeps each line back twice
                 known = self._known_prints(at, block := rest[start : start + _BLOCK])
                 self._write(at, [line for line in block if line.fingerprint not in known])
-            if others[at].is_answered or (not section.count and not self._is_known_balance(at)):
+            if others[at].is_answered or not (section.count or section.refunded or self._is_known_balance(at)):
                 self._statement(at)
             if (statement := self._statements.get(at)) is not None:
                 statement.shared = others[at].shared()

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -20,7 +21,7 @@ from secretariat.dues.reads.standings import is_uncalled
 from secretariat.dues.rows import CampaignPreview, Figure, LeftOut
 from secretariat.dues.rules import ZERO, Prorata, prorated
 from secretariat.dues.rules.reductions import less, strongest
-from secretariat.dues.rules.scales import by_category, line_for
+from secretariat.dues.rules.scales import MissingHeadcount, ScaleLineRow, by_category, line_for
 from secretariat.members.records import Category, Headcount, Membership, Party
 from secretariat.members.rules import State
 
@@ -64,12 +65,16 @@ class PlannedDue:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """The dues to raise in the order of the members' names, and the members left out with the reason."""
+    """The dues to raise in the order of the members' names, and the members left out with the reason.
+
+    ``by_price`` are the dues of those who are called later and lack a headcount, by party and the price of a bracket.
+    """
 
     dues: tuple[PlannedDue, ...]
     left_out: tuple[LeftOut, ...]
     exempt_count: int
     currency: str
+    by_price: Mapping[tuple[int, Decimal], PlannedDue] = field(default_factory=dict)
 
     def preview(self) -> CampaignPreview:
         by_name: dict[str, tuple[Decimal, int]] = {}
@@ -95,24 +100,9 @@ def plan_calls(session: Session, terms: Terms) -> Plan:
     is_rolling = session.scalar(select(Association.year_kind)) is YearKind.ROLLING
     rules = [rule for rule in scale_reductions(session).get(terms.scale_id, ()) if rule.is_applied]
     known = circumstances(session) if rules else {}
-    dues: list[PlannedDue] = []
-    left_out: list[LeftOut] = []
-    exempt_count = 0
-    for member in _members(session, terms):
-        membership_id, party_id, number, joined_on, category_id, name, category, is_honorary, headcount = member
-        if is_honorary:
-            exempt_count += 1
-            continue
-        try:
-            line = line_for(lines.get(category_id, ()), headcount, category)
-        except Refusal as problem:
-            left_out.append(
-                LeftOut(party_id=party_id, membership_id=membership_id, number=number, name=name, problem=problem)
-            )
-            continue
-        if line.amount == 0:
-            exempt_count += 1
-            continue
+
+    def planned(member: tuple[Any, ...], line: ScaleLineRow) -> PlannedDue:
+        membership_id, party_id, _number, joined_on, category_id, _name, category, _is_honorary, headcount = member
         starts_on, ends_on, prorata = terms.starts_on, terms.ends_on, terms.prorata
         if is_rolling and joined_on is not None:
             period = membership_period(YearKind.ROLLING, 1, terms.ends_on, joined_on)
@@ -120,25 +110,37 @@ def plan_calls(session: Session, terms: Terms) -> Plan:
         amount = owed = prorated(line.amount, prorata, joined_on, starts_on, ends_on, currency)
         if rule := rules and strongest(rules, known[party_id], starts_on, line.amount):
             owed = prorated(less(line.amount, rule.percent), prorata, joined_on, starts_on, ends_on, currency)
-        dues.append(
-            PlannedDue(
-                party_id=party_id,
-                membership_id=membership_id,
-                category_id=category_id,
-                category=category,
-                headcount=headcount,
-                bracket=line.bracket,
-                full_amount=line.amount,
-                amount=amount,
-                starts_on=starts_on,
-                ends_on=ends_on,
-                due_on=max(terms.due_on, starts_on),
-                reduction=rule.name if rule else "",
-                reduction_percent=rule.percent if rule else None,
-                taken_off=amount - owed,
+        return PlannedDue(
+            party_id=party_id, membership_id=membership_id, category_id=category_id, category=category,
+            headcount=headcount, bracket=line.bracket, full_amount=line.amount, amount=amount, starts_on=starts_on,
+            ends_on=ends_on, due_on=max(terms.due_on, starts_on), reduction=rule.name if rule else "",
+            reduction_percent=rule.percent if rule else None, taken_off=amount - owed,
+        )  # fmt: skip
+
+    dues: list[PlannedDue] = []
+    left_out: list[LeftOut] = []
+    by_price: dict[tuple[int, Decimal], PlannedDue] = {}
+    exempt_count = 0
+    for member in _members(session, terms):
+        membership_id, party_id, number, _joined_on, category_id, name, category, is_honorary, headcount = member
+        try:
+            line = None if is_honorary else line_for(lines.get(category_id, ()), headcount, category)
+        except Refusal as problem:
+            left_out.append(
+                LeftOut(party_id=party_id, membership_id=membership_id, number=number, name=name, problem=problem)
             )
-        )
-    return Plan(dues=tuple(dues), left_out=tuple(left_out), exempt_count=exempt_count, currency=currency.code)
+            if isinstance(problem, MissingHeadcount) and terms.campaign_id is not None:
+                each = [planned(member, line) for line in reversed(lines[category_id]) if line.amount]
+                by_price |= {(party_id, due.owed): due for due in each}
+                by_price |= {(party_id, due.full_amount): due for due in each}  # a form knows no prorata
+            continue
+        if line is None or line.amount == 0:
+            exempt_count += 1
+        else:
+            dues.append(planned(member, line))
+    return Plan(
+        dues=tuple(dues), left_out=tuple(left_out), exempt_count=exempt_count, currency=currency.code, by_price=by_price
+    )
 
 
 def headcount_on(day: date) -> ColumnElement[int]:

@@ -108,7 +108,8 @@ class Judge:
         if balance is None and not is_online:
             days = [day_of(cells[day], order) for cells in self._lines]
             balance, newest_first = self._told_balance(numbers, days, (*moves, fee) if fee else moves, sign)
-        reference = self._take(self._called(words.REFERENCE))
+        ids = [at for at, said in enumerate(self._said) if said == {"transaction", "id"}]
+        reference = self._take(ids[0] if ids else self._called(words.REFERENCE))
         payer = self._payer()
         return Columns(
             headers=self._headers, day=day, order=order, moves=moves, balance=balance,
@@ -311,7 +312,8 @@ class Judge:
         """What people read: the columns called so, whatever they hold this time, or all texts."""
         left = [at for at, said in enumerate(self._said) if at not in self._taken and not said & words.UNTOLD]
         told = [at for at in left if self._said[at] & words.TEXT and not self._said[at] & words.ACCOUNT]
-        return tuple(told or filter(self._is_text, left))
+        quoted = [at for at in left if self._said[at] == {"reference"}]  # beside an id, it is what the payer wrote
+        return tuple(sorted(told + quoted) or filter(self._is_text, left))
 
     def _is_text(self, at: int) -> bool:
         cells = self._columns[at]

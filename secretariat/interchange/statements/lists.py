@@ -78,7 +78,8 @@ def _read(row: Row, columns: Columns) -> Event | None:
     is_dated = any(map(str.isdecimal, written))
     if not is_dated and (written or not text or None in amounts or words.MAY_BE_BALANCE.search(joined(cells))):
         return None
-    if not columns.sieve.is_booked(row) or (not is_dated and any(map(is_day, cells))):
+    is_refunded = columns.is_online and words.is_refunded(cell_at(cells, columns.sieve.status))
+    if not (is_refunded or columns.sieve.is_booked(row)) or (not is_dated and any(map(is_day, cells))):
         return Unread(row.line)
     if columns.sieve.is_foreign(row):
         return Unread(row.line, is_foreign=True)
@@ -88,12 +89,13 @@ def _read(row: Row, columns: Columns) -> Event | None:
     amount = sum(value or 0 for value in amounts)
     if columns.sign is not None:
         amount = words.way_of(cell_at(cells, columns.sign)) * abs(amount)
-    return Line(
+    line = Line(
         day, amount, text or payer, payer=payer, email=cell_at(cells, columns.email),
         iban=cell_at(cells, columns.iban).replace(" ", ""), reference=cell_at(cells, columns.reference),
         value_on=day_of(cell_at(cells, columns.value_day), columns.order),
         balance=columns.balance.read(cells) if columns.balance and cell_at(cells, columns.balance.at) else None,
     )  # fmt: skip
+    return Unread(row.line, refunded=line) if is_refunded else line
 
 
 class _About:

@@ -46,7 +46,7 @@ def parts(
     walk = _Walk(reader.newest_first)
     for _line in walk.lines(reader.events()):
         pass
-    if not any(each.count or each.closing is not None for each in walk.sections):
+    if not any(each.count or each.refunded or each.closing is not None for each in walk.sections):
         raise UnreadableFile(
             N_("“{file}” holds no line that can be read: download the statement once more."), file=file_name
         )
@@ -136,6 +136,8 @@ class _Walk:
                 section.foreign += 1
             elif not event.cell:
                 section.pending += 1
+                if (order := event.refunded) is not None:
+                    section.refunded.append((order.booked_on.isoformat(), order.amount, order.email, order.reference))
             else:
                 section.unread_count += 1
                 if len(section.unread) < _SHOWN:

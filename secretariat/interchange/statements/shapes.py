@@ -44,11 +44,15 @@ class Ended(NamedTuple):
 
 
 class Unread(NamedTuple):
-    """A line that is left out: one that is not booked, one in another currency, or ``cell``, which cannot be read."""
+    """A line that is left out: one that is not booked, one in another currency, or ``cell``, which cannot be read.
+
+    An order that was ``refunded`` may be known from the time when it was paid.
+    """
 
     at: int
     cell: str = ""
     is_foreign: bool = False
+    refunded: Line | None = None
 
 
 Event = Begun | Line | Ended | Unread
@@ -103,6 +107,8 @@ class Section:
     unread_count: int = 0
     unread: list[tuple[int, str]] = field(default_factory=list)
     """The first of them: their line in the file, and the cell."""
+    refunded: list[tuple[str, int, str, str]] = field(default_factory=list)
+    """Of the orders that were given back: their day in ISO 8601, amount, e-mail and reference."""
 
 
 class StatementLine(NamedTuple):

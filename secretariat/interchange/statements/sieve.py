@@ -96,10 +96,9 @@ def account_in(cells: Sequence[str]) -> str:
 
 def _words(cells: Sequence[str]) -> list[str]:
     """The cells that people read."""
-    lettered = ((cell, sum(map(str.isalpha, cell))) for cell in cells)
     return [
-        cell for cell, letters in lettered
-        if (letters > 2 or letters * 2 > len(cell))
+        cell for cell in filter(None, cells)
+        if (sum(map(str.isalpha, cell)) > 2 or not any(map(str.isdecimal, cell)))
         and not (is_day(cell) or CURRENCY.fullmatch(cell) or amount_of(cell) is not None)
     ]  # fmt: skip
 

@@ -139,6 +139,11 @@ def is_booked(state: str) -> bool | None:
     return None if said & _BUT else False if said & _NOT_BOOKED else True if said & _DONE else None
 
 
+def is_refunded(state: str) -> bool:
+    """Whether a payment that has this state was given back whole."""
+    return is_booked(state) is False and fold(state).startswith(("rembourse", "refunded"))
+
+
 def key(state: str) -> str:
     """A state as its answer is remembered."""
     return "-".join(folded_words(state))

@@ -20,6 +20,7 @@ from secretariat.members.records import ImportMapping
 from secretariat.members.transfer import mapping as mappings
 from secretariat.members.transfer.cards import cards_table
 from secretariat.members.transfer.mapping import Mapping, signature_of
+from secretariat.members.transfer.orders import joining
 from secretariat.members.transfer.recognising import MERGED
 from secretariat.members.transfer.rows import (
     Choice,
@@ -51,10 +52,12 @@ class ImportsService:
         delimiter: str | None = None,
         sheet: str | None = None,
         has_header: bool | None = None,
+        payers: tuple[str, ...] = (),
         progress: Progress | None = None,
     ) -> Source:
         """Open a file of any known format, or copied cells, with the mapping used last time for its headers or another.
 
+        With ``payers`` it is a list of orders, of which only the people of these e-mail addresses are read.
         Raises ``UnreadableFile``, ``EnvironmentFault`` and ``Cancelled``.
         """
         file = open_file(
@@ -78,8 +81,9 @@ class ImportsService:
             mapping = Mapping(keys=keys, is_remembered=is_remembered, records_dues=records_dues, own=owns)
         was_imported = row is not None and digest in (row.source_digest, *row.fields.get("digests", ()))
         name = path.name if isinstance(path, Path) else _("Copied cells")
-        return Source(file_name=name, digest=digest, table=table, mapping=mapping, was_imported=was_imported,
-                      own_fields=own)  # fmt: skip
+        source = Source(file_name=name, digest=digest, table=table, mapping=mapping, was_imported=was_imported,
+                        own_fields=own)  # fmt: skip
+        return joining(source, payers) if payers else source
 
     @collector_paused()
     def prepare(

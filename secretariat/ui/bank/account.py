@@ -186,7 +186,8 @@ def _figures(sheet: AccountSheet, last: StatementRow) -> list[tuple[str, str]]:
         return [(ngettext("{count} payment", "{count} payments", count), gross), (_(Heading.FEES.label), kept), *paid]
     closing_on = last.closing_on or last.last_on
     opening = last.opening
-    if opening is None and last.closing is not None and closing_on <= last.last_on:
+    is_proved = sheet.has_two_balances and not sheet.findings
+    if opening is None and last.closing is not None and (closing_on <= last.last_on or is_proved):
         opening = last.closing - last.total
     before, after = (
         (_("Balance of {day}", day=full_day_month(day)), "—" if amount is None else amount_text(amount, sheet.currency))

@@ -248,7 +248,9 @@ class BankView(QWidget):
     def _add_members(self) -> None:
         """The orders of HelloAsso are a list of members too; once they are in, their lines are proposed as dues."""
         assert self._account is not None
-        self._context.go_to(MembersImport(self.bringing.files.get(self._account.account.name)))
+        lines = [each.line for each in self._account.strangers]
+        payers = tuple(each.email for each in [each for each in lines if JOINED.search(fold(each.text))] or lines)
+        self._context.go_to(MembersImport(self.bringing.files.get(self._account.account.name), payers))
 
     def _remove(self, statement: StatementRow) -> None:
         said = _("Bank statement “{file}” removed", file=statement.file_name)

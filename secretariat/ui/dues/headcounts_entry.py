@@ -87,14 +87,14 @@ class AnswerEntry(Card):
 
     def _known(self, _party_id: int) -> tuple[str, str]:
         if (count := self._so_far()) is None:
-            return "help", _("Its call does not depend on a headcount")
+            return "help", _("No headcount is known yet") if self._row() else _("It has no call by bracket this year")
         return "ok", ngettext("{count} employee so far", "{count} employees so far", count)
 
     def _understood(self, count: int) -> tuple[str, str] | None:
         found, so_far = self._row(), self._so_far()
-        if found is None or so_far is None or self._sheet is None:
+        if found is None or self._sheet is None:
             return None
-        if self._doubted is not None and self._doubted.counts == {found.id: count}:
+        if so_far is not None and self._doubted is not None and self._doubted.counts == {found.id: count}:
             return "warning", ngettext("{count} employee so far: {typed}, is that right?",
                                        "{count} employees so far: {typed}, is that right?", so_far, typed=count)
         return "ok", _("Bracket {bracket}", bracket=bracket_text(self._sheet.at(found, count).bracket))

@@ -78,9 +78,11 @@ FILE, COLUMNS, REVIEW = range(3)
 _SIZE = QSize(1224, 720)
 
 
-def open_import(window: QWidget, context: UiContext, source: Path | bytes | None = None) -> ImportWizard:
-    """Open the import over a window, on a file that was dropped or at the choice of one."""
-    wizard = ImportWizard(window, context)
+def open_import(
+    window: QWidget, context: UiContext, source: Path | bytes | None = None, payers: tuple[str, ...] = ()
+) -> ImportWizard:
+    """Open the import over a window, on a file or at the choice of one; of orders, on those of some ``payers``."""
+    wizard = ImportWizard(window, context, payers)
     wizard.open()
     if source is not None:
         wizard.read(source)
@@ -90,9 +92,9 @@ def open_import(window: QWidget, context: UiContext, source: Path | bytes | None
 class ImportWizard(SheetDialog):
     """One step at a time; nothing is written before « Importer », and everything is undone at once afterwards."""
 
-    def __init__(self, window: QWidget, context: UiContext) -> None:
-        super().__init__(window, _("Import members"), size=_SIZE)
-        self.context = context
+    def __init__(self, window: QWidget, context: UiContext, payers: tuple[str, ...] = ()) -> None:
+        super().__init__(window, _("Add the members who ordered") if payers else _("Import members"), size=_SIZE)
+        self.context, self._payers = context, payers
         self.source: Source | None = None
         self.job: Job | None = None
         self._path: Path | bytes | None = None
@@ -159,7 +161,7 @@ class ImportWizard(SheetDialog):
 
     def _run_reading(self, path: Path | bytes, on_done: Callable[[Source], None], **how: Any) -> None:
         self._path = path
-        imports = self._imports()
+        imports, how = self._imports(), how | {"payers": self._payers}
         title = _("Reading “{file}”", file=path.name) if isinstance(path, Path) else _("Reading the copied cells")
         self._run(lambda progress: imports.read_source(path, progress=progress, **how), on_done, title)
 
@@ -240,7 +242,7 @@ class ImportWizard(SheetDialog):
         # its way.
         if notes := [note for note in (*report.notes, self._left_out()) if note and note not in self._told]:
             self.context.notify(" ".join(notes), kind="warning", undo=True)
-        self.context.go_to(Members())
+        self.context.go_to(BankLines() if self._payers else Members())
 
     def _left_out(self) -> str:
         """What is said of the lines that nobody decided of."""
@@ -331,7 +333,8 @@ class ImportWizard(SheetDialog):
         file = f" · {self.source.file_name}" if self.source is not None and step != FILE else ""
         count = f" · {self.columns_step.count()}" if step == COLUMNS else ""
         if step == REVIEW:
-            said = _("Nothing is written yet: this is what the list will do")
+            said = _("They paid online and have no record yet. Their dues and payments follow, in “Bank”")
+            said = said if self._payers else _("Nothing is written yet: this is what the list will do")
         self.set_subtitle(said + file + count)
         is_free = self.job is None
         self.back.setVisible(step > FILE)

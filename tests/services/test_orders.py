@@ -1,0 +1,70 @@
+"""An order of HelloAsso becomes member, due and payment, and is given back when a later file says so."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.bank.rules.kinds import MatchKind
+from secretariat.dues.commands import CorrectCalls, NoteHeadcounts
+from secretariat.members.transfer.rows import ImportMembers
+from tests.services.bank_sample import take
+from tests.services.dues_sample import called
+
+ORDERS = """\
+Référence commande;Montant total;Date du paiement;Statut du paiement;Versé;Nom payeur;Prénom payeur;Email payeur;\
+Raison sociale;Campagne;Moyen de paiement
+1;600,00;15/05/2027 10:12:00;Payé;Non;Martin;Luc;luc@ailleurs.example;Atelier Brume;Adhésion 2027;Carte bancaire
+2;300,00;16/05/2027 11:00:00;Refusé;Non;Neuve;Anne;anne@sureau.example;Sureau SAS;Adhésion 2027;Carte bancaire
+3;300,00;17/05/2027 11:00:00;Payé;Non;Neuve;Anne;anne@sureau.example;Sureau SAS;Adhésion 2027;Carte bancaire
+4;300,00;18/05/2027 11:00:00;Payé;Non;Odin;Hugo;hugo@ecume.example;;Adhésion 2027;Carte bancaire
+"""
+
+
+@pytest.fixture
+def orders(app: Application, tmp_path: Path) -> Path:
+    called(app)
+    (file := tmp_path / "paiements.csv").write_text(ORDERS, encoding="utf-8")
+    app.bank.import_file(file)
+    return file
+
+
+def join(app: Application, orders: Path) -> None:
+    payers = tuple(each.line.email for each in app.bank.sheet().accounts[0].strangers)
+    source = app.imports.read_source(orders, payers=payers)
+    report = app.imports.prepare(source)
+    assert [(line.line, line.name) for line in report.lines] == [(4, "Sureau SAS"), (5, "Hugo Odin")]
+    app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+
+
+def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: Application, orders: Path) -> None:
+    join(app, orders)
+    assert app.dues.payments() == (), "the money is the bank's to record"
+    row = app.bank.waiting()[1]
+    assert (row.proposals[0].shares[0].is_called, row.is_certain) == (True, False)
+    take(app, row)
+    (due,) = (each for each in app.dues.headcount_sheet().rows if each.name == "Sureau SAS")
+    assert (due.price, due.known, app.dues.payments()[0].credit) == (300, None, 0)
+    app.dues.note_headcounts(NoteHeadcounts(counts={due.id: 12}))
+    app.dues.correct_calls(CorrectCalls(changes={due.due_id: Decimal(300)}))
+    (due,) = (each for each in app.dues.headcount_sheet().rows if each.name == "Sureau SAS")
+    assert (due.price, due.change, due.outcome.name) == (600, 300, "CORRECTED")
+
+
+def test_an_order_is_the_same_once_it_was_paid_out(app: Application, orders: Path) -> None:
+    later = ORDERS.replace(";Non;", ";Oui;").replace("Adhésion 2027", "Adhésions")
+    assert app.bank.import_file(later.encode()).added_count == 0
+    assert app.bank.import_file(ORDERS.replace("\n4;", "\n5;").encode()).added_count == 1, "another order"
+
+
+def test_a_known_order_that_a_later_file_calls_refunded_is_money_out_once(app: Application, orders: Path) -> None:
+    take(app, app.bank.waiting()[0])
+    later = ORDERS.replace("12:00;Payé", "12:00;Remboursé").replace("Refusé", "Remboursé").encode()
+    assert [app.bank.import_file(later).added_count for _twice in range(2)] == [1, 0]
+    (row,) = (each for each in app.bank.waiting() if each.line.amount < 0)
+    assert (row.line.amount, row.proposals[0].shares[0].kind) == (-600, MatchKind.REFUND)
+    take(app, row)
+    assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [600]
