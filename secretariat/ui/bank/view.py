@@ -66,7 +66,9 @@ class BankView(QWidget):
         ):
             self.chips.add_state(key, text)
         self._bar = Panel("window", margins=(16, 8))
-        self._bar.add(row(self.chips, (self._summary, 1)))
+        self.bring = button(pgettext("verb", "Import"), "link", icon="upload", on=self.bringing.choose, compact=True)
+        self.bring.setEnabled(not is_read_only)
+        self._bar.add(row(self.chips, (self._summary, 1), self.bring))
         self._rule = line(vertical=True)
         both = row(self.left, self._rule, (self._right, 1), spacing=0)
         self._work = boxed(column(self._bar, (both, 1), spacing=0))
@@ -206,6 +208,7 @@ class BankView(QWidget):
         self.left.setMaximumWidth(self.width() if self._is_narrow else _LEFT)
         self.left.setVisible(self._is_listing or not self._is_narrow)
         self._right.setVisible(not self._is_listing)
+        self.bring.setVisible(not self._is_listing)  # the list has its own
 
     def _choose_part(self, key: str) -> None:
         self._is_listing = key == "all"
