@@ -14,7 +14,6 @@ from secretariat.bank import reads as bank
 from secretariat.bank.reads.matching import typed_already
 from secretariat.bank.rules import FindingKind
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.owing import NEAR
 from secretariat.bank.rules.texts import BOUNCED
 from secretariat.base.text import fold
 from secretariat.books.reads.stories import Stories
@@ -31,6 +30,8 @@ from secretariat.dues.rules import ZERO, PaymentMethod
 
 _QUIET = timedelta(days=7)
 """A file begins with its first movement: so many days before it may have had none."""
+_TRANSIT = timedelta(days=7)
+"""What is typed may take so long to be on a statement."""
 _AWAITED = timedelta(days=40)
 """The statement of a month that is running has not come yet."""
 
@@ -93,7 +94,7 @@ def _unseen(stories: Stories, span: Span, missing: Sequence[Span | None], said: 
     """Payments and refunds that the statements should show by now, and that no line which waits can be."""
     if not (days := [row.booked_on for row in stories.line_rows.values() if not row.is_online]):
         return
-    told = Span(max(days[0], span.first_on), days[-1] - timedelta(days=NEAR))
+    told = Span(max(days[0], span.first_on), days[-1] - _TRANSIT)
     waiting = Counter(row.amount for id_, row in stories.line_rows.items() if id_ not in stories.matches)
     net: dict[str, Decimal] = {}
     overdue = set()
