@@ -120,7 +120,7 @@ class Called:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Deposited:
-    """A cheque on its slip."""
+    """A cheque on its slip; it came back ``unpaid_on`` a day of the period."""
 
     slip: str
     on: date
@@ -128,6 +128,7 @@ class Deposited:
     bank: str
     cheque_number: str
     amount: Decimal
+    unpaid_on: date | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

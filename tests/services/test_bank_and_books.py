@@ -22,6 +22,7 @@ from secretariat.dues.commands import CancelPayment, RefundCredit
 from secretariat.dues.rules import Ending, PaymentMethod
 from secretariat.dues.rules.reminders import Hold
 from secretariat.dues.service.payments import NotAtHand
+from secretariat.dues.service.slips import SlipStays
 from tests.helpers.tables import assert_undoable
 from tests.services.bank_sample import BRUME, arrive, take
 from tests.services.books_sample import YEAR, explain, pay
@@ -344,3 +345,20 @@ def test_a_transfer_that_the_statements_should_show_by_now_is_named(app: Applica
     take(app, *arrive(app, "01/05/2027;FRAIS;1,00;", "31/05/2027;FRAIS;2,00;"))
     (gap,) = (each for each in app.books.accounts(YEAR).gaps if each.lack is Lack.UNSEEN)
     assert (gap.amount, gap.pieces) == (250, ("PAI-2027-0001",))
+
+
+def test_a_slip_that_was_typed_afterwards_takes_the_day_of_its_line_and_stays_once_a_cheque_is_unpaid(
+    app: Application, brume: int
+) -> None:
+    slip = app.dues.make_slip([pay(app, brume, 600, THIRD, method=PaymentMethod.CHEQUE)])
+    (row,) = arrive(app, "05/05/2027;REMISE CHEQUES;;600,00")
+    assert_undoable(app, lambda: take(app, row))
+    app.bank.unmatch(row.id)
+    assert app.dues.slips()[0].deposited_on == app.today
+    take(app, row)
+    take(app, *arrive(app, WENT[Ending.BOUNCED]))
+    assert [balances(app, until(day)) for day in (4, 5, 8)] == [(0, 0, 1500), (600, 0, 1500), (0, 0, 2100)]
+    assert [each.unpaid_on for each in app.books.accounts(YEAR).cheques] == [date(2027, 5, 8)]
+    app.bank.unmatch(row.id)
+    with pytest.raises(SlipStays, match="impayé"):
+        app.dues.undo_slip(slip.id)

@@ -39,6 +39,7 @@ _SURE, _GOOD, _HINTED, _WEAK = 99, 90, 74, 50
 _RIVAL = 66
 """From this score on another answer is possible: a member of the payer's group who owes just as much."""
 _PAYOUT_DAYS = 45
+_TYPED_LATE = 60  # days after which cheques that went to the bank may still be typed
 _CHEQUE_FIGURES = 7
 _OTHER_CHEQUE = 35  # what is taken off a score where the text gives the number of another
 _PAID_ON = attrgetter("paid_on")
@@ -174,6 +175,7 @@ class _Matcher:
         line, is_cheques = said.line, bool(CHEQUES.search(said.folded))
         same = self._slips.get(line.amount, ())
         slips = [each for each in same if -NEAR <= (line.booked_on - each.deposited_on).days <= FAR]
+        slips = slips or [each for each in same if 0 < (each.deposited_on - line.booked_on).days <= _TYPED_LATE]
         slips.sort(key=lambda each: abs(line.booked_on - each.deposited_on))
         for rank, slip in enumerate(slips[:_FEW]):
             is_quoted = not set(numbers(fold(slip.number))).isdisjoint(said.numbers)

@@ -20,7 +20,7 @@ from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.known import Movement
 from secretariat.bank.rules.proposals import Share
 from secretariat.bank.rules.texts import CHEQUES, payer_in
-from secretariat.bank.service.payments import follow_bank
+from secretariat.bank.service.payments import follow_bank, slip_follows_bank
 from secretariat.base.errors import Invalid, NotFound, Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _
@@ -130,10 +130,12 @@ class Explaining:
             raise Invalid({"shares": refusal.errors["amount"]}) from refusal
 
     def _redate(self, line: Movement, share: Share) -> date | None:
+        unit, day = self._unit, min(line.booked_on, self._today)
+        if share.slip_id is not None:
+            return slip_follows_bank(unit, unit.get(Slip, share.slip_id), day, self._open_on)
         if share.payment_id is None:
             return None
-        payment = self._unit.get(Payment, share.payment_id)
-        return follow_bank(self._unit, payment, share.kind, min(line.booked_on, self._today), self._open_on)
+        return follow_bank(unit, unit.get(Payment, share.payment_id), share.kind, day, self._open_on)
 
     def _check(self, line: Movement, shares: Sequence[Share]) -> None:
         if rest := line.amount - sum(share.amount for share in shares):

@@ -20,12 +20,12 @@ from secretariat.bank.rows import BankSheet, MatchRow
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.rules.proposals import Proposal
 from secretariat.bank.service.explaining import EndPayment, Explaining, GiveBack, RaiseDues, RecordPayments
-from secretariat.bank.service.payments import as_typed, revive, void
+from secretariat.bank.service.payments import as_typed, revive, slip_as_typed, void
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
 from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Payment
+from secretariat.dues.records import Payment, Slip
 from secretariat.store.store import Store
 from secretariat.store.undo import NothingToUndo, UndoLog
 from secretariat.store.units import WriteUnit
@@ -133,6 +133,8 @@ def take_back(unit: WriteUnit, matches: Sequence[BankMatch], today: date) -> Non
     came_back = {payment_id: day for id_, payment_id, day in endings if id_ not in own}
     open_on, recorded = first_open_day(unit.session), []
     for match in matches:
+        if match.slip_id is not None and match.typed_on is not None:
+            slip_as_typed(unit, unit.get(Slip, match.slip_id), match.typed_on)
         if match.payment_id is None:
             continue
         if match.is_recorded and match.kind is MatchKind.PAYMENT:

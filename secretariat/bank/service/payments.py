@@ -44,6 +44,22 @@ def follow_bank(unit: WriteUnit, payment: Payment, kind: MatchKind, day: date, o
     return typed_on
 
 
+def slip_follows_bank(unit: WriteUnit, slip: Slip, day: date, open_on: date) -> date | None:
+    """Let a slip that was made after its line take the day of that, if its cheques were there; the day that it had."""
+    came = select(func.min(Allocation.begins_on)).join(Payment).where(Payment.slip_id == slip.id).group_by(Payment.id)
+    typed_on = slip.deposited_on
+    if not max([open_on, *unit.session.scalars(came)]) <= day < typed_on:
+        return None
+    slip.deposited_on = day
+    return typed_on
+
+
+def slip_as_typed(unit: WriteUnit, slip: Slip, typed_on: date) -> None:
+    """Give it its day again, unless one of its cheques went back since: none does before it was brought."""
+    if not unit.session.scalar(select(func.count(Payment.cancelled_on)).where(Payment.slip_id == slip.id)):
+        slip.deposited_on = typed_on
+
+
 def _end_earlier(unit: WriteUnit, payment: Payment, day: date) -> date | None:
     """Only where nothing else happened to the payment since that day, so that it can be put back as it was."""
     parts = _allocations(unit, [payment.id])

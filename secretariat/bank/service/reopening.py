@@ -8,8 +8,8 @@ from secretariat.association.reads import first_open_day
 from secretariat.bank.records import BankLine, BankMatch
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.bank.service.explaining import EndPayment
-from secretariat.bank.service.payments import follow_bank, redate, revive
-from secretariat.dues.records import Allocation, Payment, Refund
+from secretariat.bank.service.payments import follow_bank, redate, revive, slip_follows_bank
+from secretariat.dues.records import Allocation, Payment, Refund, Slip
 from secretariat.store.units import WriteUnit
 
 
@@ -20,6 +20,8 @@ def reopen_lines(unit: WriteUnit, end: EndPayment) -> None:
     # What came is moved before what went back.
     for match, booked_on in unit.session.execute(query.order_by(BankMatch.amount.desc(), BankMatch.id)).all():
         match.counts_on, day = open_on if booked_on < open_on else None, max(booked_on, open_on)
+        if match.slip_id is not None and match.typed_on is None:
+            match.typed_on = slip_follows_bank(unit, unit.get(Slip, match.slip_id), booked_on, open_on)
         if match.payment_id is None:
             continue
         payment = unit.get(Payment, match.payment_id)

@@ -152,12 +152,16 @@ def _invoices(accounts: Accounts) -> Table:
 
 def _slips(accounts: Accounts) -> Table:
     count = len({each.slip for each in accounts.cheques})
+    has_unpaid = any(each.unpaid_on for each in accounts.cheques)
     return Table(
         title=_("Cheques brought to the bank"),
         detail=ngettext("{count} slip, cheque by cheque", "{count} slips, cheque by cheque", count),
         headers=((pgettext("books", "Voucher"), 2.6), (_("Date"), 2), (_("Paid by"), 4), (_("Bank"), 3),
-                 (_("Cheque n°"), 2), (pgettext("payment", "Amount"), 2.2)),
-        rows=[(each.slip, each.on, each.name, each.bank, each.cheque_number, each.amount) for each in accounts.cheques],
+                 (_("Cheque n°"), 2), (pgettext("payment", "Amount"), 2.2), *[(_("Unpaid on"), 2)] * has_unpaid),
+        rows=[
+            (each.slip, each.on, each.name, each.bank, each.cheque_number, each.amount, *[each.unpaid_on] * has_unpaid)
+            for each in accounts.cheques
+        ],
         summed=(5,),
         is_paper=True,
     )  # fmt: skip

@@ -18,7 +18,7 @@ from secretariat.dues.reads import debts, dues_where
 from secretariat.dues.reads.ledger import counts, stands
 from secretariat.dues.records import Allocation, Due
 from secretariat.dues.rows import DueRow
-from secretariat.dues.rules import ZERO
+from secretariat.dues.rules import ZERO, Ending
 from secretariat.store.types import Cents
 
 
@@ -79,9 +79,14 @@ def _paid(stories: Stories, payment_id: int, span: Span) -> Iterator[Paid]:
 
 def cheques_over(stories: Stories, span: Span) -> tuple[Deposited, ...]:
     """The cheques of the slips of a period, slip by slip."""
+
+    def unpaid_on(id_: int) -> date | None:
+        day = stories.payments[id_].went_on if stories.payment_rows[id_].ending is Ending.BOUNCED else None
+        return day if day and span.holds(day) else None
+
     found = (
         Deposited(slip=slip.number, on=slip.deposited_on, name=stories.payments[id_].name, bank=row.bank,
-                  cheque_number=row.cheque_number, amount=row.amount)
+                  cheque_number=row.cheque_number, amount=row.amount, unpaid_on=unpaid_on(id_))
         for id_, row in stories.payment_rows.items()
         if (slip := stories.slip_rows.get(row.slip_id)) and span.holds(slip.deposited_on)
     )  # fmt: skip

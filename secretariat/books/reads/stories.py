@@ -138,11 +138,9 @@ class Stories:
         for id_, story in self.payments.items():
             note(MatchKind.PAYMENT, id_, Typed(story.number, story.came_on, story.amount, story.held_in))
             if self.payment_rows[id_].cancelled_on is not None:
-                ends = (each.ends_on for each in (*story.shares, story.passing) if each)
-                went_on = max(filter(None, ends), default=None)
-                day, rest = went_on or date.max, story.amount - story.refunded_by(date.max)
+                day, rest = story.went_on or date.max, story.amount - story.refunded_by(date.max)
                 story.taken_from = left(MatchKind.REFUND, id_, day)
-                note(MatchKind.REFUND, id_, Typed(story.number, went_on, -rest, story.leaves(day)))
+                note(MatchKind.REFUND, id_, Typed(story.number, story.went_on, -rest, story.leaves(day)))
 
     def _line_rows(self) -> dict[int, Any]:
         session = self._session

@@ -174,6 +174,11 @@ class PaymentStory:
         begun = (each.begins_on for each in (*self.shares, self.passing) if each is not None)
         return min((*begun, *(each.on for each in self.refunds)), default=None)
 
+    @property
+    def went_on(self) -> date | None:
+        """Of one that was cancelled, the day on which it stopped counting."""
+        return max((each.ends_on for each in (*self.shares, self.passing) if each and each.ends_on), default=None)
+
     def amount_on(self, on: date) -> Decimal:
         return sum((share.amount for share in self.shares if share.counts(on)), ZERO)
 

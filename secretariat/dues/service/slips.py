@@ -23,7 +23,7 @@ from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment, Slip
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rows.piles import Owing, PileLine, PileSheet, SlipRow, Waiting
-from secretariat.dues.rules import ZERO
+from secretariat.dues.rules import ZERO, Ending
 from secretariat.dues.service.doubles import payer_of
 from secretariat.dues.service.payments import NothingLeft, PaymentActions, end_payment, move, refuse_gone
 from secretariat.store.store import Store
@@ -213,6 +213,10 @@ class SlipActions(PaymentActions):
         _refuse_undone(slip)
         if slips.slip_rows(unit.session, self._matches(), Slip.id == slip.id)[0].is_matched:
             raise SlipStays(N_("The bank has credited the slip {number}: it is no longer undone."), number=slip.number)
+        back = select(Payment).where(Payment.slip_id == slip.id, Payment.ending == Ending.BOUNCED)
+        if (unpaid := unit.session.scalar(back.limit(1))) is not None:
+            raise SlipStays(N_("The cheque of {name} came back unpaid: the slip {number} went to the bank, and stays."),
+                            name=payer_of(unit, unpaid), number=slip.number)  # fmt: skip
         slip.cancelled_on = self._today(unit)
         for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == slip.id)).all():
             cheque.slip_id = None
