@@ -133,7 +133,10 @@ class Deposited:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Booked:
-    """A line of the bank, and the pieces or accounts that explain it; ``is_waiting`` when nothing was said of it."""
+    """A line of the bank, and the pieces or accounts that explain it; ``is_waiting`` when nothing was said of it.
+
+    What ``is_online`` comes to a bank later, as another line.
+    """
 
     on: date
     account: str
@@ -143,6 +146,7 @@ class Booked:
     pieces: tuple[str, ...]
     accounts: tuple[Account, ...]
     is_waiting: bool
+    is_online: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

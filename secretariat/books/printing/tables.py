@@ -117,18 +117,20 @@ def _dues(accounts: Accounts) -> Table:
 def _owed(accounts: Accounts) -> Table:
     last_on, count = accounts.span.last_on, accounts.total(Term.OWED_AFTER).count
     on = min(last_on, accounts.today)
+    has_ahead = any(each.owed and each.starts_on > last_on for each in accounts.dues)
     return Table(
         title=_("Owed on {date}", date=date_text(last_on)),
         detail=ngettext("{count} member, the oldest debt first", "{count} members, the oldest debt first", count),
         headers=((_("No."), 1), (_("Member"), 5), (_("Reference"), 2.6), (_("Due date"), 2), (_("Days late"), 1.6),
-                 (_("Left to pay"), 2)),
+                 *[(_("Of which called ahead"), 2.2)] * has_ahead, (_("Left to pay"), 2)),
         rows=[
             (_number(accounts, each.party_id), each.name, each.reference, each.due_on,
-             max(0, (on - each.due_on).days) or None, each.owed)
+             max(0, (on - each.due_on).days) or None, *[each.owed if each.starts_on > last_on else None] * has_ahead,
+             each.owed)
             for each in sorted(accounts.dues, key=lambda each: each.due_on)
             if each.owed
         ],
-        summed=(5,),
+        summed=(6, 5) if has_ahead else (5,),
         is_paper=True,
     )  # fmt: skip
 
@@ -172,17 +174,20 @@ def _lines(accounts: Accounts) -> Table:
     detail = ngettext("{count} line, with what it is", "{count} lines, each with what it is", count)
     if waiting:
         detail = ngettext("{count} line, not explained", "{count} lines, {some} not explained", count, some=waiting)
+    has_online = any(each.is_online for each in accounts.lines)  # apart, since its transfer is a line too
     return Table(
         title=_("Bank statements"),
         detail=detail,
         headers=((_("Date"), 2), (pgettext("books", "Account"), 2.6), (pgettext("books", "Statement"), 3),
-                 (pgettext("books", "Wording"), 7), (pgettext("payment", "Amount"), 2.2), (_("Explained by"), 4)),
+                 (pgettext("books", "Wording"), 7), (pgettext("payment", "Amount"), 2.2),
+                 *[(_("Paid online"), 2.2)] * has_online, (_("Explained by"), 4)),
         rows=[
-            (each.on, each.account, each.file_name, each.text, each.amount,
+            (each.on, each.account, each.file_name, each.text, None if each.is_online else each.amount,
+             *[each.amount if each.is_online else None] * has_online,
              ", ".join((*each.pieces, *(f"{accounts.numbers[one]} {_(one.label)}" for one in each.accounts))))
             for each in accounts.lines
         ],
-        summed=(4,),
+        summed=(4, 5) if has_online else (4,),
     )  # fmt: skip
 
 

@@ -106,6 +106,7 @@ def lines_over(stories: Stories, span: Span) -> tuple[Booked, ...]:
                 Booked(
                     on=row.booked_on, account=row.name, file_name=row.file_name, text=story.text, amount=row.amount,
                     pieces=tuple(paper.number for paper in papers if paper), is_waiting=not matches,
+                    is_online=row.is_online,
                     accounts=tuple(account for account, _amount in story.parts_on(span.last_on)),
                 )
             )  # fmt: skip
