@@ -122,15 +122,15 @@ def _owed(accounts: Accounts) -> Table:
         title=_("Owed on {date}", date=date_text(last_on)),
         detail=ngettext("{count} member, the oldest debt first", "{count} members, the oldest debt first", count),
         headers=((_("No."), 1), (_("Member"), 5), (_("Reference"), 2.6), (_("Due date"), 2), (_("Days late"), 1.6),
-                 *[(_("Of which called ahead"), 2.2)] * has_ahead, (_("Left to pay"), 2)),
+                 (_("Left to pay"), 2), *[(_("Of which called ahead"), 2.2)] * has_ahead),
         rows=[
             (_number(accounts, each.party_id), each.name, each.reference, each.due_on,
-             max(0, (on - each.due_on).days) or None, *[each.owed if each.starts_on > last_on else None] * has_ahead,
-             each.owed)
+             max(0, (on - each.due_on).days) or None, each.owed,
+             *[each.owed if each.starts_on > last_on else None] * has_ahead)
             for each in sorted(accounts.dues, key=lambda each: each.due_on)
             if each.owed
         ],
-        summed=(6, 5) if has_ahead else (5,),
+        summed=(5, 6) if has_ahead else (5,),
         is_paper=True,
     )  # fmt: skip
 
