@@ -15,7 +15,7 @@ from secretariat.bank.phrases import clue_text, proof_text
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid, Ticket
 from secretariat.bank.rules.matching import propose
-from secretariat.bank.rules.proposals import PROBABLE, Proof, Proposal
+from secretariat.bank.rules.proposals import PROBABLE, Proof, Proposal, is_guess
 
 MAY, IBAN = date(2027, 5, 20), "FR7630001007941234567890185"
 MEMBERS = (
@@ -166,3 +166,9 @@ def test_nine_lines_in_ten_are_right_at_first_sight_and_none_is_certain_and_wron
     found = judged(range(100 if os.environ.get("SECRETARIAT_PROOFS") else 10))
     assert found["wrong"] == 0
     assert found["right"] >= 0.9 * found["lines"]
+
+
+def test_a_transfer_of_helloasso_is_known_before_its_file_and_a_tie_is_a_guess() -> None:
+    (paid_out,) = propose([Movement(1, date(2027, 5, 3), Decimal(600), "VIR SEPA RECU HELLOASSO")], Known())[1]
+    assert (paid_out.shares[0].heading, paid_out.is_certain) == (Heading.TRANSFER, False)
+    assert (is_guess([paid_out]), is_guess([paid_out, paid_out])) == (False, True)

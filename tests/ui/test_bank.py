@@ -6,19 +6,20 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.application import Application
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.base.formats import date_text, month_year
-from secretariat.directory.places import BankLines, Home, MembersImport
-from secretariat.dues.commands import CancelPayment
+from secretariat.directory.places import BankLines, Home, MembersImport, Payments
+from secretariat.dues.commands import AdjustDue, CancelPayment
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import PaymentMethod
 from secretariat.ui.bank.view import BankView
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.seats import elsewhere
-from tests.services.bank_sample import take
+from tests.services.bank_sample import arrive, take
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.screens import an_app
@@ -268,3 +269,29 @@ def test_orders_of_people_who_join_lead_on_to_their_records(opened: MainWindow, 
         shown(opened).bringing.take(file)
         hands.wait(READ_MS)
     assert asked == [MembersImport(file, ("adhesions@x.example",))]
+
+
+def test_enter_takes_no_guess_until_it_is_chosen(opened: MainWindow, hands: Hands) -> None:
+    app = an_app(opened)
+    due = owing(app)[0]
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=due.called + 17, reason="Essai"))
+    arrive(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;{due.balance + 17:.0f},00")
+    opened.go_to(BankLines())
+    hands.wait(READ_MS)
+    assert_no_cut_text(shown(opened), allow_elided=True)
+    press(hands, "Return")
+    assert len(app.bank.waiting()) == 1
+    press(hands, "1", "Return")
+    assert not app.bank.waiting()
+
+
+def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: Hands) -> None:
+    app = an_app(opened)
+    arrive(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;17,00")
+    opened.go_to(Payments())
+    hands.wait(READ_MS)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    next(each for each in page.tabs.findChildren(QAbstractButton) if each.isChecked()).setFocus()
+    press(hands, "Right", "Right")
+    assert page.tabs.current() == "scale"

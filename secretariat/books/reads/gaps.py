@@ -97,7 +97,7 @@ def _unseen(stories: Stories, span: Span, missing: Sequence[Span | None], said: 
     told = Span(max(days[0], span.first_on), days[-1] - _TRANSIT)
     waiting = Counter(row.amount for id_, row in stories.line_rows.items() if id_ not in stories.matches)
     net: dict[str, Decimal] = {}
-    overdue = set()
+    overdue: set[str] = set()
     for each in stories.unseen:
         if each.account is Account.BANK and each.on and each.on <= span.last_on and each.piece not in said:
             net[each.piece] = net.get(each.piece, ZERO) + each.amount

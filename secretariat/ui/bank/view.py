@@ -33,8 +33,14 @@ from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import boxed, button, column, label, line, row, stacked
 from secretariat.ui.widgets.chips import ChipBar
 from secretariat.ui.widgets.panels import EmptyState, Panel, centred
+from secretariat.ui.widgets.subtabs import SubTabs
 
 _NARROW, _LEFT = 1180, 520
+
+
+def _is_on_tabs() -> bool:
+    focus = QApplication.focusWidget()
+    return focus is not None and any(isinstance(each, SubTabs) for each in (focus, focus.parent()))
 
 
 class BankView(QWidget):
@@ -48,6 +54,7 @@ class BankView(QWidget):
         self._doubted: set[int] = set()  # the lines that were unticked when the others were accepted
         self._wanted = ""  # the account that a file was just imported to
         self._is_busy = self._is_narrow = self._is_listing = self._is_fresh = self._has_come = False
+        self._is_entered = False  # arrows that pass over its tab keep the keyboard
         self.left = AccountPane(self._take_key, is_read_only=is_read_only)
         self.certain = CertainPane(is_read_only=is_read_only)
         self.line, self.bringing = LinePane(context), Bringing(context)
@@ -127,7 +134,7 @@ class BankView(QWidget):
         self._fill(from_start=is_new)
         if was_busy and not self._is_busy:
             self._seen.start(QApplication.doubleClickInterval())  # a key before that was meant for the last line
-        if is_new or (
+        if (is_new and (self._is_entered or has_come or not _is_on_tabs())) or (
             had_focus and (was_busy or before != self.left.table.current_row()) and self.line.sharing is None
         ):
             self.take_focus()
@@ -323,7 +330,7 @@ class BankView(QWidget):
 
     def take_focus(self) -> None:
         """Where one goes on."""
-        shown = self._right.currentWidget()
+        shown, self._is_entered = self._right.currentWidget(), True
         if self._stack.currentWidget() is not self._work:
             return
         if shown is self.certain and not self._is_listing:
