@@ -295,3 +295,16 @@ def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: Ha
     next(each for each in page.tabs.findChildren(QAbstractButton) if each.isChecked()).setFocus()
     press(hands, "Right", "Right")
     assert page.tabs.current() == "scale"
+
+
+def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindow, hands: Hands) -> None:
+    an_app(opened).import_sample_statement()
+    opened.go_to(Payments())
+    hands.wait(READ_MS)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    hands.press("Ctrl+PgDown")
+    hands.wait(READ_MS)
+    assert page.bank.isAncestorOf(opened.focusWidget())
+    hands.press("Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab")
+    assert page.tabs.current() == "debts"

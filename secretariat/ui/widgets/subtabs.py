@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QMouseEvent
+from PySide6.QtGui import QKeySequence, QMouseEvent, QShortcut
 from PySide6.QtWidgets import QButtonGroup, QFrame, QPushButton, QWidget
 
 from secretariat.ui.widgets.basics import column, fill, line, row
@@ -21,7 +22,8 @@ class _Tab(QPushButton):
 
 
 class SubTabs(QFrame):
-    """One part of the screen is always chosen; ``chosen`` gives its key, and ``pointed`` follows a click on it."""
+    """One part of the screen is always chosen; ``chosen`` gives its key, and ``pointed`` follows a click on it, or
+    Ctrl+Tab."""
 
     chosen = Signal(str)
     pointed = Signal()
@@ -48,6 +50,13 @@ class SubTabs(QFrame):
         next(iter(self._tabs.values())).setChecked(True)
         self.setLayout(column(bar, line(), spacing=0))
         self._group.buttonClicked.connect(lambda _tab: self.chosen.emit(self.current()))
+        for keys, by in (("Ctrl+Tab", 1), ("Ctrl+PgDown", 1), ("Ctrl+Shift+Tab", -1), ("Ctrl+PgUp", -1)):
+            QShortcut(QKeySequence(keys), self).activated.connect(partial(self._step, by))
+
+    def _step(self, by: int) -> None:
+        keys = list(self._tabs)
+        self.choose(keys[(keys.index(self.current()) + by) % len(keys)])
+        self.pointed.emit()
 
     def current(self) -> str:
         """The key of the chosen part."""
