@@ -193,3 +193,9 @@ def test_nobody_of_the_demonstration_paid_before_joining(opened: MainWindow) -> 
     app = an_app(opened)
     joined = {row.id: row.joined_on or date.max for row in app.directory.rows()}
     assert [each.number for each in app.dues.payments() if each.paid_on < joined[each.party_id or 0]] == []
+
+
+def test_chips_that_are_hidden_keep_no_line(opened: MainWindow, hands: Hands) -> None:
+    opened.resize(911, 485)
+    chips = page_of(opened, hands, Payments()).payments.list.chips
+    assert chips.height() == chips.chip("all").height()

@@ -59,12 +59,11 @@ class ListCard(Card):
         self.footer = StatusFooter()
         self.empty = EmptyState("search", "")
         self._stack = stacked(self.table, centred(self.empty))
-        self.bar = row(self.search, 4, (self.chips, 1), self.columns, margins=(12, 8, 12, 8), spacing=8)
+        self.bar = row(self.search, 4, None if many_chips else (self.chips, 1), self.columns, margins=(12, 8, 12, 8),
+                       spacing=8)  # fmt: skip
         self.bar.setAlignment(self.chips, Qt.AlignmentFlag.AlignVCenter)
         self.add(self.bar)
         if many_chips:  # they have a line of their own
-            self.bar.replaceWidget(self.chips, room := QWidget())
-            self.bar.setStretchFactor(room, 1)
             self.add(row(self.chips, margins=(12, 0, 12, 8)))
         self.add(line(), (self._stack, 1), line(), self.footer)
         self.footer.setFixedHeight(32)
