@@ -327,3 +327,12 @@ def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWin
     buttons = (pile.row.record, *pile.total.prints, page.debts.card.pay, page.debts.sheet.pay, page.payments.type,
                page.campaign.payment.record, page.payments.sheet.cancel, members(window).inspector.payment)  # fmt: skip
     assert not [each.text() for each in buttons if each.isEnabled()]
+
+
+def test_who_comes_back_to_the_pile_begins_with_today(window: MainWindow, hands: Hands, pile: PileView) -> None:
+    today = pile.row.paid_on.value()
+    assert today is not None
+    pile.row.paid_on.set_value(today.replace(year=today.year - 1))
+    hands.press("Esc")
+    window.go_to(NewPayment())
+    assert pile.row.paid_on.value() == today

@@ -80,8 +80,8 @@ class DuesPage(Page):
 
     def _enter_part(self) -> None:
         """Arrows go on from tab to tab; after a click, one is in the part."""
-        if isinstance(view := self._current(), (CampaignView, PaymentsView)):
-            view.list.table.setFocus()
+        view = self._current()
+        (view.list.table if isinstance(view, (CampaignView, PaymentsView)) else view).setFocus()
         self.activate()
 
     def _name_parts(self, found: tuple[int, str, int]) -> None:
@@ -132,6 +132,7 @@ class DuesPage(Page):
         with QSignalBlocker(self.tabs):  # the list of all payments is not read on the way
             self.tabs.choose("payments")
         self._show_part("pile")
+        self.pile.row.begin_today()
         self.pile.new_record()
         if is_joining:
             self.pile.live.when_shown(self.pile.join)

@@ -101,6 +101,11 @@ class PileRow(Card):
     def is_blank(self) -> bool:
         return not self.name.text().strip()
 
+    def begin_today(self) -> None:
+        """A day that was typed holds for one sitting: who comes back begins with today, unless a row is half typed."""
+        if self.is_blank:
+            self.paid_on.set_value(self._today())
+
     def typed(self) -> Typed:
         """What stands there now, as far as it is understood."""
         return replace(
