@@ -220,3 +220,12 @@ def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(opened: 
 def test_who_waits_for_an_invoice_to_pay_is_offered_one(view: DebtsView) -> None:
     menu = view.row_menu(next(each for each in view.list.model.rows if len(each.dues) == 1))
     assert "Émettre la facture…" in [each.text() for each in menu.actions()]
+
+
+def test_on_a_narrow_window_a_key_shows_the_debtor(opened: MainWindow, hands: Hands, view: DebtsView) -> None:
+    opened.resize(911, 485)
+    hands.wait(200)
+    view.step_back()
+    assert not view.sheet.isVisible()
+    hands.press("Alt+Return")
+    assert view.sheet.isVisible()

@@ -72,7 +72,7 @@ def debt_columns(setting: Setting) -> tuple[Column, ...]:
 
     return (
         Column(key="name", title=lambda: _("Member"), sort=lambda row: row.sort_key, kind="strong", width=200,
-               min_width=150, stretch=1),
+               min_width=150, stretch=4),
         Column(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
         Column(key="years", title=lambda: _("Dues"), text=_years, width=148, min_width=84, stretch=1,
                tone=lambda row: "bad" if row.bounced_on else "text2", tip=_years),

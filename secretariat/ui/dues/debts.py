@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import cached_property, partial
 
-from PySide6.QtCore import QPoint
-from PySide6.QtGui import QResizeEvent
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.base.errors import Refusal
@@ -31,6 +31,7 @@ from secretariat.ui.widgets.basics import add_page, button, column, stacked
 from secretariat.ui.widgets.panels import EmptyState
 from secretariat.ui.widgets.plain import PlainMenu
 
+_DETAIL = "Alt+Return"
 _FOLLOW_MS = 80
 
 
@@ -71,6 +72,9 @@ class DebtsView(QWidget):
         table.current_changed.connect(lambda _row: self._follow.start())
         self._split.follow(table, lambda: self._record.currentWidget() is self.sheet)
         table.clicked.connect(lambda _index: self._show_debtor())
+        look = QShortcut(QKeySequence(_DETAIL), table)
+        look.setContext(Qt.ShortcutContext.WidgetShortcut)
+        look.activated.connect(self._show_debtor)
         table.activated_row.connect(lambda _row: self.collect())
         table.edit_asked.connect(lambda _row: self.edit_record())
         table.menu_asked.connect(lambda place, rows: self.row_menu(rows[0]).popup(place))
@@ -235,6 +239,9 @@ class DebtsView(QWidget):
     def row_menu(self, row: DebtRow) -> QMenu:
         """What may be done about a member; with several dues, each has its own verbs."""
         menu = PlainMenu(self)
+        if not self._split.is_panel_shown:
+            keys = QKeySequence(_DETAIL).toString(QKeySequence.SequenceFormat.NativeText)
+            menu.addAction(f"{_('See the detail')}\t{keys}", self._show_debtor)
         menu.addAction(_("Record a payment"), self.collect).setEnabled(self.sheet.pay.isEnabled())
         menu.addAction(_("Note an exchange"), self._note_exchange).setEnabled(self.sheet.pay.isEnabled())
         if row.late:
