@@ -72,6 +72,7 @@ OWN = {
     "documents/merging.py": "PDFs written here, or anew by the process apart",
     "documents/minutes.py": "PDFs written here",
     "documents/page.py": "pictures drawn anew when they were chosen",
+    "interchange/facturx.py": "writes XML, and reads none",
     "mailing/service/taking.py": "messages written here a moment ago, in a file without a name",
     "selftest.py": "PDFs written here",
     "ui/theme.py": "the program's own fonts",
