@@ -317,6 +317,16 @@ def test_francs_are_typed_on_a_narrow_window_where_the_keys_stay(window: MainWin
     assert_no_cut_text(pile, allow_elided=True)
 
 
+def test_on_a_low_window_a_first_cheque_for_two_has_its_room(window: MainWindow, home: Path, hands: Hands) -> None:
+    window.resize(911, 485)
+    pile = opened_on(window, home)
+    enter(hands, "nac")
+    hands.press("Alt+A")
+    enter(hands, "cai")
+    assert pile.row.others
+    assert pile.row.height() >= pile.row.sizeHint().height()
+
+
 def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWindow, home: Path) -> None:
     pile = opened_on(window, home, read_only=True)
     page = window.current_page()

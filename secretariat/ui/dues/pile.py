@@ -193,6 +193,7 @@ class PileView(QWidget):
         self._say_totals()
 
     def _say_totals(self) -> None:
+        self.empty.setVisible(self.row.is_blank)  # on a low window the row needs its room
         if self._sheet is None:
             return
         typed, lines = self.row.typed(), self.lines()
