@@ -163,6 +163,7 @@ def test_a_kept_cheque_is_received_from_its_slip_on_and_kept_again_when_that_is_
         app.dues.make_slip([kept])
     clock.instant = JULY
     assert (app.dues.waiting_cheques().since, due_of(app, company).balance) == (KEPT_UNTIL, 300)
+    assert [share.left for share in app.dues.pile([kept]).lines[0].shares] == [0]
     before = tables_of(app.store)["allocation"]
     slip = app.dues.make_slip([kept])
     assert due_of(app, company).balance == 0

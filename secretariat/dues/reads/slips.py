@@ -100,7 +100,7 @@ def pile_lines(session: Session, on: date, *which: ColumnElement[bool]) -> tuple
     parts = (
         ledger.dues(
             Allocation.payment_id, Due.party_id, Party.name, Campaign.label, Campaign.year, Due.reference,
-            Allocation.amount, ledger.amount.label("called"), ledger.paid.label("paid"),
+            Allocation.amount, ledger.amount.label("called"), ledger.paid.label("paid"), Allocation.begins_on,
         )
         .join(Allocation, Allocation.due_id == Due.id)
         .join(Party, Party.id == Due.party_id)
@@ -108,10 +108,10 @@ def pile_lines(session: Session, on: date, *which: ColumnElement[bool]) -> tuple
         .order_by(Allocation.id)
     )  # fmt: skip
     shares: dict[int, list[Share]] = {}
-    for payment_id, party_id, name, label, year, reference, amount, called, paid in session.execute(parts):
+    for payment_id, party_id, name, label, year, reference, amount, called, paid, since in session.execute(parts):
         shares.setdefault(payment_id, []).append(
             Share(party_id=party_id, name=name, label=label or str(year), reference=reference, amount=amount,
-                  left=called - paid)
+                  left=called - paid if since else max(called - paid - amount, ZERO))  # kept: once it is banked
         )  # fmt: skip
     query = select(Payment, Party.name).outerjoin(Party, Party.id == Payment.party_id).where(*which)
     return tuple(
