@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.base.formats import money, short_date
 from secretariat.books.phrases import gap_words
+from secretariat.books.printing.tables import tables
 from secretariat.books.rows import Gap, Lack, Piece
 from secretariat.books.rules.periods import Span
 from secretariat.books.rules.totals import Term
@@ -93,6 +94,14 @@ def test_the_totals_are_those_of_the_screens_and_lead_to_them(opened: MainWindow
         settle(opened)
     assert view.empty.title.text() == f"Aucun mouvement en {year.first_on.year - 2}"
     assert (view.empty.isVisible(), view.make.isEnabled()) == (True, False)
+
+
+def test_a_total_that_no_screen_shows_opens_the_list_that_adds_up_to_it(opened: MainWindow) -> None:
+    view, looked_at = shown(opened), list[Piece]()
+    view.look_at = looked_at.append  # type: ignore[assignment]
+    view.totals.links[Term.RECEIVED].click()
+    assert view.accounts is not None
+    assert [tables(view.accounts)[each].total for each in looked_at] == [view.accounts.total(Term.RECEIVED).amount]
 
 
 def test_whatever_may_be_missing_has_its_own_words_and_its_button(opened: MainWindow) -> None:

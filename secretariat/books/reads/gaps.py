@@ -67,7 +67,7 @@ def gaps(
         ],
         Lack.SLIPS: [row.total for row in slips if lines and row.deposited_on <= told_until],
         Lack.CREDITS: [
-            sum((share.amount for share in each.shares if share.due_id is None and share.ends_on is None), ZERO)
+            min(each.credit_on(span.last_on), each.credit_on(LATEST))
             for each in received
         ],
         Lack.LEFT: [row.balance for row in debts(session, today, Due.called_on <= span.last_on) if row.has_left],

@@ -182,6 +182,9 @@ class PaymentStory:
     def amount_on(self, on: date) -> Decimal:
         return sum((share.amount for share in self.shares if share.counts(on)), ZERO)
 
+    def credit_on(self, on: date) -> Decimal:
+        return sum((share.amount for share in self.shares if share.due_id is None and share.counts(on)), ZERO)
+
     def refunded_by(self, on: date) -> Decimal:
         return sum((each.amount for each in self.refunds if each.on <= on), ZERO)
 

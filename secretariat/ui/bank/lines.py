@@ -77,7 +77,12 @@ def kinds_text(rows: Sequence[MatchRow]) -> str:
         (slips, ngettext("{count} slip of cheques", "{count} slips of cheques", slips)),
         (others, ngettext("{count} other movement", "{count} other movements", others)),
     )
-    return ", ".join(text for count, text in said if count)
+    kinds = ", ".join(text for count, text in said if count)
+    if not (held := [row.counts_on for row in rows if row.counts_on]):
+        return kinds
+    late = ngettext("{count} of a locked period will count on {day}", "{count} of a locked period will count on {day}",
+                    len(held), day=short_date(held[0]))  # fmt: skip
+    return f"{late} · {kinds}"
 
 
 def line_texts(row: MatchRow) -> tuple[str, str]:

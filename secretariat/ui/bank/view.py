@@ -336,7 +336,7 @@ class BankView(QWidget):
         if shown is self.certain and not self._is_listing:
             self.certain.table.setFocus()
         else:
-            narrow = self.line if shown is self.line else self.chips.chip("all")
+            narrow = self.line if shown is self.line else self.further
             (narrow if self.left.isHidden() else self.left.table).setFocus()
 
     def new_record(self) -> None:

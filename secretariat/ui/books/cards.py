@@ -63,6 +63,17 @@ def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
     }[lack]
 
 
+def piece_behind(accounts: Accounts, term: Term) -> Piece | None:
+    """The list that adds up to a total, where the screen shows another figure: of all years, or of today."""
+    if term is Term.CALLED:
+        years = {each.year for each in accounts.dues if each.called}
+        is_earlier = any(each.owed_before and each.year == accounts.year for each in accounts.dues)
+        return Piece.DUES if accounts.dues and (is_earlier or years != {accounts.year}) else None
+    if term is Term.OWED_AFTER:
+        return Piece.OWED if accounts.is_over and accounts.total(term).amount else None
+    return Piece.PAYMENTS if term is not Term.OWED_BEFORE and accounts.payments else None
+
+
 def _amount(role: str = "medium") -> QLabel:
     made = label("", role)
     made.setAlignment(_RIGHT)
@@ -149,13 +160,12 @@ class TotalsCard(Card):
         self.add(grid)
 
     def show_accounts(self, accounts: Accounts) -> None:
-        """Each amount is that of the screen which its link names, as at the first or the last day."""
+        """Each amount is that of the screen or the list which its link opens, as at the first or the last day."""
         year = accounts.year
         self.title.setText(_("The accounts of dues {year}", year=year).strip())
-        is_one = {each.year for each in accounts.dues if each.called} == {year}
         screens = {
             Term.OWED_BEFORE: _("Period before"), Term.OWED_AFTER: pgettext("dues", "To collect"),
-            Term.CALLED: _("Campaign {year}", year=year) if is_one else _("Campaigns"),
+            Term.CALLED: _("Campaign {year}", year=year),
         }  # fmt: skip
         for total in accounts.totals:
             term, said, off = total.term, term_words(accounts, total), difference_text(accounts, total)
@@ -163,7 +173,8 @@ class TotalsCard(Card):
                 shown.setText(text)
             self.amounts[term].setText(money(abs(total.amount), accounts.association.currency))
             self._marks[term].set_picture(*(("alert", "bad") if off else ("check", "ok")))
-            link = _("{difference} · Report it", difference=off) if off else screens.get(term, _("Payments"))
+            link = _("See the detail") if piece_behind(accounts, term) else screens.get(term, _("Payments"))
+            link = _("{difference} · Report it", difference=off) if off else link
             self.links[term].setText(link)
             self.links[term].setAccessibleDescription(f"{said[1]}, {self.amounts[term].text()}")
 

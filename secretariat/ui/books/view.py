@@ -29,7 +29,7 @@ from secretariat.interchange.messages import Attachment, Mail, write_mail
 from secretariat.store.attachments import LARGEST, refuse_useless
 from secretariat.ui import theme
 from secretariat.ui.act import act
-from secretariat.ui.books.cards import GapsCard, LockCard, PiecesCard, TotalsCard
+from secretariat.ui.books.cards import GapsCard, LockCard, PiecesCard, TotalsCard, piece_behind
 from secretariat.ui.books.forms import open_numbers, open_unlocking
 from secretariat.ui.books.periods import PeriodField
 from secretariat.ui.context import UiContext
@@ -200,6 +200,8 @@ class AccountsView(Page):
             said or _("“{name}” made", name=target.name), written=target, action=_("Prepare the e-mail"),
             on_action=partial(self._prepare_mail, accounts, target),
         )  # fmt: skip
+        if self.steps.isHidden() and accounts.is_over and accounts.locking is None:  # nothing else points to it
+            self._go_to_step("lock")
 
     def _prepare_mail(self, accounts: Accounts, archive: Path) -> None:
         """A draft for the mail program, with the file: only the accountant's address is left to type."""
@@ -277,6 +279,8 @@ class AccountsView(Page):
         span = accounts.span
         if accounts.total(term).difference:
             BugDialog(self, "\n".join(map(str, (span, *accounts.totals))), accounts.figures[:8].upper()).open()
+        elif (piece := piece_behind(accounts, term)) is not None:
+            self.look_at(piece)
         elif term is Term.OWED_BEFORE:
             months = 3 if span in accounts.quarters else 12
             self.choose(Span(add_months(span.first_on, -months), span.eve))

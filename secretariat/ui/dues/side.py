@@ -233,7 +233,7 @@ def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Dra
              help=_("For example: cheque returned unpaid. Kept in the history."))
     how, day = _EndingSegment(), DateEdit(Tense.PAST, today, today=lambda: today)
     form.add("ending", _("What happened"), how,
-             help=_("A mistake counts for no day. Its line of the bank, if it has one, is to be decided again."))
+             help=_("A mistake counts for no day that is not locked. Its bank line, if any, is to be decided again."))
     form.add("ended_on", _("Since"), day, required=True,
              help=_("The day that the bank says: until then it stays received."))
     day.setEnabled(False)
