@@ -362,3 +362,10 @@ def test_a_slip_that_was_typed_afterwards_takes_the_day_of_its_line_and_stays_on
     app.bank.unmatch(row.id)
     with pytest.raises(SlipStays, match="impayé"):
         app.dues.undo_slip(slip.id)
+
+
+def test_what_was_refunded_on_the_day_typed_is_credit_from_the_day_of_the_bank(app: Application, brume: int) -> None:
+    payment_id = pay(app, brume, 700, keep_credit=True)
+    app.dues.refund_credit(RefundCredit(id=payment_id, version=1, amount=Decimal(100), refunded_on=app.today))
+    explain(app, arrive(app, BRUME.replace("600", "700"))[0].id, MatchKind.PAYMENT, payment_id=payment_id)
+    assert (balances(app, until(3)), balances(app)) == ((700, 0, 1500), (600, 0, 1500))

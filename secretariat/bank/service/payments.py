@@ -27,6 +27,9 @@ def redate(unit: WriteUnit, payment: Payment, day: date) -> None:
         if each.begins_on is not None and each.ends_on != each.begins_on:
             each.begins_on = day if each.begins_on == payment.paid_on else max(each.begins_on, day)
             each.ends_on = each.ends_on and max(each.ends_on, day)
+    at_once = select(func.sum(Refund.amount)).filter_by(payment_id=payment.id, refunded_on=payment.paid_on)
+    if day < payment.paid_on and (refunded := unit.session.scalar(at_once)):  # it was credit for no day, and now is
+        unit.add(Allocation(payment_id=payment.id, amount=refunded, begins_on=day, ends_on=payment.paid_on))
     payment.paid_on = day
 
 
