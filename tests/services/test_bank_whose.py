@@ -87,3 +87,17 @@ def test_balances_of_the_days_of_the_downloads_are_checked_too(bank: Application
     take(bank, f"Solde au 30/04/2026;150,00\n\n{KNOWN}")
     later = f"Solde au 26/05/2026;{balance}\n\n{HEAD}27/04/2026;X;-3,00\n23/05/2026;LOYER;-20,00\n"
     assert [each.finding.amount for each in take(bank, later, account_id=1).findings] == off
+
+
+def test_a_file_that_is_removed_takes_its_answers_along(bank: Application) -> None:
+    text = HEAD + "13/04/2026;VIR ORME;50,00\n"
+    take(bank, text, answers={"sign": "out"})
+    bank.bank.remove_statement(bank.bank.sheet().accounts[0].statements[0].id)
+    with pytest.raises(Unanswered):
+        take(bank, text)
+
+
+def test_the_balance_of_one_day_in_two_files_proves_nothing(bank: Application) -> None:
+    for text in (KNOWN, KNOWN.replace("/04/", "/05/")):
+        take(bank, f"Solde au 30/09/2026;150,00\n\n{text}", account_id=1 if text != KNOWN else None)
+    assert not bank.bank.sheet().accounts[0].has_two_balances

@@ -105,7 +105,8 @@ def bank_sheet(session: Session, today: date, tickets: Tickets) -> BankSheet:
         its = BankLine.account_id == account.id
         recent = select(BankMatch.line_id).join(BankLine).where(its).order_by(BankMatch.id.desc()).limit(_LAST)
         told = statements(session, account.id)
-        balances = sum((each.opening is not None) + (each.closing is not None) for each in told)
+        closed = {each.closing_on or each.last_on for each in told if each.closing is not None}
+        balances = len(closed) + any(each.opening is not None for each in told)
         last = max(told, key=lambda each: (each.last_on, each.id), default=None)
         sheets.append(
             AccountSheet(

@@ -101,7 +101,7 @@ class Owing:
         share = Share(MatchKind.PAYMENT, amount, party_id, name=name, left=max(asked - amount, ZERO), is_called=True)
         message, values = N_("the scale asks {owed} for {year}"), {"owed": asked, "year": str(year)}
         if price is not None:  # its headcount corrects the call once it is known
-            message = N_("no headcount known: the price of bracket {bracket}, {owed} for {year}")
+            message = N_("no headcount known: bracket {bracket} by the amount, {owed} owed for {year}")
             is_exact, values = False, values | {"bracket": bracket}
         clues = (*lead.clues, Clue(About.AMOUNT, "for" if is_exact else "open", message, values))
         if is_exact:

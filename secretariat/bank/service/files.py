@@ -40,6 +40,8 @@ def remove_file(unit: WriteUnit, statement: BankStatement) -> None:
             raise StillExplained(message, text=line.text, day=short_date(line.booked_on))
         else:
             session.delete(line)
+    for layout in session.scalars(select(BankLayout).filter_by(layout=statement.layout)).all():
+        layout.answers = {}  # a wrong answer may be why it goes
     session.flush()
     unit.delete(statement)
     if session.scalar(others.limit(1)) is None:

@@ -141,6 +141,9 @@ def _statements(session: Session, span: Span, today: date) -> Iterator[Gap]:
         if told[0].first_on - span.first_on > _QUIET:
             days.insert(0, Span(span.first_on, told[0].first_on - DAY))
         reached = max(each.last_on for each in told)
+        closed = sorted(each.closing_on or each.last_on for each in told if each.closing is not None)
+        if closed and closed[0] <= reached and not own:  # two balances prove that nothing moved until the later one
+            reached = max(reached, closed[-1])
         if span.last_on < today or today - reached > _AWAITED:
             days.append(Span(reached + DAY, today))
         for first_on, last_on in days:
