@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -20,7 +21,7 @@ from secretariat.dues.commands import (
     RecordPayment,
 )
 from secretariat.dues.rows.headcounts import HeadcountRow
-from secretariat.dues.rules import Standing
+from secretariat.dues.rules import LineKind, Standing
 from secretariat.dues.rules.headcounts import CORRECTION, REQUEST, Outcome
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.dues.service.campaigns import YearClosed
@@ -243,3 +244,18 @@ def test_the_letter_says_both_amounts_and_where_the_difference_goes(app: Applica
         assert "IBAN" not in text
     written(app, more, date(2027, 6, 2), kind=CORRECTION, about_table="campaign", about_id=letters.about_id)
     assert [each.party_id for each in app.dues_letters.corrections().addressees if each.aside is None] == [fewer]
+
+
+@pytest.mark.parametrize("way", ["headcount", "amount", "line"])
+def test_credit_pays_whatever_raises_a_due(app: Application, members: dict[str, int], way: str) -> None:
+    paid = RecordPayment(party_id=members["Caillou"], paid_on=date(2027, 2, 1), amount=Decimal(610), keep_credit=True)
+    app.dues.record_payment(paid)
+    row = note(app, members["Caillou"], 12)
+    (due,) = (each for each in app.dues.campaign_sheet().rows if each.id == row.due_id)
+    which: dict[str, Any] = {"id": due.id, "version": due.version, "reason": "Effectif"}
+    assert_undoable(app, {
+        "headcount": lambda: app.dues.correct_calls(correction(app)),
+        "amount": lambda: app.dues.adjust_due(AdjustDue(**which, amount=Decimal(600))),
+        "line": lambda: app.dues.add_lines(AddLines(**which, amounts={LineKind.COMPLEMENT: Decimal(300)})),
+    }[way])  # fmt: skip
+    assert (due.id in [each.id for each in app.dues.debts()], app.dues.payments()[0].credit) == (False, 10)

@@ -27,7 +27,7 @@ from secretariat.dues.records import Campaign, Due, DueLine, Scale
 from secretariat.dues.rows import CampaignDraft, CampaignPreview, CampaignSheet
 from secretariat.dues.rules import TERM, LineKind, Prorata
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER
-from secretariat.dues.service.payments import move
+from secretariat.dues.service.payments import spend
 from secretariat.mailing.records import Mailing, Message
 from secretariat.store.units import WriteUnit
 
@@ -217,11 +217,8 @@ def _spend_credit(unit: WriteUnit, due_ids: dict[int, int], plan: Plan, on: date
     """Let what was paid in advance go to the dues that are called."""
     owed = {due.party_id: due.owed for due in plan.dues}
     for party_id, credits in credits_of(unit.session).items():
-        for credit in credits if party_id in owed else ():
-            part = min(credit.amount, owed[party_id])
-            if part > 0:
-                move(unit, credit, {due_ids[party_id]: part}, on)
-                owed[party_id] -= part
+        if party_id in owed:
+            spend(unit, credits, due_ids[party_id], owed[party_id], on)
 
 
 def _terms(command: CallDues) -> Terms:

@@ -22,7 +22,7 @@ from secretariat.dues.rows.headcounts import Answers, HeadcountRow, HeadcountShe
 from secretariat.dues.rules import TERM, ZERO, LineKind
 from secretariat.dues.rules.headcounts import CORRECTED_ALONE, counted_from
 from secretariat.dues.service.campaigns import YearClosed
-from secretariat.dues.service.payments import keep_as_credit
+from secretariat.dues.service.payments import cover_rise, keep_as_credit
 from secretariat.members.changes.editing import set_headcount
 from secretariat.members.records import Headcount, Party
 from secretariat.store.units import WriteUnit
@@ -114,6 +114,7 @@ def _correct(unit: WriteUnit, row: HeadcountRow, sheet: HeadcountSheet, on: date
     left = basis.called - basis.paid
     if row.change > 0:
         _give_time(unit, due, left, row.change, on, is_paying=bool(basis.paid))
+        cover_rise(unit, due, row.change, on)
     elif left + row.change < 0:
         keep_as_credit(unit, due, -(left + row.change), on)
 

@@ -248,6 +248,19 @@ def move(
     allocate_to(unit, held.payment_id, shared, None if is_kept else held.ends_on)
 
 
+def spend(unit: WriteUnit, credits: Sequence[Allocation], due_id: int, most: Decimal, on: date) -> None:
+    """Let credit go to a due, the oldest first, up to an amount."""
+    for credit in credits:
+        if (part := min(credit.amount, most)) > 0:
+            move(unit, credit, {due_id: part}, on)
+            most -= part
+
+
+def cover_rise(unit: WriteUnit, due: Due, rise: Decimal, on: date) -> None:
+    """Nobody is asked for more while the association holds its credit: as at a call, that pays first."""
+    spend(unit, credits_of(unit.session, [due.party_id]).get(due.party_id, ()), due.id, rise, on)
+
+
 def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> None:
     """Let what a due received too much be credit of who paid it, from a day on: what came last, first."""
     received = select(Allocation).where(Allocation.due_id == due.id, counts()).order_by(Allocation.id.desc())

@@ -24,7 +24,7 @@ from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.dues.rules import LineKind, StandingResult, vat_on
 from secretariat.dues.service.invoices import refuse_invoiced
-from secretariat.dues.service.payments import keep_as_credit
+from secretariat.dues.service.payments import cover_rise, keep_as_credit
 from secretariat.store.store import Store
 from secretariat.store.units import WriteUnit
 
@@ -107,6 +107,7 @@ class DueActions(Actions):
             )
             kind = LineKind.COMPLEMENT if amount > called else LineKind.REDUCTION
             _add_line(unit, due, kind, amount - called, command.reason, self._today(unit))
+            cover_rise(unit, due, amount - called, self._today(unit))
 
     def add_lines(self, command: AddLines) -> None:
         """Add an entry fee, a complement or the tax to a due from today on, or take a reduction off it.
@@ -120,6 +121,7 @@ class DueActions(Actions):
                 amounts = {kind: check_amount(amount, currency) for kind, amount in command.amounts.items()}
             except Refusal as refusal:
                 raise Invalid({"amounts": refusal}) from refusal
+            before, _paid = _of(unit, due)
             for kind, amount in amounts.items():
                 _add_line(unit, due, kind, -amount if kind is LineKind.REDUCTION else amount, command.reason, today)
             called, paid = _of(unit, due)
@@ -128,6 +130,7 @@ class DueActions(Actions):
                 _add_line(unit, due, LineKind.VAT, tax, command.reason, today)
                 called += tax
             _refuse_below(due, called, paid, currency)
+            cover_rise(unit, due, called - before, today)
             unit.label(
                 N_("Due {reference} changed to {amount}"), reference=due.reference, amount=money(called, currency)
             )
