@@ -12,9 +12,10 @@ from secretariat.base.errors import Refusal
 from secretariat.base.fields import made_from
 from secretariat.base.formats import money
 from secretariat.directory.places import LateDues
-from secretariat.dues.commands import CallDues, CancelDue, FollowDue, RecordPayment
+from secretariat.dues.commands import CallDues, CancelDue, FollowDue, IssueInvoices, RecordPayment
 from secretariat.dues.rows.debts import Course
 from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules.invoices import Taxation
 from secretariat.dues.rules.reminders import Held, Hold
 from secretariat.mailing.rules import MessageState
 from secretariat.members.rules import Channel
@@ -25,6 +26,7 @@ from secretariat.ui.main_window import MainWindow
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.screens import an_app
+from tests.ui.windows import preview_shown
 
 pytestmark = pytest.mark.leaves_home
 
@@ -229,3 +231,12 @@ def test_on_a_narrow_window_a_key_shows_the_debtor(opened: MainWindow, hands: Ha
     assert not view.sheet.isVisible()
     hands.press("Alt+Return")
     assert view.sheet.isVisible()
+
+
+def test_an_invoice_is_printed_from_its_menu(view: DebtsView, opened: MainWindow, hands: Hands) -> None:
+    row = next(each for each in view.list.model.rows if len(each.dues) == 1)
+    an_app(opened).dues.issue_invoices(IssueInvoices(due_ids=(row.dues[0].id,), taxation=next(iter(Taxation))))
+    hands.wait()
+    next(each for each in view.row_menu(row).actions() if each.text().startswith("Imprimer FAC")).trigger()
+    hands.wait(500)
+    preview_shown().close()

@@ -306,7 +306,8 @@ class CampaignView(QWidget):
         return menu
 
     def _invoice_offers(self, rows: Sequence[DueRow]) -> list[Offer]:
-        return invoice_offers(rows, self._invoices, self._context, self._open) if self._invoices is not None else []
+        book = self._invoices
+        return invoice_offers(self, rows, book, self._context, self._open) if book is not None else []
 
     def _cancel_rows(self, rows: object) -> None:
         chosen = [row for row in rows if not row.is_cancelled] if isinstance(rows, (tuple, list)) else []

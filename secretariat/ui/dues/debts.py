@@ -250,7 +250,7 @@ class DebtsView(QWidget):
             own = menu if len(row.dues) == 1 else menu.addMenu(f"{due.label} · {due.reference}")
             offers = due_offers(due, self.setting.currency, self.setting.today, self._context, self._open)
             if self._invoices is not None and self.sheet.pay.isEnabled():
-                offers += invoice_offers([due], self._invoices, self._context, self._open)
+                offers += invoice_offers(self, [due], self._invoices, self._context, self._open)
             for text, call in offers:
                 own.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         menu.addAction(_("Open the member"), partial(self._context.go_to, OneMember(row.id)))

@@ -6,11 +6,12 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from PySide6.QtWidgets import QLineEdit
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.association.rules import Territory
 from secretariat.base.formats import money
 from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.base.progress import Progress
 from secretariat.directory.places import Invoicing
 from secretariat.dues.commands import CreditInvoice, IssueInvoices
 from secretariat.dues.phrases.invoices import unaddressed_text
@@ -21,6 +22,7 @@ from secretariat.dues.rules.invoices import Taxation
 from secretariat.ui.context import UiContext
 from secretariat.ui.drafts import Drafts
 from secretariat.ui.dues.side import SideForm
+from secretariat.ui.printing import preview_print
 from secretariat.ui.widgets.basics import label
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.form import Form
@@ -29,7 +31,8 @@ Offer = tuple[str, Callable[[], object]]
 
 
 def invoice_offers(
-    dues: Sequence[DueRow], book: InvoiceBook, context: UiContext, open_form: Callable[[SideForm], object]
+    owner: QWidget, dues: Sequence[DueRow], book: InvoiceBook, context: UiContext,
+    open_form: Callable[[SideForm], object],
 ) -> list[Offer]:
     """What may be done about the invoices of these dues; of one due, all its papers can be written again."""
     chosen = {due.id for due in dues}
@@ -45,11 +48,24 @@ def invoice_offers(
         place = Invoicing(tuple(row.id for row in standing))
         return [*offers, (text, partial(context.go_to, place))] if standing else offers
     for row in papers:
-        offers.append((_("Send or print {number}", number=row.number), partial(context.go_to, Invoicing((row.id,)))))
+        offers.append((_("Send {number}", number=row.number), partial(context.go_to, Invoicing((row.id,)))))
+        offers.append((_("Print {number}…", number=row.number), partial(_print, owner, context, row)))
     for row in standing:
         offers.append((_("Cancel the invoice by a credit note…"),
                        lambda row=row: open_form(credit_form(row, book.currency, context.drafts))))  # type: ignore[misc]
     return offers
+
+
+def _print(owner: QWidget, context: UiContext, invoice: InvoiceRow) -> None:
+    """Its page, as the desk would send it; nothing is noted as sent."""
+    app = context.opened
+
+    def write(target: Any, progress: Progress) -> None:
+        letters = app.dues_letters.invoices((invoice.id,))
+        letters.write_pages(target, letters.addressees, (), progress)
+
+    preview_print(context, owner, write, title=invoice.number,
+                  file_name=f"{invoice.number}.pdf", waiting=_("Writing the messages"))  # fmt: skip
 
 
 def issue_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: Drafts) -> SideForm:
