@@ -156,8 +156,8 @@ def _cut(lines: Sequence[Row], day: int, last: Row | None, answers: Mapping[str,
         return None
     at = len(last.cells) - 1
     above = [cell for cells in others if (cell := cell_at(cells, at))]
-    has_lost_cents = above and all(map(_CENTS.search, above)) and not _CENTS.search(last.cells[at])
-    has_lost_cents = has_lost_cents and (last.cells[at] or not any(map(_CENTS.search, last.cells)))
+    ends = last.cells[at:] if last.cells[at] else last.cells  # cut before its amount, or within
+    has_lost_cents = bool(above) and all(map(_CENTS.search, above)) and not any(map(_CENTS.search, ends))
     if not (has_lost_cents or at + 1 < min(map(len, others))) or any(map(words.is_balance, last.cells)):
         return None
     if answers.get("end") not in ("cut", "whole"):
