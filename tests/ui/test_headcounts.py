@@ -173,3 +173,23 @@ def test_the_campaign_stays_whole_on_a_small_screen_with_members_to_call(
     assert (screen.page.width(), card.missing.isVisible()) == (900, True)
     assert_no_cut_text(card)
     assert "Effectifs · 3 sans réponse" in [flat(each.text()) for each in card.more_menu().actions()]
+
+
+def test_entree_takes_the_marked_name_of_several(view: HeadcountsView, hands: Hands) -> None:
+    answer(hands, "c", "19")  # Caillou begins so, Nacelle only holds it
+    hands.press("Return")
+    hands.wait()
+    assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": None, "Nacelle": None}
+
+
+def test_a_narrow_window_corrects_by_keys_and_blames_no_empty_field(
+    view: HeadcountsView, screen: Screen, hands: Hands, app: Application, members: dict[str, int]
+) -> None:
+    app.dues.note_headcounts(NoteHeadcounts(counts={members["Brume"]: 30}))
+    screen.page.window().resize(911, 485)
+    hands.wait()
+    hands.click(view.review)
+    assert view.entry.form.wrong_keys() == ()
+    hands.press("Ctrl+Return")
+    hands.wait()
+    assert app.dues.headcount_sheet().to_correct == ()

@@ -76,7 +76,7 @@ class HeadcountsView(QWidget):
         self.bring = button(_("Import answers"), icon="upload", on=self.import_answers)
         self.bring.setEnabled(not self._is_read_only)
         self.ask = button(pgettext("headcounts", "Ask"), icon="send", on=lambda: go(AskingHeadcounts()))
-        self.review = button("", on=lambda: self._split.show_panel(WIDTH))
+        self.review = button("", on=self._review)
         self.bar, self.legend = StackBar(thickness=8), Legend()
         said = column(self.title, self.detail, spacing=2)
         self.card.add(row(self.back, (said, 1), self.bring, self.ask, self.review), self.bar, self.legend)
@@ -101,15 +101,27 @@ class HeadcountsView(QWidget):
         for each in (self.detail, self.bar, self.legend):
             each.setVisible(self.height() >= LOW)
 
+    def _review(self) -> None:
+        """The panel covers its button, and takes the keys from it."""
+        self._split.show_panel(WIDTH)
+        (self.panel.with_letter if self.panel.correct.isEnabled() else self.panel.shut).setFocus()
+
     def _place_panel(self) -> None:
         """Where it would cover the list, a button brings it."""
         is_narrow, sheet = self._split.is_narrow, self._sheet
         self.panel.shut.setVisible(is_narrow)
         self.review.setVisible(is_narrow)
+        self._say_title()
         if is_narrow or sheet is None or not sheet.rows:
             self._split.hide_panel()
         else:
             self._split.show_panel(WIDTH)
+
+    def _say_title(self) -> None:
+        if (sheet := self._sheet) is not None and sheet.campaign is not None:
+            short = _("Headcounts {year}", year=sheet.campaign.label)
+            whole = _("Headcounts on {day}", day=date_text(sheet.counted_on))
+            self.title.setText(short if self._split.is_narrow else whole)
 
     # Reading
 
@@ -121,7 +133,7 @@ class HeadcountsView(QWidget):
             self._say_empty(sheet)
             return
         self.label_changed.emit(_("Campaign {year}", year=sheet.campaign.label))
-        self.title.setText(_("Headcounts on {day}", day=date_text(sheet.counted_on)))
+        self._say_title()
         self.list.table.setAccessibleName(self.title.whole_text())
         self.entry.show_sheet(sheet)
         self.panel.show_sheet(sheet, is_read_only=self._is_read_only)

@@ -37,7 +37,7 @@ class AnswerEntry(Card):
         self._rows: dict[int, HeadcountRow] = {}
         self._line: HeadcountRow | None = None  # of a file
         self._doubted: NoteHeadcounts | None = None
-        self.member, self.count = PayerEdit(), headcount_edit()
+        self.member, self.count = PayerEdit(marks_first=True), headcount_edit()
         self.form = Form()
         self.form.add("party_id", _("Member"), self.member, 8, missing=_("Choose the member who answered."),
                       check=self._known, help=_("Type a name, then Enter"))  # fmt: skip

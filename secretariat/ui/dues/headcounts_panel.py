@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QCheckBox
 
 from secretariat.base.formats import money
@@ -51,6 +52,9 @@ class CorrectionPanel(SidePanel):
         self.body.add(None)
         self.correct = button(correcting(0), "primary", icon="check", on=self.correct_asked.emit)
         self.set_foot(self.correct, None)
+        for keys in ("Ctrl+Return", "Ctrl+Enter"):
+            within = Qt.ShortcutContext.WidgetWithChildrenShortcut
+            QShortcut(QKeySequence(keys), self, autoRepeat=False, context=within).activated.connect(self.correct.click)
 
     def show_sheet(self, sheet: HeadcountSheet, *, is_read_only: bool) -> None:
         """Show a sheet that has a campaign."""

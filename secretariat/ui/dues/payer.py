@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QStringListModel, Qt, Signal
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSignalBlocker, QStringListModel, Qt, Signal
 from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 
 from secretariat.base.errors import Refusal
@@ -30,12 +30,16 @@ class _Offered(QStringListModel):
 
 
 class PayerEdit(QLineEdit):
-    """A member; any words of the name or the number, or of somebody who belongs to it, offer those who match."""
+    """A member; any words of the name or the number, or of somebody who belongs to it, offer those who match.
+
+    Where names are typed in a row it ``marks_first``, so that Entrée takes that one; never a name that is only near.
+    """
 
     value_changed = Signal(object)
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    def __init__(self, parent: QWidget | None = None, *, marks_first: bool = False) -> None:
         super().__init__(parent)
+        self._marks_first = marks_first
         self._payers: tuple[PayerRow, ...] = ()
         self._found: list[PayerRow] = []
         self._is_near = False
@@ -100,6 +104,7 @@ class PayerEdit(QLineEdit):
                 self._found.append(payer)
                 if len(self._found) == _MOST:
                     break
+        self._found.sort(key=lambda payer: not _begin(words, payer.name))
         self._is_near = not self._found
         if self._is_near:
             near = near_names(text, (payer.name for payer in self._payers))
@@ -120,9 +125,15 @@ class PayerEdit(QLineEdit):
         super().focusOutEvent(event)
 
     def keyPressEvent(self, event: Any) -> None:
+        before = self.text()
         super().keyPressEvent(event)
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self._take_only()
+        elif self._marks_first and self.text() != before and len(self._found) > 1 and not self._is_near:
+            completer = self.completer()
+            if (popup := completer.popup()) is not None and popup.isVisible():
+                with QSignalBlocker(completer):  # what is typed stays
+                    popup.setCurrentIndex(completer.completionModel().index(0, 0))
 
     def _take_only(self) -> None:
         only = self._only_found()
@@ -137,6 +148,11 @@ class PayerEdit(QLineEdit):
         self._chosen, self.person = payer, _person(payer, self._sought)
         self.setText(payer_words(payer))
         self.value_changed.emit(payer.party_id)
+
+
+def _begin(words: Sequence[str], name: str) -> bool:
+    """Whether each begins a word of the name: « me » is « Médias » before « Systèmes »."""
+    return all(any(own.startswith(word) for own in search_words(name)) for word in words)
 
 
 def _person(payer: PayerRow, words: Sequence[str]) -> str:

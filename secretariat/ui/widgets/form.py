@@ -278,7 +278,8 @@ class Form(QWidget):
         if isinstance(event, QFocusEvent) and event.lostFocus():
             popup = event.reason() == Qt.FocusReason.PopupFocusReason
             control = self.fields[key].control
-            if not popup and (read(control) not in (None, "", ()) or self.fields[key].state or self._is_unclear(key)):
+            was_judged = self.fields[key].state not in ("", "help")
+            if not popup and (read(control) not in (None, "", ()) or was_judged or self._is_unclear(key)):
                 self.validate(key)
         elif event.type() == QEvent.Type.KeyPress and isinstance(event, QKeyEvent):
             return self._answer_key(key, watched, event)
