@@ -210,9 +210,11 @@ class DuesPage(Page):
             super().export_rows()
 
     def print_rows(self) -> None:
-        """Of a pile of cheques, its slip."""
+        """Of a pile of cheques, its slip; of a scale, its page for the assembly."""
         if self._within == "pile" and self.pile.is_cheques:
             self.pile.print_slip()
+        elif isinstance(view := self._current(), ScaleView):
+            view.print_page()
         else:
             super().print_rows()
 

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import MINUS, money, percent
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.dues.commands import PERCENT_WANTED
 from secretariat.dues.phrases.scales import members_text
 from secretariat.dues.rules.forecast import Effect, Forecast
@@ -97,8 +97,9 @@ class RuleRow(QWidget):
         kind = self.rule().kind
         missing = undated if kind is ReductionKind.YOUNG else 0
         count = _("those who will join") if kind is ReductionKind.FIRST_YEAR and not effect.count else ""
-        self.consequence.say("" if missing else count or members_text(effect.count),
-                             money(effect.after, currency) if effect.after else "")  # fmt: skip
+        count = "" if missing else count or members_text(effect.count)
+        whole = pgettext("reduction", "in all") if effect.after else ""  # the amounts above it are differences
+        self.consequence.say(", ".join(filter(None, (count, whole))), money(effect.after, currency) if whole else "")
         self.complete.setText(ngettext(
             "{count} founding day is missing: complete", "{count} founding days are missing: complete", missing
         ))  # fmt: skip

@@ -193,7 +193,7 @@ class ScaleView(QWidget):
             self.strip.set_result(
                 "info",
                 _("This scale served to call {years}: its amounts no longer change.", years=years),
-                _("Duplicate it to prepare the amounts of another year."),
+                _("“+ New scale” copies the latest, to prepare another year."),
             )
 
     def _fill(self, name: str, effective_on: date, prorata: Prorata, amounts: Amounts, *, is_used: bool) -> None:
