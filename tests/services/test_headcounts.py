@@ -259,3 +259,7 @@ def test_credit_pays_whatever_raises_a_due(app: Application, members: dict[str, 
         "line": lambda: app.dues.add_lines(AddLines(**which, amounts={LineKind.COMPLEMENT: Decimal(300)})),
     }[way])  # fmt: skip
     assert (due.id in [each.id for each in app.dues.debts()], app.dues.payments()[0].credit) == (False, 10)
+
+
+def test_reminders_say_that_no_call_was_written(app: Application, members: dict[str, int]) -> None:
+    assert app.dues_letters.reminders().subtitle.startswith("Aucun appel 2027")

@@ -55,6 +55,7 @@ from secretariat.dues.rules import ZERO, Standing
 from secretariat.dues.rules.headcounts import Outcome
 from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.mailing.reads import already, bearing
+from secretariat.mailing.records import Mailing
 from secretariat.mailing.rows import Addressee, MessageRow, addressee, had_already
 from secretariat.mailing.rules import NEVER_ARRIVED
 from secretariat.mailing.service.annexes import sent_before
@@ -265,11 +266,21 @@ class DuesLettersService(WritingActions):
         return {
             **self._frame(unit, kind, [each.reader for each in found], with_bank=not is_notice, annexes=before),
             "stamp": reminders_stamp(session),
-            "subtitle": _("Every year, until {date}", date=date_text(on)),
+            "subtitle": _never_called(session, late) or _("Every year, until {date}", date=date_text(on)),
             "detail_title": _("Owes"),
             "debtors": {each.reader.party_id: each for each in found},
             "addressees": _asked(session, found, aside, is_registered=is_notice),
         }
+
+
+def _never_called(session: Session, late: Iterable[DueRow]) -> str:
+    """A warning where the latest calls are late though nobody wrote them here: they may have left some other way."""
+    last = next(iter(reads.campaign_rows(session)), None)
+    if last is None or last.sent_on is not None or all(due.year != last.year for due in late):
+        return ""
+    written = select(Mailing.id).filter_by(kind=DUES_CALL.name, about_id=last.id).limit(1)
+    said = _("No call for {year} was written here: if they got none, write the calls first.", year=last.label)
+    return said if session.scalar(written) is None else ""
 
 
 def _latest(session: Session) -> CampaignRow:
