@@ -336,6 +336,8 @@ def test_a_line_waits_in_the_accounts_for_a_slip_of_a_later_day(app: Application
     take(app, *arrive(app, "28/05/2027;REMISE CHEQUES;;600,00"))
     assert (balances(app, until(31)), lacks(app, until(31))) == ((600, -600, 2100), {Lack.LATER: 600})
     assert (balances(app), lacks(app)) == ((600, 0, 1500), {})
+    at_bank = [entry.on.day for entry in app.books.accounts(YEAR).entries if entry.on_account(Account.BANK)]
+    assert at_bank == [28], "once, as on the statement"
 
 
 @on_a_file

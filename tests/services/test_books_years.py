@@ -252,7 +252,8 @@ def _assert_each_payment_is_somewhere_whole(app: Application) -> None:
             left = story.amount_on(day)
             assert left + story.refunded_by(day) == row.amount or (row.cancelled_on and not left)
     entries = app.books.accounts(Span(YEAR.first_on, app.today)).entries
-    banked = {entry.piece: entry.on_account(Account.BANK) for entry in entries if entry.piece.startswith("REM-")}
+    slips = (entry for entry in entries if entry.piece.startswith("REM-"))
+    banked = {entry.piece: entry.on_account(Account.BANK) + entry.of_line for entry in slips}
     assert banked == {slip.number: slip.total for slip in app.dues.slips() if not slip.cancelled_on}
 
 

@@ -6,7 +6,8 @@ entry balances, and none depends on what happened after its day. Amounts are deb
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -56,7 +57,10 @@ Position = dict[Post, Decimal]
 
 
 class Entry(NamedTuple):
-    """What moved on a day, debits first; its amounts add up to zero and none of them is zero."""
+    """What moved on a day, debits first; its amounts add up to zero and none of them is zero.
+
+    ``of_line`` is what it moves in the suspense account for a bank line that waited there, not for a payer.
+    """
 
     on: date
     book: Book
@@ -65,6 +69,7 @@ class Entry(NamedTuple):
     amounts: tuple[tuple[Post, Decimal], ...]
     about: str = ""
     name: str = ""
+    of_line: Decimal = ZERO
 
     def on_account(self, *accounts: Account) -> Decimal:
         """Debits less credits."""
@@ -234,11 +239,12 @@ def account_of(heading: Heading | None, amount: Decimal) -> Account:
     return _HEADED[heading][amount < 0] if heading else Account.WAITING
 
 
-def journal(dues: Iterable[DueStory], payments: Sequence[PaymentStory], lines: Iterable[LineStory]) -> list[Entry]:
+def journal(dues: Iterable[DueStory], payments: Sequence[PaymentStory], lines: Collection[LineStory]) -> list[Entry]:
     """All entries since the beginning, in the order of their days."""
     found = [entry for due in dues for entry in _of_due(due)]
     found += [entry for payment in payments for entry in _of_payment(payment)]
-    found += [*_bankings(payments), *(entry for line in lines for entry in _of_line(line))]
+    found += _bankings(payments)
+    found = [*_out_of_waiting(found, lines), *(entry for line in lines for entry in _of_line(line))]
     ranks = {book: rank for rank, book in enumerate(Book)}
     return sorted(found, key=lambda entry: (entry.on, ranks[entry.book], entry.piece))
 
@@ -330,9 +336,25 @@ def _of_line(line: LineStory) -> Iterator[Entry]:
         amounts = [(Post(line.account), amount) for _account, amount in parts]
         return _added([*amounts, *((Post(account), -amount) for account, amount in parts)])
 
-    days = {line.on, line.explained_on or line.on, *(max(each.on or line.on, line.on) for each in line.typed)}
-    for on, moved in _moves(days, stands):
+    for on, moved in _moves({line.on, line.explained_on or line.on}, stands):
         yield Entry(on, Book.BANK, statement_piece(line.on), Cause.LINE, moved, line.text)
+
+
+def _out_of_waiting(entries: Iterable[Entry], lines: Iterable[LineStory]) -> Iterator[Entry]:
+    """What counts after its line was explained is at the bank already: its entry takes it from where it waits."""
+    late = Counter(
+        (each.piece, each.on, Post(line.account), each.amount)
+        for line in lines
+        for each in line.typed
+        if line.explained_on and not each.counts(line.explained_on)
+    )
+    for entry in entries:
+        if (told := next((each for each in entry.amounts if late[entry.piece, entry.on, *each]), None)) is None:
+            yield entry
+        else:
+            late[entry.piece, entry.on, *told] -= 1
+            amounts = tuple((Post(Account.WAITING), each[1]) if each is told else each for each in entry.amounts)
+            yield entry._replace(amounts=amounts, of_line=told[1])
 
 
 def _days(shares: Iterable[Share]) -> set[date]:

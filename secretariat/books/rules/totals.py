@@ -35,6 +35,6 @@ def totals(entries: Sequence[Entry]) -> dict[Term, Decimal]:
         elif entry.book is Book.DUES:
             found[Term.CALLED] += owed
         elif entry.cause is not Cause.LINE:
-            found[Term.RECEIVED] -= entry.on_account(*_THEIRS)
-            found[Term.ADVANCES] -= entry.on_account(Account.ADVANCES, Account.WAITING)
+            found[Term.RECEIVED] -= entry.on_account(*_THEIRS) - entry.of_line
+            found[Term.ADVANCES] -= entry.on_account(Account.ADVANCES, Account.WAITING) - entry.of_line
     return found
