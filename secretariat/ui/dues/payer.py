@@ -105,6 +105,8 @@ class PayerEdit(QLineEdit):
                 if len(self._found) == _MOST:
                     break
         self._found.sort(key=lambda payer: not _begin(words, payer.name))
+        if numbered := [payer for payer in self._payers if payer.number and payer.number == text.strip()]:
+            self._found = numbered  # its figures may stand in the SIRET of others
         self._is_near = not self._found
         if self._is_near:
             near = near_names(text, (payer.name for payer in self._payers))
