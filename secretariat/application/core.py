@@ -161,7 +161,7 @@ class Application:
             _later("mailing.entailed:mailings_entailed"),
         )
         store.sequels = (_later("application.matches:follow_payments"), _later("application.matches:follow_locks"))
-        store.checks = (_later("books.entailed:refuse_locked"),)
+        store.checks = (_later("books.entailed:refuse_locked"), _later("dues.entailed:refuse_called_twice"))
         self.copies = Copies(
             store,
             count_members=self._member_count,

@@ -6,16 +6,18 @@ from collections.abc import Iterator
 from datetime import date
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import select
+from sqlalchemy import and_, select
 
 from secretariat.association.reads import time_zone
+from secretariat.base.errors import Refusal
 from secretariat.base.formats import money
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import N_, _, ngettext
 from secretariat.dues.records import Due, Invoice
 from secretariat.dues.rules import ZERO
 from secretariat.mailing.records import Message
 from secretariat.mailing.rules import MessageState
 from secretariat.members.records import Headcount, Party
+from secretariat.store.statements import alias
 from secretariat.store.units import WriteUnit
 
 
@@ -24,6 +26,21 @@ def dues_entailed(unit: WriteUnit) -> Iterator[str]:
     yield from _still_owed(unit)
     yield from _other_brackets(unit)
     yield from _not_to_post(unit)
+
+
+def refuse_called_twice(unit: WriteUnit) -> None:
+    """Raise ``Refusal`` where an undoing or a redoing brings back the due of a member who was called again since."""
+    changed = unit.changed(Due, "cancelled_on") if unit.kind != "do" else {}
+    if not (back := {id_ for id_, (_was, now) in changed.items() if now["cancelled_on"] is None}):
+        return
+    other = alias(Due, "other")
+    same = (other.party_id == Due.party_id, other.campaign_id == Due.campaign_id, other.id != Due.id)
+    query = select(Due.id, Party.name, other.reference).select_from(Due).join(Party, Party.id == Due.party_id)
+    query = query.join(other, and_(*same)).where(Due.cancelled_on.is_(None), other.cancelled_on.is_(None))
+    for id_, name, reference in unit.session.execute(query.where(Due.id.between(min(back), max(back)))):
+        if id_ in back:
+            raise Refusal(N_("{name} was called again for that year, {reference}: first cancel that due."),
+                          name=name, reference=reference)  # fmt: skip
 
 
 def _today(unit: WriteUnit) -> date:

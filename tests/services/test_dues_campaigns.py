@@ -10,7 +10,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.association.records import Association
 from secretariat.association.rules import YearKind
-from secretariat.base.errors import Cancelled, Invalid, StaleRecord
+from secretariat.base.errors import Cancelled, Invalid, Refusal, StaleRecord
 from secretariat.base.progress import Progress
 from secretariat.dues import reads
 from secretariat.dues.commands import (
@@ -27,7 +27,9 @@ from secretariat.dues.commands import (
 from secretariat.dues.rules import Prorata, Standing
 from secretariat.dues.service.campaigns import NobodyToCall, YearCalled, YearClosed
 from secretariat.dues.service.single import DuePaid
-from secretariat.members.records import Headcount
+from secretariat.members.commands import Readmit
+from secretariat.members.records import Headcount, Membership
+from secretariat.members.rules import State
 from secretariat.store.faults import ChangedSince
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
@@ -114,6 +116,22 @@ def test_members_left_out_are_called_once_they_can_be(app: Application) -> None:
         unit.add(Headcount(party_id=forgotten, counted_on=TODAY, count=3))
     assert assert_undoable(app, lambda: app.dues.call_missing(missing)) == 1
     assert [row.reference for row in app.dues.campaign_sheet().rows if row.party_id == forgotten] == ["COT-2027-0004"]
+
+
+def test_undoing_brings_back_no_due_of_who_was_called_again_since(app: Application) -> None:
+    member = called(app)["Caillou"]
+    (due,) = app.dues.dues_of(member)
+    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Parti"))
+    cancelling = app.undo_log.next_undo()
+    with app.store.write("Left") as unit:
+        left = unit.session.query(Membership).filter_by(party_id=member).one()
+        left.state, left.left_on = State.RESIGNED, date(2027, 1, 31)
+    app.members.readmit(Readmit(party_id=member, category_id=left.category_id, joined_on=TODAY))
+    campaign = app.dues.campaign_sheet().campaign
+    assert campaign is not None
+    assert app.dues.call_missing(CallMissing(campaign_id=campaign.id, called_on=TODAY, due_on=TODAY)) == 1
+    with pytest.raises(Refusal, match="appelé de nouveau"):
+        app.undo_log.undo(cancelling)
 
 
 def test_the_headcount_of_the_day_of_the_call_counts(app: Application) -> None:
