@@ -56,6 +56,15 @@ def test_what_nobody_was_known_for_finds_its_member_and_the_rest_is_his_credit(a
     assert moves(app, Account.WAITING) == []
 
 
+def test_what_a_cheque_also_paid_for_another_member_stays_his(app: Application) -> None:
+    wrong, second = two(app)
+    dues = {row.party_id: row.id for row in app.dues.debts()}
+    right = next(each for each in dues if each not in (wrong, second))
+    pay(app, wrong, 30, MARCH, allocation={dues[wrong]: Decimal(10), dues[second]: Decimal(20)})
+    assign(app, right)
+    assert paid(app, MARCH) == {right: 10, second: 20}
+
+
 def test_a_cheque_that_is_kept_stays_kept(app: Application) -> None:
     wrong, right = two(app)
     pay(app, wrong, 200, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 12, 1))

@@ -216,9 +216,10 @@ def refund_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> 
 
 def assign_form(payment: PaymentRow, payers: Sequence[PayerRow], code: str, drafts: Drafts) -> SideForm:
     """The wrong member, or none."""
-    form, member = Form(), PayerEdit()
+    form, member = Form(), PayerEdit(marks_first=True)
     member.set_payers(payers)
-    form.add("party_id", _("Whose it is"), member, required=True, help=_("It goes to the oldest dues of this member."))
+    form.add("party_id", _("Whose it is"), member, required=True,
+             help=_("It goes to the oldest dues of this member; what it pays for others too stays theirs."))
     sentence = _("{number}, {amount}, is noted under {name}. It keeps its number, its slip and its line of the bank.",
                  number=payment.number, amount=money(payment.amount, code), name=payment.name)
     make = partial(AssignPayment, id=payment.id, version=payment.version)
