@@ -240,3 +240,16 @@ def test_an_invoice_is_printed_from_its_menu(view: DebtsView, opened: MainWindow
     next(each for each in view.row_menu(row).actions() if each.text().startswith("Imprimer FAC")).trigger()
     hands.wait(500)
     preview_shown().close()
+
+
+def test_a_debtor_who_holds_credit_is_paid_with_it_from_its_panel(
+    opened: MainWindow, hands: Hands, view: DebtsView
+) -> None:
+    app, row = an_app(opened), view.list.table.current_row()
+    kept = RecordPayment(party_id=row.id, paid_on=app.today, amount=row.owed / 2, allocation={}, keep_credit=True)
+    app.dues.record_payment(kept)
+    hands.wait(200)
+    offered = (each for each in view.sheet.findChildren(QPushButton) if each.isVisible())
+    hands.click(next(each for each in offered if each.text().startswith("Utiliser son avoir")))
+    hands.wait(200)
+    assert (view.list.table.current_row().owed, view.list.table.current_row().credit) == (row.owed / 2, 0)

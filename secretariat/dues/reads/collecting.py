@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Mapping
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -14,7 +15,7 @@ from secretariat.dues.reads.campaigns import campaign_rows
 from secretariat.dues.reads.debtors import AtBank, debtors
 from secretariat.dues.reads.debts import debtor_count, debts
 from secretariat.dues.reads.ledger import stands
-from secretariat.dues.reads.payments import payments_rows
+from secretariat.dues.reads.payments import credits_of, payments_rows
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment
 from secretariat.dues.rows import Debtor, PaymentRow
@@ -30,7 +31,8 @@ _PHONE = SAID_FACTS.index("phone")
 def debts_sheet(session: Session, on: date, at_bank: AtBank | None = None) -> DebtsSheet:
     """Who owes what on a day, in a constant number of statements."""
     found, refused = debtors(session, on, debts(session, on), at_bank), refused_addresses(session)
-    rows = sorted((_row(each, on, refused) for each in found), key=lambda row: row.since)
+    held = {party_id: sum((one.amount for one in each), ZERO) for party_id, each in credits_of(session).items()}
+    rows = sorted((_row(each, on, refused, held) for each in found), key=lambda row: row.since)
     latest = next(iter(campaign_rows(session)), None)
     settled = select(func.count(Due.id)).where(Due.campaign_id == latest.id, stands(on)) if latest else None
     return DebtsSheet(
@@ -62,7 +64,7 @@ def payments_for(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
     return payments_rows(session, ids=found.all())
 
 
-def _row(debtor: Debtor, on: date, refused: Container[str]) -> DebtRow:
+def _row(debtor: Debtor, on: date, refused: Container[str], held_as_credit: Mapping[int, Decimal]) -> DebtRow:
     reader, late = debtor.reader, replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
     since = (late if late.dues else debtor).since
     reminded = reminders_of(debtor.written, since)
@@ -78,4 +80,5 @@ def _row(debtor: Debtor, on: date, refused: Container[str]) -> DebtRow:
         person=reader.representative, email=reader.email, dues=debtor.dues, owed=debtor.owed,
         late=sum((due.overdue for due in late.dues), ZERO), since=since, level=level, held=held, reminded=reminded,
         next_on=next_on, phone=reader.facts[_PHONE], bounced_on=debtor.bounce.on if debtor.bounce else None,
+        credit=held_as_credit.get(reader.party_id, ZERO),
     )  # fmt: skip

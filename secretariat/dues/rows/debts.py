@@ -55,6 +55,7 @@ class DebtRow:
     next_on: date | None = None
     phone: str = ""  # of the member
     bounced_on: date | None = None  # when a payment for what it owes last came back unpaid
+    credit: Decimal = ZERO  # what it paid, and goes to no due
 
     @property
     def course(self) -> Course:

@@ -160,7 +160,7 @@ class DueActions(Actions):
             _called, paid = _of(unit, due)
             if paid > 0:
                 raise DuePaid(
-                    N_("Money was received for {reference}: cancel its payments first, or lower what is owed."),
+                    N_("Money was received for {reference}. To give up the rest, choose “Change the amount due”."),
                     reference=due.reference,
                 )
             unit.label(N_("Due {reference} cancelled"), reference=due.reference)

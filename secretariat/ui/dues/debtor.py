@@ -19,6 +19,7 @@ from secretariat.dues.rules.instalments import overdue
 from secretariat.dues.rules.reminders import Hold, Level
 from secretariat.mailing.rows import MessageRow
 from secretariat.ui import theme
+from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.columns import Setting, payment_fate
 from secretariat.ui.dues.debt_words import level_text
@@ -97,6 +98,10 @@ class DebtorSheet(Inspector):
         for icon, text in _facts(debt, self._setting.today):
             picture = Picture(icon, "warn_fill" if icon == "alert" else "text2")
             self._facts.addWidget(boxed(row(picture, (label(text, wrap=True), 1), spacing=8)))
+        if debt.credit and self.pay.isEnabled():
+            dues, said = self._context.opened.dues, _("Use its credit of {amount}", amount=money(debt.credit, code))
+            use = button(said, "link", on=lambda: act(self._context, lambda _p: dues.use_credit(debt.id), owner=self))
+            self._facts.addWidget(boxed(row(use, None)))
         if debt.held is not None and debt.held.hold in _WAYS:
             said, place = _WAYS[debt.held.hold]
             see = button(_(said), "link", on=lambda: self._context.go_to(place))
