@@ -194,6 +194,7 @@ def test_a_sheet_gives_who_is_certain_and_lists_the_others(
     )  # fmt: skip
     answers = app.dues.read_answers(file)
     assert answers.counts == {members["Brume"]: 30, members["Caillou"]: 10}
+    assert [each[:14] for each in answers.warnings] == ["Pas un nombre ", "Donné deux foi"]
     assert [(row.name, row.declared) for row in answers.unknown] == [
         ("Jumelle", 4), ("Inconnue", 5), ("Nacelle", 6), ("Nacelle · beaucoup", None), ("Doyenne", 1), ("Doyenne", 2),
     ]  # fmt: skip

@@ -7,7 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
 from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_
+from secretariat.base.formats import enumeration
+from secretariat.base.i18n import N_, _
 from secretariat.base.text import bare, fold, search_key
 from secretariat.dues.rows import PayerRow
 from secretariat.dues.rows.headcounts import Answers, HeadcountRow
@@ -17,6 +18,7 @@ from secretariat.members.transfer import cells
 from secretariat.members.transfer.mapping import automatic
 
 _ASKED = re.compile(r"effectif|salarie|emploi|employe|declare|headcount")  # in the question of a form
+_SHOWN = 4
 _STAFF = re.compile(r"\s*(?:salaries?|personnes?|emplois?|employees?)$")
 
 
@@ -57,13 +59,19 @@ def answers_in(table: Table, members: Iterable[PayerRow]) -> Answers:
         else:
             unknown.append(row)
     counts: Mapping[int, set[int | None]] = {id_: {row.declared for row in rows} for id_, rows in said.items()}
-    unknown += [row for id_, rows in said.items() if len(counts[id_]) > 1 for row in rows]
+    unread = [row.name for row in unknown if row.declared is None]
+    twice = [rows for id_, rows in said.items() if len(counts[id_]) > 1]
+    unknown += [row for rows in twice for row in rows]
+    whys = (
+        (_("No whole number of jobs: {names}."), unread),
+        (_("Given twice, with different headcounts: {names}."), [rows[0].name for rows in twice]),
+    )
     if not said and not unknown:
         raise NoAnswers(N_("No line of this file gives a headcount: check that it is the right file."))
     return Answers(
         counts={id_: rows[0].declared or 0 for id_, rows in said.items() if len(counts[id_]) == 1},
         unknown=tuple(sorted(unknown, key=lambda row: -row.id)),
-        warnings=table.warnings,
+        warnings=(*table.warnings, *(why.format(names=enumeration(names[:_SHOWN])) for why, names in whys if names)),
     )
 
 
