@@ -172,3 +172,10 @@ def test_a_transfer_of_helloasso_is_known_before_its_file_and_a_tie_is_a_guess()
     (paid_out,) = propose([Movement(1, date(2027, 5, 3), Decimal(600), "VIR SEPA RECU HELLOASSO")], Known())[1]
     assert (paid_out.shares[0].heading, paid_out.is_certain) == (Heading.TRANSFER, False)
     assert (is_guess([paid_out]), is_guess([paid_out, paid_out])) == (False, True)
+
+
+def test_each_transfer_of_helloasso_asks_for_its_own_payments() -> None:
+    line = Movement(1, MAY, Decimal(600), "VIR SEPA RECU HELLOASSO")
+    lessons = [Lesson(line._replace(booked_on=MAY.replace(month=each)), heading=Heading.TRANSFER) for each in (3, 4)]
+    (paid_out,) = propose([line], Known(lessons=lessons))[1]
+    assert (paid_out.is_certain, paid_out.clues[0].verdict) == (False, "against")

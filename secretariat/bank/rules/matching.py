@@ -151,6 +151,8 @@ class _Matcher:
         lessons = self._habits.get((said.key, amount > 0), [])[-_LESSONS:] if said.key else []
         if not lessons or (last := lessons[-1]).heading is None:
             return
+        if last.heading is Heading.TRANSFER and amount > 0 and not said.line.is_online and PAID_OUT.search(said.folded):
+            return  # no habit: each of these transfers has payments of its own, to be found or asked for
         is_members = any(lead.is_payer or lead.quoted for lead in leads)
         # A shop sells all kinds of things: only what is taken by itself may vary.
         leeway = abs(amount) / 4 if DEBITED.search(said.folded) or last.heading is Heading.FEES else 0
