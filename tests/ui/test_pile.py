@@ -327,6 +327,15 @@ def test_on_a_low_window_a_first_cheque_for_two_has_its_room(window: MainWindow,
     assert pile.row.height() >= pile.row.sizeHint().height()
 
 
+def test_who_is_named_comes_before_who_owes_and_only_holds_the_letters(
+    window: MainWindow, home: Path, hands: Hands
+) -> None:
+    pile = opened_on(window, home, "Argile Energie", "Argile Ingenierie")
+    enter(hands, "argile ener", "11")
+    hands.type("argile en")
+    assert pile.row.name.proposals.currentItem().text().startswith("Argile Energie")
+
+
 def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWindow, home: Path) -> None:
     pile = opened_on(window, home, read_only=True)
     page = window.current_page()

@@ -104,7 +104,7 @@ class PayerEdit(QLineEdit):
                 self._found.append(payer)
                 if len(self._found) == _MOST:
                     break
-        self._found.sort(key=lambda payer: not _begin(words, payer.name))
+        self._found.sort(key=lambda payer: not begin_words(words, payer.name))
         if numbered := [payer for payer in self._payers if payer.number and payer.number == text.strip()]:
             self._found = numbered  # its figures may stand in the SIRET of others
         self._is_near = not self._found
@@ -152,7 +152,7 @@ class PayerEdit(QLineEdit):
         self.value_changed.emit(payer.party_id)
 
 
-def _begin(words: Sequence[str], name: str) -> bool:
+def begin_words(words: Sequence[str], name: str) -> bool:
     """Whether each begins a word of the name: « me » is « Médias » before « Systèmes »."""
     return all(any(own.startswith(word) for own in search_words(name)) for word in words)
 

@@ -20,7 +20,7 @@ from secretariat.base.text import bare, search_words, squeeze
 from secretariat.dues.rows import PayerRow
 from secretariat.dues.rows.piles import Owing
 from secretariat.ui import theme
-from secretariat.ui.dues.payer import payer_words
+from secretariat.ui.dues.payer import begin_words, payer_words
 from secretariat.ui.icons import icon
 from secretariat.ui.widgets.basics import KeyCap, column, label, line, row
 
@@ -144,8 +144,7 @@ class OwingEdit(QLineEdit):
             each for each in others
             if all(word in each.search_key or word in known.of(each.party_id).search_key for word in words)
         ]  # fmt: skip
-        sought = "".join(words)
-        payers = nsmallest(_MOST, found, key=lambda each: self._rank(each, sought))
+        payers = nsmallest(_MOST, found, key=lambda each: self._rank(each, words))
         if not found:
             near = near_names(text, (each.name for each in others))
             payers = [each for each in others if each.name in near][: _MOST - 1]
@@ -163,11 +162,13 @@ class OwingEdit(QLineEdit):
     def _first(self) -> Who:
         return (self._payer and self._payer.who) or Who(party_id=None, name="", shown="")
 
-    def _rank(self, payer: PayerRow, sought: str) -> tuple[bool, ...]:
-        owing, name = self._known.of(payer.party_id), bare(payer.name)
+    def _rank(self, payer: PayerRow, words: Sequence[str]) -> tuple[bool, ...]:
+        """Who owes comes first, but not before those whom the words name better: a firm may pay twice."""
+        owing, name, sought = self._known.of(payer.party_id), bare(payer.name), "".join(words)
+        is_meant = begin_words(words, payer.name) or all(word in owing.search_key for word in words)
         is_named = sought == name or sought.lstrip("0") == bare(payer.number).lstrip("0")
         is_usual = self._first.name in owing.paid_by
-        return not is_named, not owing.dues, not is_usual, not name.startswith(sought), sought not in name
+        return not is_named, not is_meant, not owing.dues, not is_usual, not name.startswith(sought), sought not in name
 
     def _line(self, payer: PayerRow, *, is_near: bool) -> str:
         owing, title = self._known.of(payer.party_id), payer_words(payer)
