@@ -34,6 +34,13 @@ def test_each_word_of_the_trade_leads_to_what_it_names(opened: MainWindow) -> No
     assert not mute
 
 
+def test_an_action_that_bears_the_word_comes_before_those_that_it_only_suggests(opened: MainWindow) -> None:
+    opened.find_everywhere()
+    opened._search("banque")
+    settle(opened)
+    assert next(hit.title for hit in opened._search_popup.hits() if hit.group == "Actions") == "Relevé de banque"
+
+
 def test_whatever_the_search_names_is_there(opened: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
     """WINDOW-08: each answer opens its page and does there what it says."""
     for known in KNOWN:

@@ -226,7 +226,7 @@ class SearchPopup(QFrame):
                     Hit(group=_("Actions"), icon=each.icon, title=_(each.title), detail=_(tab_of(each.place).label),
                         place=each.place)
                 )  # fmt: skip
-        return hits[:_ACTIONS]
+        return sorted(hits, key=lambda hit: not _answer(hit.title, words))[:_ACTIONS]
 
     def _show(self, hits: Sequence[Hit]) -> None:
         clear(self._layout)
