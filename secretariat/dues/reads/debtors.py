@@ -64,8 +64,9 @@ def _bounces(session: Session, on: date) -> dict[int, list[Bounce]]:
     query = select(Due.party_id, Due.id, Allocation.ends_on, Payment.amount, Payment.method, Payment.cheque_number)
     unpaid = (Payment.ending == Ending.BOUNCED, Allocation.ends_on <= on)
     found: defaultdict[int, list[Bounce]] = defaultdict(list)
-    for party_id, *told in session.execute(query.select_from(Allocation).join(Payment).join(Due).where(*unpaid)):
-        found[party_id].append(Bounce(*told))
+    query = query.select_from(Allocation).join(Payment).join(Due).where(*unpaid)
+    for party_id, due_id, ended_on, amount, method, number in session.execute(query):
+        found[party_id].append(Bounce(due_id, ended_on or on, amount, method, number))
     return found
 
 
