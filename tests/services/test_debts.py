@@ -11,7 +11,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.reads.debtors import debtors
-from secretariat.dues.rows import Debtor
+from secretariat.dues.rows.debtors import Debtor
 from secretariat.dues.rules.reminders import NOTICE, REMINDER, Written
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rules import MessageState

@@ -12,7 +12,8 @@ from secretariat.base.formats import NOTHING, date_text, iban, money, short_date
 from secretariat.base.i18n import _, pgettext
 from secretariat.documents.letter_parts import Coupon, Settling, Table
 from secretariat.dues.phrases import means_text
-from secretariat.dues.rows import Debtor, DueRow, PaymentRow
+from secretariat.dues.rows import DueRow, PaymentRow
+from secretariat.dues.rows.debtors import Debtor
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.headcounts import counted_from
 

@@ -14,7 +14,8 @@ from secretariat.documents.letter_parts import Part
 from secretariat.dues.phrases import dues_named, dues_title, earlier_named, period_text, reminders_named
 from secretariat.dues.phrases.wordings import COUPON, SETTLING, TABLE
 from secretariat.dues.printing import dues_table, headcount_coupon, reference_of, settling
-from secretariat.dues.rows import Debtor, DueRow
+from secretariat.dues.rows import DueRow
+from secretariat.dues.rows.debtors import Debtor
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.headcounts import Outcome, counted_from
 from secretariat.dues.rules.reminders import PATIENCE, Level, reminders_of

@@ -18,7 +18,8 @@ from secretariat.dues.reads.ledger import stands
 from secretariat.dues.reads.payments import credits_of, payments_rows
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment
-from secretariat.dues.rows import Debtor, PaymentRow
+from secretariat.dues.rows import PaymentRow
+from secretariat.dues.rows.debtors import Debtor
 from secretariat.dues.rows.debts import DebtRow, DebtsSheet, Exchange
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import Held, Hold, Level, reminders_of

@@ -18,7 +18,8 @@ from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import payments_rows
 from secretariat.dues.records import Allocation, Due, Invoice, Payment, Refund
-from secretariat.dues.rows import Bounce, Debtor, DueRow, Payer
+from secretariat.dues.rows import DueRow, Payer
+from secretariat.dues.rows.debtors import Bounce, Debtor
 from secretariat.dues.rules import Ending
 from secretariat.dues.rules.headcounts import CORRECTION
 from secretariat.dues.rules.invoices import INVOICE

@@ -50,7 +50,8 @@ from secretariat.dues.reads.ledger import counts
 from secretariat.dues.reads.payments import credits_of
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Campaign, Due, DueLine, Payment
-from secretariat.dues.rows import CampaignRow, Debtor, DueRow, Payer
+from secretariat.dues.rows import CampaignRow, DueRow, Payer
+from secretariat.dues.rows.debtors import Debtor
 from secretariat.dues.rules import ZERO, Standing
 from secretariat.dues.rules.headcounts import Outcome
 from secretariat.mailing.phrases.wordings import WordingKind

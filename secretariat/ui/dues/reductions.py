@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import MINUS, money, percent
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.dues.commands import PERCENT_WANTED
+from secretariat.dues.commands.scales import PERCENT_WANTED
 from secretariat.dues.phrases.scales import members_text
 from secretariat.dues.rules.forecast import Effect, Forecast
 from secretariat.dues.rules.reductions import PARAMETERS, Reduction, ReductionKind, rule_name
