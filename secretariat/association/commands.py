@@ -24,9 +24,6 @@ from secretariat.base.identifiers import (
 )
 from secretariat.base.money import currency
 
-# Nobody is written to twice within fifteen days, and three reminders are worded.
-_REMINDING = {"reminder_after_days": (1, 365), "reminder_every_days": (15, 365), "reminder_count": (1, 3)}
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CreateAssociation:
@@ -89,10 +86,9 @@ class UpdateAssociation:
         _check_identity(check, self.territory)
         if self.window_side not in {KEPT, "left", "right"}:
             check.refuse("window_side", N_("The window of an envelope is on the left or on the right."))
-        for field, (low, high) in _REMINDING.items():
-            if getattr(self, field) is None:
-                check.refuse(field, N_("Type a number between {low} and {high}."), low=low, high=high)
-            check.between(field, low, high)
+        check.between("reminder_after_days", 1, 365, is_required=True)
+        check.between("reminder_every_days", 15, 365, is_required=True)  # nobody is written to again sooner
+        check.between("reminder_count", 1, 3, is_required=True)
         check.finish()
 
 

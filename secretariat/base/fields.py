@@ -106,10 +106,10 @@ class FieldCheck:
         except ValueError:
             self.refuse(field, N_("“{text}” is not one of the choices."), text=value)
 
-    def between(self, field: str, low: int, high: int) -> None:
-        """Refuse a count outside two bounds, both included; none at all passes."""
+    def between(self, field: str, low: int, high: int, *, is_required: bool = False) -> None:
+        """Refuse a count outside two bounds, both included; none at all passes, unless one ``is_required``."""
         value = getattr(self.request, field)
-        if isinstance(value, int) and not low <= value <= high:
+        if (value is None and is_required) or (isinstance(value, int) and not low <= value <= high):
             self.refuse(field, N_("Type a number between {low} and {high}."), low=low, high=high)
 
     def years(self) -> None:
