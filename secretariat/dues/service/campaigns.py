@@ -32,7 +32,6 @@ from secretariat.mailing.records import Mailing, Message
 from secretariat.store.units import WriteUnit
 
 _BLOCK = 5_000
-"""The least time that is left to pay what is asked."""
 
 
 class YearCalled(Refusal):
