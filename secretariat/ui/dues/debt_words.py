@@ -72,7 +72,7 @@ def debt_columns(setting: Setting) -> tuple[Column, ...]:
 
     return (
         Column(key="name", title=lambda: _("Member"), sort=lambda row: row.sort_key, kind="strong", width=200,
-               min_width=150, stretch=4),
+               min_width=190, stretch=4),
         Column(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
         Column(key="years", title=lambda: _("Dues"), text=_years, width=148, min_width=84, stretch=1,
                tone=lambda row: "bad" if row.bounced_on else "text2", tip=_years),
@@ -82,10 +82,10 @@ def debt_columns(setting: Setting) -> tuple[Column, ...]:
                text=lambda row: short_money(row.late, setting.currency) if row.late else "", tone=lambda _row: "bad"),
         Column(key="since", title=lambda: _("Due date"), width=104, text=lambda row: short_date(row.since),
                value=lambda row: row.since, tone=lambda row: "bad" if row.late else "text2"),
-        Column(key="last", title=lambda: _("Last sent"), width=132, kind="muted", sort=_last_on,
-               text=lambda row: last_letter(row, setting.today)),
-        Column(key="next", title=lambda: _("What to do"), width=200, kind="pill", text=lambda row: step(row).text,
-               tone=lambda row: step(row).tone, sign=lambda row: step(row).sign,
+        Column(key="last", title=lambda: _("Last sent"), width=132, min_width=104, stretch=1, kind="muted",
+               sort=_last_on, text=lambda row: last_letter(row, setting.today)),
+        Column(key="next", title=lambda: _("What to do"), width=200, min_width=176, stretch=1, kind="pill",
+               text=lambda row: step(row).text, tone=lambda row: step(row).tone, sign=lambda row: step(row).sign,
                tip=lambda row: row.held.text if row.held else ""),
         Column(key="person", title=lambda: _("Contact"), width=160, kind="muted", is_hidden=True),
         Column(key="email", title=lambda: _("E-mail"), width=200, kind="muted", is_hidden=True),

@@ -17,6 +17,7 @@ from secretariat.dues.rows.debts import DebtRow, Exchange
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.instalments import overdue
 from secretariat.dues.rules.reminders import Hold, Level
+from secretariat.dues.rules.scales import bracket_text
 from secretariat.mailing.rows import MessageRow
 from secretariat.ui import theme
 from secretariat.ui.act import act
@@ -78,7 +79,9 @@ class DebtorSheet(Inspector):
         code = self._setting.currency
         self._avatar.set_name(debt.name)
         self.name.setText(debt.name)
-        self._about.setText(" · ".join((_("No. {number}", number=debt.number), debt.dues[-1].category)))
+        last = debt.dues[-1]
+        size = ngettext("{count} employee", "{count} employees", last.headcount) if last.headcount else last.category
+        self._about.setText(" · ".join((_("No. {number}", number=debt.number), size)))
         self.amount.setText(money(debt.owed, code))
         theme.set_prop(self.amount, tone="bad" if debt.late else "")
         said = _("late since {day}") if debt.late == debt.owed else _("{late} of it late since {day}")
@@ -106,11 +109,10 @@ class DebtorSheet(Inspector):
             said, place = _WAYS[debt.held.hold]
             see = button(_(said), "link", on=lambda: self._context.go_to(place))
             self._facts.addWidget(boxed(row(see, None)))
-        if debt.held is not None and debt.held.hold is Hold.LEFT and self.pay.isEnabled():
-            last = debt.dues[-1]
-            if debt.held.day is not None and debt.held.day < last.starts_on:
-                drop = button(_("Cancel the dues of {year}…", year=last.label), "link", on=self.cancel_asked.emit)
-                self._facts.addWidget(boxed(row(drop, None)))
+        left_on = debt.held.day if debt.held is not None and debt.held.hold is Hold.LEFT else None
+        if left_on is not None and left_on < last.starts_on and self.pay.isEnabled():
+            drop = button(_("Cancel the dues of {year}…", year=last.label), "link", on=self.cancel_asked.emit)
+            self._facts.addWidget(boxed(row(drop, None)))
         if debt.id != self.party_id:
             self.party_id = debt.id
             self.history.set_items(())
@@ -151,7 +153,8 @@ def _due_detail(due: DueRow, code: str) -> str:
     day, count = short_date(due.due_on), len(due.instalments)
     said = [_("{paid} received of {called}", paid=money(due.paid, code), called=money(due.called, code))]
     parts = ngettext("{count} instalment, by {day}", "{count} instalments, the next by {day}", count, day=day)
-    return " · ".join((*(said if due.paid else ()), parts if count else _("due on {due_on}", due_on=day)))
+    bracket = [_("Bracket {bracket}", bracket=bracket_text(due.bracket))] if due.bracket else []
+    return " · ".join((*(said if due.paid else bracket), parts if count else _("due on {due_on}", due_on=day)))
 
 
 def _facts(debt: DebtRow, today: date) -> list[tuple[str, str]]:
