@@ -151,7 +151,7 @@ class Booked:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Given:
-    """The last file that was made of a period; it ``is_outdated`` once its figures changed or were unlocked."""
+    """A file that was made of a period; it ``is_outdated`` once its figures changed or were unlocked."""
 
     made_on: date
     made_by: str
@@ -193,7 +193,7 @@ class Accounts:
     invoices: tuple[InvoiceRow, ...]
     cheques: tuple[Deposited, ...]
     lines: tuple[Booked, ...]
-    given: Given | None
+    files: tuple[Given, ...]  # the latest first
     locking: Locking | None
     locked_until: date | None
 
@@ -216,6 +216,11 @@ class Accounts:
     def has_fec(self) -> bool:
         """Its name begins with the SIREN."""
         return self.wants_fec and bool(self.association.siret)
+
+    @property
+    def given(self) -> Given | None:
+        """The last file that was made."""
+        return next(iter(self.files), None)
 
     def total(self, term: Term) -> Total:
         return next(each for each in self.totals if each.term is term)

@@ -153,6 +153,15 @@ def test_tab_goes_from_the_period_to_what_is_missing_and_ends_on_the_lock(opened
     assert list(dict.fromkeys(met)) == view.areas()
 
 
+def test_a_file_that_was_given_is_had_again_after_the_accounts_changed(opened: MainWindow, home: Path) -> None:
+    an_app(opened).books.make_file(given := home / "remis.zip", last_year(opened))
+    pay(opened)
+    opened.context.ask_save = lambda _parent, _title, _name, _kinds: home / "encore.zip"
+    shown(opened).menu().actions()[-1].trigger()
+    settle(opened)
+    assert (home / "encore.zip").read_bytes() == given.read_bytes()
+
+
 def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     opened: MainWindow, hands: Hands, home: Path, notices: list[Notice], monkeypatch: pytest.MonkeyPatch
 ) -> None:

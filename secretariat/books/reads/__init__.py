@@ -36,7 +36,7 @@ def accounts(session: Session, span: Span | None, today: date) -> Accounts:
     year = membership_period(association.year_kind, association.year_start_month, span.first_on)
     entries, numbers = of_period(every, *span), account_numbers(session)
     dues, payments, lines = dues_over(session, span), payments_over(stories, span), lines_over(stories, span)
-    figures, made = _fingerprint(entries, numbers), next(iter(files_of(session, span)), None)
+    figures = _fingerprint(entries, numbers)
     return Accounts(
         association=association, span=span, year=year.label if span == (year.starts_on, year.ends_on) else "",
         today=today, years=tuple(years), quarters=tuple(last_quarters(today, years[0])), entries=tuple(entries),
@@ -45,7 +45,8 @@ def accounts(session: Session, span: Span | None, today: date) -> Accounts:
         gaps=gaps(session, stories, entries, lines, span, today),
         invoices=tuple(row for row in invoice_rows(session) if span.holds(row.issued_on)),
         cheques=cheques_over(stories, span), locked_until=until,
-        given=made_from(Given, made, is_outdated=made.is_withdrawn or made.figures != figures) if made else None,
+        files=tuple(made_from(Given, made, is_outdated=made.is_withdrawn or made.figures != figures)
+                    for made in files_of(session, span)),
         locking=next((made_from(Locking, lock) for lock in locks if lock.until >= span.last_on), None),
     )  # fmt: skip
 

@@ -89,6 +89,13 @@ class BooksService(LockActions):
                 )  # fmt: skip
         return MadeFile(digest=digest, names=archive.names, is_same=kept is not None)
 
+    def write_given(self, digest: str, target: Path) -> None:
+        """Write a file that was made before, byte for byte. Raises ``NotFound`` of one too large to be kept."""
+        with self._store.read() as unit:
+            content = content_of(unit.session, digest)
+        with replacing(target) as partial:
+            partial.write_bytes(content)
+
 
 def _made_before(session: Session, accounts: Accounts, contents: str, words: str) -> bytes | None:
     for made in reads.files_of(session, accounts.span):

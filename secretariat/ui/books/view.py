@@ -259,7 +259,18 @@ class AccountsView(Page):
             unlock.setEnabled(self._can_write and is_locked)
             numbers = menu.addAction(_("Numbers of the accounts") + "…", partial(open_numbers, self, accounts))
             numbers.setEnabled(self._can_write)
+            for each in {each.digest: each for each in accounts.files}.values():
+                said = _("Save the file of {date} again…", date=short_date(each.made_on))
+                menu.addAction(said, partial(self._save_given, file_name(accounts), each.digest))
         return menu
+
+    def _save_given(self, name: str, digest: str) -> None:
+        """What the accountant holds, whatever the accounts say today."""
+        context = self.context
+        if (target := context.ask_save(self, _("Make the file"), name, ((_("ZIP archive"), "*.zip"),))) is not None:
+            said = _("“{name}” made, the same as before", name=target.name)
+            act(context, lambda _progress: context.opened.books.write_given(digest, target), lane="files", owner=self,
+                on_done=lambda _none: context.notify(said, written=target))  # fmt: skip
 
     def _show_more(self) -> None:
         menu = self.menu()
