@@ -61,6 +61,8 @@ MENUS: tuple[tuple[str, tuple[Declared | str, ...]], ...] = (
     )),
     (N_("&View"), (
         "tabs",
+        Declared(name="next_part", text=N_("&Next part of the tab"), keys=("Ctrl+Tab", "Ctrl+PgDown")),
+        Declared(name="previous_part", text=N_("&Previous part of the tab"), keys=("Ctrl+Shift+Tab", "Ctrl+PgUp")),
         SEPARATOR,
         Declared(name="refresh", text=N_("Re&fresh"), keys=("F5",)),
         Declared(name="next_area", text=N_("Next &area"), keys=("F6",)),

@@ -154,6 +154,18 @@ class WindowPages:
         elif (field := self.current_page().search_field()) is not None:
             field.take_focus()
 
+    def next_part(self) -> None:
+        self._go_part(1)
+
+    def previous_part(self) -> None:
+        self._go_part(-1)
+
+    def _go_part(self, step: int) -> None:
+        from secretariat.ui.widgets.subtabs import SubTabs
+
+        if (parts := self.current_page().findChild(SubTabs)) is not None and parts.isVisible():
+            parts.step(step)
+
     def next_area(self) -> None:
         self._go_area(1)
 

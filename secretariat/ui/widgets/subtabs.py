@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeySequence, QMouseEvent, QShortcut
+from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QPushButton, QWidget
 
 from secretariat.ui.widgets.basics import column, fill, line, row
@@ -23,7 +22,7 @@ class _Tab(QPushButton):
 
 class SubTabs(QFrame):
     """One part of the screen is always chosen; ``chosen`` gives its key, and ``pointed`` follows a click on it, or
-    Ctrl+Tab."""
+    a ``step``."""
 
     chosen = Signal(str)
     pointed = Signal()
@@ -50,10 +49,9 @@ class SubTabs(QFrame):
         next(iter(self._tabs.values())).setChecked(True)
         self.setLayout(column(bar, line(), spacing=0))
         self._group.buttonClicked.connect(lambda _tab: self.chosen.emit(self.current()))
-        for keys, by in (("Ctrl+Tab", 1), ("Ctrl+PgDown", 1), ("Ctrl+Shift+Tab", -1), ("Ctrl+PgUp", -1)):
-            QShortcut(QKeySequence(keys), self).activated.connect(partial(self._step, by))
 
-    def _step(self, by: int) -> None:
+    def step(self, by: int) -> None:
+        """Go into the next part (1) or the one before (-1), round to the other end."""
         keys = list(self._tabs)
         self.choose(keys[(keys.index(self.current()) + by) % len(keys)])
         self.pointed.emit()
