@@ -60,6 +60,15 @@ def total(view: ScaleView) -> str:
     return flat(f"{said.figure.text()} {said.change.text()} {said.against.whole_text()}")
 
 
+def test_a_new_scale_stands_first_in_the_list_by_its_name_until_it_is_saved(view: ScaleView, hands: Hands) -> None:
+    draft = view.frame.draft
+    assert (draft.text(), draft.isChecked(), draft.isHidden()) == ("Barème 2028", True, False)
+    assert view.frame.choice.placeholderText() == "Barème 2028"
+    view.save()
+    hands.wait(300)
+    assert (draft.isHidden(), view.frame.choice.currentText()) == (True, "Barème 2028")
+
+
 def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleView, hands: Hands) -> None:
     for amount in ("300", "620", "940"):
         hands.type(amount)

@@ -88,6 +88,7 @@ class ScaleView(QWidget):
         frame, go = self.frame, self._context.go_to
         self.form.changed.connect(lambda _key: self._touch())
         self.form.submitted.connect(self.save)
+        self.name.textChanged.connect(frame.name_draft)
         self.amounts.changed.connect(self._touch)
         self.amounts.complete_asked.connect(lambda: go(UndatedMembers()))
         frame.chosen.connect(self._choose)

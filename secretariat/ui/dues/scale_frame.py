@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QPushButton, QWidget
 
@@ -19,7 +19,7 @@ from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
 from secretariat.ui.widgets.split import NARROW, PanelSplit
 
-_LIST_WIDTH = 200
+_LIST_WIDTH, _NAME_WIDTH = 200, 140
 _WITH_LIST = 1340
 
 
@@ -41,7 +41,11 @@ class ScaleFrame(QWidget):
         self.new = button(_("New scale"), icon="plus", on=self.new_asked.emit)
         side = Panel("surface", margins=(12, 14, 12, 12), spacing=8)
         side.setFixedWidth(_LIST_WIDTH)
-        side.add(self._list, self.new, None)
+        self.draft = button("", "nav", tip=_("It is not recorded yet."))
+        self.draft.setCheckable(True)
+        self.draft.hide()
+        self._group.addButton(self.draft)
+        side.add(column(self.draft, self._list, spacing=2), self.new, None)
         self._side = boxed(row(side, line(vertical=True), spacing=0))
         self.delete = icon_button("trash", _("Delete the scale"), kind="danger", on=self.delete_asked.emit)
         self.copy = button(_("Duplicate"), icon="file", on=self.copy_asked.emit)
@@ -61,7 +65,6 @@ class ScaleFrame(QWidget):
     def _make_bar(self) -> QWidget:
         self.choice = named(ComboField(), _("Scale"), width=172)
         self.choice.activated.connect(lambda at: self.chosen.emit(self._scales[at]))
-        self.choice.setPlaceholderText(_("New scale"))
         self._add = icon_button("plus", _("New scale"), on=self.new_asked.emit, kind="secondary")
         self.total, self.detail = Total(is_line=True), button(_("Detail"), "link", on=self._toggle_detail)
         self._short_save = button(_("Save"), "primary", icon="check", on=self.save_asked.emit)
@@ -77,8 +80,10 @@ class ScaleFrame(QWidget):
         return self._short_save if self._is_narrow else self._save
 
     def show_scales(self, scales: Sequence[ScaleRow], shown: ScaleRow | None) -> None:
-        """List the scales; while a new one is typed, none is the one ``shown``."""
+        """List the scales; while a new one is typed, none is the one ``shown``, and the new one comes first."""
         self._scales = scales
+        self.draft.setVisible(shown is None)
+        self.draft.setChecked(shown is None)
         clear(self._list)
         for scale in scales:
             choice = button(scale.name, "nav", tip=_("In force from {day}", day=short_date(scale.effective_on)))
@@ -89,6 +94,12 @@ class ScaleFrame(QWidget):
             self._list.addWidget(choice)
         self.choice.set_options([(scale.id, scale.name) for scale in scales])
         self.choice.set_value(shown.id if shown is not None else 0)
+
+    def name_draft(self, name: str) -> None:
+        """What the scale that is not saved yet is called, in the list and in the choice."""
+        name = name.strip() or _("New scale")
+        self.draft.setText(self.fontMetrics().elidedText(name, Qt.TextElideMode.ElideRight, _NAME_WIDTH))
+        self.choice.setPlaceholderText(name)
 
     def _pick(self, scale: ScaleRow, _checked: bool = False) -> None:
         self.chosen.emit(scale)
