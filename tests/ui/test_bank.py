@@ -6,6 +6,8 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.application import Application
@@ -134,6 +136,17 @@ def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
     assert (view.certain.isVisible(), view.certain.accept.text()) == (True, "Accepter les 2")
 
 
+def test_the_box_of_the_header_and_ctrl_a_untick_every_line_and_tick_them_again(
+    opened: MainWindow, hands: Hands, view: BankView
+) -> None:
+    header, waiting = view.certain.table.horizontalHeader(), an_app(opened).bank.waiting()
+    QTest.mouseClick(header.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(20, header.height() // 2))
+    press(hands, "Return")
+    assert (len(view.certain.unticked), an_app(opened).bank.waiting()) == (3, waiting)
+    press(hands, "Ctrl+A")
+    assert view.certain.accept.text() == "Accepter les 3"
+
+
 def test_another_member_is_searched_for_and_an_ignored_line_can_be_decided_again(
     opened: MainWindow, hands: Hands, view: BankView
 ) -> None:
@@ -209,8 +222,11 @@ def test_a_narrow_window_has_one_column_and_the_same_keys(opened: MainWindow, ha
     opened.resize(911, 500)
     hands.wait(READ_MS)
     assert (view.left.isVisible(), view.chips.chip("open").text()) == (False, "À décider 5")
+    assert view.certain.accept.isVisible()
+    assert view.chips.parentWidget().isAncestorOf(view.certain.accept)  # type: ignore[union-attr]
+    assert_no_cut_text(view, allow_elided=True)
     press(hands, "Return", "Down", "Return")
-    assert view.line.title.text() == "Ligne 2 sur 4"
+    assert (view.line.title.text(), view.certain.accept.isVisible()) == ("Ligne 2 sur 4", False)
     assert_no_cut_text(view, allow_elided=True)
 
 

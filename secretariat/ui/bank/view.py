@@ -75,7 +75,8 @@ class BankView(QWidget):
         self._bar = Panel("window", margins=(16, 8))
         self.bring = button(pgettext("verb", "Import"), "link", icon="upload", on=self.bringing.choose, compact=True)
         self.bring.setEnabled(not is_read_only)
-        self._bar.add(row(self.chips, (self._summary, 1), self.bring))
+        self._bar_row = row(self.chips, (self._summary, 1), self.bring)
+        self._bar.add(self._bar_row)
         self._rule = line(vertical=True)
         both = row(self.left, self._rule, (self._right, 1), spacing=0)
         self._work = boxed(column(self._bar, (both, 1), spacing=0))
@@ -111,6 +112,7 @@ class BankView(QWidget):
             lambda each: self._do(lambda: bank.forget(each.id), _("Payer or text no longer remembered"))
         )
         self.chips.chosen.connect(self._choose_part)
+        self._right.currentChanged.connect(lambda _index: self._arrange())
         self.bringing.asked.connect(lambda: self._stack.setCurrentWidget(self.bringing))
         self.bringing.ended.connect(self._show_work)
         self.bringing.taken.connect(self._taken)
@@ -202,7 +204,7 @@ class BankView(QWidget):
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
         self._is_narrow = self.width() < _NARROW
-        self.certain.set_narrow(self._is_narrow)
+        self.certain.set_narrow(self._is_narrow, self._bar_row)
         self.line.set_narrow(self._is_narrow)
         self._arrange()
 
@@ -216,6 +218,7 @@ class BankView(QWidget):
         self.left.setVisible(self._is_listing or not self._is_narrow)
         self._right.setVisible(not self._is_listing)
         self.bring.setVisible(not self._is_listing)  # the list has its own
+        self.certain.accepting.setVisible(self._right.currentWidget() is self.certain and not self._is_listing)
 
     def _choose_part(self, key: str) -> None:
         self._is_listing = key == "all"

@@ -2,11 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Any
-
 from PySide6.QtCore import QModelIndex, QPoint, Signal
-from PySide6.QtWidgets import QAbstractItemView
 
 from secretariat.base.i18n import _, pgettext
 from secretariat.members.rules import Channel
@@ -15,7 +11,7 @@ from secretariat.ui.mailing.words import CHANNEL_PICTURES
 from secretariat.ui.widgets.columns import Column, tick_column
 from secretariat.ui.widgets.plain import PlainMenu
 from secretariat.ui.widgets.rows_model import RowsModel
-from secretariat.ui.widgets.rows_view import RowsView
+from secretariat.ui.widgets.rows_ticked import TickedRowsView
 
 
 def ways_text(ways: Ways) -> str:
@@ -50,47 +46,18 @@ def columns(readers: Readers, detail_title: str) -> tuple[Column, ...]:
     return (tick_column(readers.is_chosen), name, *((detail,) if detail_title else ()), way)
 
 
-class ReadersTable(RowsView):
-    """``ticked`` gives the rows whose box was pressed, and whether they are ticked now; ``ways_chosen`` a row and the
-    way in which it is written to from now on."""
+class ReadersTable(TickedRowsView):
+    """``ways_chosen`` gives a row and the way in which it is written to from now on."""
 
-    ticked = Signal(object, bool)
     ways_chosen = Signal(object, object)
 
     def __init__(self, readers: Readers) -> None:
-        super().__init__(RowsModel(columns(readers, "")), row_height=46, name=_("Readers"), lead=8)
+        super().__init__(RowsModel(columns(readers, "")), readers.is_chosen, row_height=46, name=_("Readers"), lead=8)
         self._readers = readers
-        self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.clicked.connect(self._clicked)
         self.activated_row.connect(lambda row: self.ways_chosen.emit(row, readers.next_ways(row)))
         self.remove_asked.connect(lambda rows: self.ticked.emit(rows, False))
         self.menu_asked.connect(lambda place, rows: self._offer(rows[0], place))
-
-    def has_ticks(self) -> bool:
-        return True
-
-    def is_all_selected(self) -> bool:
-        """Everybody who is shown gets the text."""
-        shown = self.shown_rows()
-        return bool(shown) and all(map(self._readers.is_chosen, shown))
-
-    def selectAll(self) -> None:
-        """Ctrl+A and the box of the header tick everybody who is shown; once all are, nobody."""
-        self._tick(self.shown_rows(), not self.is_all_selected())
-
-    def clearSelection(self) -> None:
-        self._tick(self.shown_rows(), False)
-
-    def _toggle(self, line: int) -> None:
-        row = self.rows_model().row_at(line)
-        if row is not None:
-            self.selectRow(line)
-            self._tick((row,), not self._readers.is_chosen(row))
-
-    def _tick(self, rows: Sequence[Any], is_ticked: bool) -> None:
-        self.ticked.emit(rows, is_ticked)
-        self.viewport().update()
-        self.horizontalHeader().viewport().update()
 
     def _clicked(self, index: QModelIndex) -> None:
         row = self.rows_model().row_at(index.row())
