@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, time
 from decimal import Decimal
-from itertools import cycle
+from itertools import chain, cycle, islice
 
 import psycopg
 import pytest
@@ -170,7 +170,8 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
     settle(window)
     app = an_app(window)
     # Nothing is written once the mail was shown: it keeps the mailing looked at, a new window shows the latest.
-    for name, change in zip(SCREENS, cycle((_write, *ACTIONS[:-1])), strict=False):
+    changes = chain(islice(cycle((_write, *ACTIONS[:-1])), list(SCREENS).index("mail")), cycle(ACTIONS[:-1]))
+    for name, change in zip(SCREENS, changes, strict=False):
         screen = show(window, name)
         with elsewhere(app) as colleague:
             change(colleague)
@@ -182,16 +183,18 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
         assert found == shown(screen), f"{name} after {change.__name__}"
         close_dialogs(window)
     fresh = make_test_window(settings)
-    fresh.open_target(address)
-    settle(fresh)
-    for name in [each for each in SCREENS if each != "events"]:  # whose panel shows the event looked at last
-        seen = []
-        for each in (window, fresh):
-            screen = show(each, name)
-            _rest(each, qtbot)
-            seen.append(shown(screen))
-            close_dialogs(each)
-        assert seen[0] == seen[1], name
-    fresh.close()
-    qtbot.waitUntil(lambda: not fresh.isVisible())
-    fresh.deleteLater()
+    try:
+        fresh.open_target(address)
+        settle(fresh)
+        for name in [each for each in SCREENS if each != "events"]:  # whose panel shows the event looked at last
+            seen = []
+            for each in (window, fresh):
+                screen = show(each, name)
+                _rest(each, qtbot)
+                seen.append(shown(screen))
+                close_dialogs(each)
+            assert seen[0] == seen[1], name
+    finally:
+        fresh.close()
+        qtbot.waitUntil(lambda: not fresh.isVisible())
+        fresh.deleteLater()
