@@ -56,6 +56,7 @@ FROZEN = {
     "0020_contacts_written_to.py": "bb0f44efcfd43791",
     "0021_treasury.py": "f19e862ea58af09d",
     "0022_treasury_year.py": "8ddbf7f2021c4416",
+    "0023_reminder_cycle.py": "189d6cd71541569c",
 }
 
 
