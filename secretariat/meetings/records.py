@@ -122,8 +122,19 @@ class Attendance(Record):
     votes: Mapped[int] = mapped_column(default=1)
 
 
+class Annex(Record):
+    """A file that goes with the minutes; annexes are numbered in the order in which they were added."""
+
+    __tablename__ = "annex"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    title: Mapped[str]
+    file_name: Mapped[str]
+    digest: Mapped[str]
+
+
 class Minutes(Record):
-    """The text of a meeting's minutes, as Markdown."""
+    """The text of a meeting's minutes, as Markdown; until it is signed, with a reference in the place of each fact."""
 
     __tablename__ = "minutes"
     __extra__ = (UniqueConstraint("meeting_id"),)

@@ -46,6 +46,8 @@ class Resolution(Record):
     closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     figures: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     explanation: Mapped[str] = mapped_column(Text, default="")
+    presented_text: Mapped[str] = mapped_column(Text, default="")  # before it was changed in the sitting
+    amended_by: Mapped[str] = mapped_column(default="")
 
 
 class VoteCount(Record):

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.mailing.records import Message
 from secretariat.meetings.proxies.records import Proxy, ProxyHanding
 from secretariat.meetings.reads.convocations import written
-from secretariat.meetings.records import AgendaItem, Attendance, Meeting, Minutes, Roll, RollLine
+from secretariat.meetings.records import AgendaItem, Annex, Attendance, Meeting, Minutes, Roll, RollLine
 from secretariat.meetings.sitting.records import Movement, OfficersChange, Sitting, SittingNote, SittingPause
 from secretariat.meetings.voting.records import (
     BallotMark,
@@ -30,6 +30,7 @@ from secretariat.store.statements import record_with
 # Each table of a meeting with the one through which it belongs to it (None: it names the meeting itself).
 OF_MEETING: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
     (AgendaItem, "meeting_id", None),
+    (Annex, "meeting_id", None),
     (Attendance, "meeting_id", None),
     (Roll, "meeting_id", None),
     (RollLine, "roll_id", Roll),

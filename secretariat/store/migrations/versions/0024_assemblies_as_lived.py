@@ -33,7 +33,21 @@ def _ways_to_vote() -> None:
 
 
 def _minutes() -> None:
-    pass
+    op.add_column("resolution", sa.Column("presented_text", sa.Text(), nullable=False, server_default=""))
+    op.add_column("resolution", sa.Column("amended_by", sa.String(), nullable=False, server_default=""))
+    op.create_table(
+        "annex",
+        sa.Column("id", _ID, nullable=False),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("meeting_id", _ID, nullable=False),
+        sa.Column("title", sa.String(), nullable=False),
+        sa.Column("file_name", sa.String(), nullable=False),
+        sa.Column("digest", sa.String(), nullable=False),
+        sa.ForeignKeyConstraint(["meeting_id"], ["meeting.id"], name=op.f("fk_annex_meeting_id_meeting")),
+        sa.PrimaryKeyConstraint("id", name=op.f("pk_annex")),
+        sqlite_autoincrement=True,
+    )
+    op.create_index(op.f("ix_annex_meeting_id"), "annex", ["meeting_id"])
 
 
 def _register() -> None:
