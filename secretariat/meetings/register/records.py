@@ -1,6 +1,6 @@
-"""The table of the register."""
+"""The tables of what is signed, and of the register."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
@@ -8,6 +8,25 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.meetings.register.rules import SealKind
 from secretariat.store.base import Record
 from secretariat.store.types import UtcDateTime, Word
+
+
+class SignedPaper(Record):
+    """Minutes or an erratum as they were signed: the canonical content, and the fingerprint that their PDF bears.
+
+    ``previous`` is the fingerprint of the paper signed before, ``after_seal`` the last number of the register then.
+    """
+
+    __tablename__ = "signed_paper"
+    __extra__ = (UniqueConstraint("previous"),)
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    kind: Mapped[SealKind] = mapped_column(Word(SealKind), default=SealKind.MINUTES)
+    signed_on: Mapped[date]
+    after_seal: Mapped[int] = mapped_column(default=0)
+    content: Mapped[str] = mapped_column(Text)
+    previous: Mapped[str] = mapped_column(default="")
+    fingerprint: Mapped[str]
+    pdf_digest: Mapped[str]
 
 
 class Seal(Record):

@@ -51,7 +51,27 @@ def _minutes() -> None:
 
 
 def _register() -> None:
-    pass
+    op.create_table(
+        "signed_paper",
+        sa.Column("id", _ID, nullable=False),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("meeting_id", _ID, nullable=False),
+        sa.Column("kind", sa.String(length=32), nullable=False),
+        sa.Column("signed_on", sa.Date(), nullable=False),
+        sa.Column("after_seal", sa.Integer(), nullable=False),
+        sa.Column("content", sa.Text(), nullable=False),
+        sa.Column("previous", sa.String(), nullable=False),
+        sa.Column("fingerprint", sa.String(), nullable=False),
+        sa.Column("pdf_digest", sa.String(), nullable=False),
+        sa.ForeignKeyConstraint(["meeting_id"], ["meeting.id"], name=op.f("fk_signed_paper_meeting_id")),
+        sa.PrimaryKeyConstraint("id", name=op.f("pk_signed_paper")),
+        sa.UniqueConstraint("previous", name=op.f("uq_signed_paper_previous")),
+        sqlite_autoincrement=True,
+    )
+    op.create_index(op.f("ix_signed_paper_meeting_id"), "signed_paper", ["meeting_id"])
+    with op.batch_alter_table("agenda_item", table_kwargs={"sqlite_autoincrement": True}) as items:
+        items.add_column(sa.Column("approves_id", _ID, nullable=True))
+        items.create_foreign_key(items.f("fk_agenda_item_approves_id"), "meeting", ["approves_id"], ["id"])
 
 
 def _agenda() -> None:
