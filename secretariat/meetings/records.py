@@ -61,7 +61,6 @@ class AgendaItem(Record):
     is_late: Mapped[bool] = mapped_column(default=False)  # added after the convocations had left (AG-10)
     part: Mapped[Part] = mapped_column(Word(Part), default=Part.ORDINARY)
     carried_from_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None)
-    approves_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None)  # whose minutes
 
 
 class MeetingDocument(Record):

@@ -69,9 +69,6 @@ def _register() -> None:
         sqlite_autoincrement=True,
     )
     op.create_index(op.f("ix_signed_paper_meeting_id"), "signed_paper", ["meeting_id"])
-    with op.batch_alter_table("agenda_item", table_kwargs={"sqlite_autoincrement": True}) as items:
-        items.add_column(sa.Column("approves_id", _ID, nullable=True))
-        items.create_foreign_key(items.f("fk_agenda_item_approves_id"), "meeting", ["approves_id"], ["id"])
 
 
 def _agenda() -> None:
