@@ -173,3 +173,42 @@ class BallotMark(Record):
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
     votes: Mapped[int] = mapped_column(default=1)
     counted_as: Mapped[CountedAs] = mapped_column(Word(CountedAs), default=CountedAs.ROOM)
+
+
+class OnlineVote(Record):
+    """One file of votes cast online or by post, as it was taken in; ``digest`` names what is kept of the file.
+
+    ``meanings`` is what the user said of the columns and words of that ``layout``; the hours are those of the first
+    and the last answer, ``aside_count`` the answers that were not counted.
+    """
+
+    __tablename__ = "online_vote"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    taken_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    counted_as: Mapped[CountedAs] = mapped_column(Word(CountedAs))
+    file_name: Mapped[str]
+    digest: Mapped[str]
+    layout: Mapped[str]
+    meanings: Mapped[dict[str, Any]] = mapped_column(Json)
+    first_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    last_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    voter_count: Mapped[int]
+    votes: Mapped[int]
+    aside_count: Mapped[int]
+
+
+class OnlineBox(Record):
+    """What a file brought to one resolution or election, in its round ``number``: totals and voters, never a link.
+
+    ``counts`` are votes by college and answer; ``voters`` are ``[party, votes, who cast them]`` in the order of ids.
+    """
+
+    __tablename__ = "online_box"
+
+    online_vote_id: Mapped[int] = mapped_column(ForeignKey("online_vote.id"), index=True)
+    resolution_id: Mapped[int | None] = mapped_column(ForeignKey("resolution.id"), default=None, index=True)
+    election_id: Mapped[int | None] = mapped_column(ForeignKey("election.id"), default=None, index=True)
+    number: Mapped[int]
+    counts: Mapped[dict[str, Any]] = mapped_column(Json)
+    voters: Mapped[list[Any]] = mapped_column(Json)

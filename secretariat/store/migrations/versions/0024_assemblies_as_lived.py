@@ -25,7 +25,30 @@ def _statutes() -> None:
 
 
 def _online_votes() -> None:
-    pass
+    op.create_table(
+        "online_vote",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("meeting_id", _ID, sa.ForeignKey("meeting.id"), nullable=False, index=True),
+        sa.Column("taken_at", sa.DateTime(timezone=True), nullable=False),
+        sa.Column("counted_as", sa.String(32), nullable=False),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("file_name", "digest", "layout")),
+        sa.Column("meanings", sa.Text(), nullable=False),
+        *(sa.Column(name, sa.DateTime(timezone=True), nullable=True) for name in ("first_at", "last_at")),
+        *(sa.Column(name, sa.Integer(), nullable=False) for name in ("voter_count", "votes", "aside_count")),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "online_box",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("online_vote_id", _ID, sa.ForeignKey("online_vote.id"), nullable=False, index=True),
+        sa.Column("resolution_id", _ID, sa.ForeignKey("resolution.id"), nullable=True, index=True),
+        sa.Column("election_id", _ID, sa.ForeignKey("election.id"), nullable=True, index=True),
+        sa.Column("number", sa.Integer(), nullable=False),
+        *(sa.Column(name, sa.Text(), nullable=False) for name in ("counts", "voters")),
+        sqlite_autoincrement=True,
+    )
 
 
 def _ways_to_vote() -> None:
