@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.phrases import delivered_subject, delivered_wording
-from secretariat.association.records import Association, Lock, Signatory, StatuteParameter, Wording
+from secretariat.association.records import Association, Lock, Signatory, StatuteParameter, StatuteText, Wording
 from secretariat.association.rows import AssociationSheet, SignatoryRow, Stationery, StatuteRow
 from secretariat.association.rules import MeetingKind, Statutes, Territory, resolve
 from secretariat.association.rules.codes import CodeReader
@@ -103,6 +103,18 @@ def statute_rows(session: Session) -> tuple[StatuteRow, ...]:
 def statutes_on(session: Session, kind: MeetingKind, on: date) -> Statutes:
     """The rules for a kind of meeting as they stood on a day."""
     return resolve(statute_rows(session), kind, on)
+
+
+def statute_text(session: Session, on: date) -> StatuteText | None:
+    """The PDF of the statutes that is in force on a day, if one was given."""
+    query = select(StatuteText).where(StatuteText.effective_on <= on).order_by(StatuteText.effective_on.desc())
+    return session.scalar(query.limit(1))
+
+
+def statutes_file(session: Session, on: date) -> tuple[str, bytes] | None:
+    """Its name and its bytes."""
+    text = statute_text(session, on)
+    return None if text is None else (text.file_name, content_of(session, text.digest))
 
 
 def signatories(session: Session) -> tuple[SignatoryRow, ...]:

@@ -64,7 +64,10 @@ class Signatory(Record):
 
 
 class StatuteParameter(Record):
-    """One rule of the statutes for one kind of meeting, with its article and its date of effect."""
+    """One rule of the statutes for one kind of meeting, with its article and its date of effect.
+
+    ``is_silent`` records that the statutes do not speak of it from that day on: the law answers, not the value.
+    """
 
     __tablename__ = "statute_parameter"
     __extra__ = (UniqueConstraint("meeting_kind", "name", "effective_on"),)
@@ -74,6 +77,19 @@ class StatuteParameter(Record):
     value: Mapped[Any] = mapped_column(JsonOrNone)
     article: Mapped[str] = mapped_column(default="")
     effective_on: Mapped[date]
+    is_silent: Mapped[bool] = mapped_column(default=False)
+
+
+class StatuteText(Record):
+    """The statutes as a PDF, from a day on; ``pages`` holds the text of each page, empty ones for a scan."""
+
+    __tablename__ = "statute_text"
+    __extra__ = (UniqueConstraint("effective_on"),)
+
+    effective_on: Mapped[date]
+    file_name: Mapped[str]
+    digest: Mapped[str]
+    pages: Mapped[list[Any]] = mapped_column(Json, default=list)
 
 
 class Wording(Record):

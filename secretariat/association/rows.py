@@ -92,3 +92,4 @@ class StatuteRow:
     value: Any
     article: str
     effective_on: date
+    is_silent: bool = False

@@ -177,10 +177,12 @@ PARAMETERS: tuple[Parameter, ...] = (
         ),
         _yes_no("casting_vote", N_("The chair decides a tie"), False),
         _limit("secret_if_asked_by", N_("Members who may ask for a secret ballot"), 1),
+        _yes_no("minutes_approved", N_("Minutes are approved by the next meeting"), True),
     ),
     *_rules(
         RuleGroup.ELECTIONS,
         _yes_no("elections_are_secret", N_("Elections are held by secret ballot"), True),
+        _yes_no("candidates_approved", N_("Each candidate is voted on by yes or no"), False),
         _yes_no("first_round_is_absolute", N_("The first round needs more than half of the votes cast"), True),
         _word("tie_break", N_("Between candidates with as many votes"), TieBreak.OLDEST, TIE_BREAK_LABELS),
         _yes_no("candidates_up_to_date", N_("Candidates must be up to date with their dues"), True),

@@ -72,7 +72,9 @@ class Statutes:
     majority_is_strict: bool = True
     casting_vote: bool = False
     secret_if_asked_by: int | None = 1
+    minutes_approved: bool = True
     elections_are_secret: bool = True
+    candidates_approved: bool = False
     first_round_is_absolute: bool = True
     tie_break: TieBreak = TieBreak.OLDEST
     candidates_up_to_date: bool = True

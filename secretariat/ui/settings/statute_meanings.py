@@ -155,6 +155,14 @@ YES_NO: Mapping[str, tuple[str, str]] = {
         N_("Persons are elected by secret ballot: only who voted is kept, never for whom"),
         N_("Persons may be elected by show of hands"),
     ),
+    "minutes_approved": (
+        N_("Signed minutes wait for the next meeting to approve them, then they are sealed"),
+        N_("Minutes are sealed as soon as they are signed"),
+    ),
+    "candidates_approved": (
+        N_("A candidate needs more yes than no; the best placed take the seats"),
+        N_("Voters choose names among the candidates"),
+    ),
     "first_round_is_absolute": (
         N_("More than half of the votes cast elects at the first round, the most votes at the second"),
         N_("The most votes elect at the first round"),

@@ -21,7 +21,26 @@ def upgrade() -> None:
 
 
 def _statutes() -> None:
-    pass
+    op.add_column("statute_parameter", sa.Column("is_silent", sa.Boolean(), nullable=False, server_default=sa.false()))
+    op.create_table(
+        "statute_text",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("effective_on", sa.Date(), nullable=False),
+        sa.Column("file_name", sa.String(), nullable=False),
+        sa.Column("digest", sa.String(), nullable=False),
+        sa.Column("pages", sa.Text(), nullable=False),
+        sa.UniqueConstraint("effective_on", name=op.f("uq_statute_text_effective_on")),
+        sqlite_autoincrement=True,
+    )
+    # Who recorded « two thirds » for an extraordinary assembly was shown « at least », and meant it.
+    op.execute(
+        "INSERT INTO statute_parameter (version, meeting_kind, name, value, article, effective_on)"
+        " SELECT 1, meeting_kind, 'majority_is_strict', 'false', article, effective_on FROM statute_parameter AS one"
+        " WHERE meeting_kind = 'extraordinary' AND name = 'majority' AND NOT EXISTS ("
+        "SELECT 1 FROM statute_parameter WHERE meeting_kind = 'extraordinary' AND name = 'majority_is_strict'"
+        " AND effective_on <= one.effective_on)"
+    )
 
 
 def _online_votes() -> None:
