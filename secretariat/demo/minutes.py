@@ -1,4 +1,4 @@
-"""The words of the fictional meetings: notes taken, texts put to the vote, decisions to follow up."""
+"""The words of the fictional meetings: notes taken, decisions to follow up."""
 
 ASSEMBLY_NOTES = (
     "La coprésidence salue les adhérents présents, en salle et à distance, et remercie l’équipe bénévole : trois "
@@ -10,19 +10,6 @@ BOARD_NOTES = (
     "Le programme du trimestre est arrêté.",
     "La trésorière rappelle les cotisations en retard.",
 )
-RESOLUTIONS = {
-    "procès-verbal": "Le procès-verbal est approuvé sans modification.",
-    "moral": "L’assemblée approuve le rapport moral présenté par la coprésidence.",
-    "activité": "L’assemblée approuve le rapport d’activité.",
-    "quitus": "Quitus de leur gestion est donné aux administrateurs pour l’exercice écoulé.",
-    "affectation": "Le résultat de l’exercice est affecté aux fonds associatifs.",
-    "budget": "Le budget prévisionnel présenté est adopté.",
-    "cotisation": "Le barème des cotisations est reconduit sans changement.",
-    "comptes": "Les comptes de l’exercice sont approuvés tels qu’ils ont été présentés.",
-    "pouvoirs": "Tous pouvoirs sont donnés au porteur d’un extrait du procès-verbal pour les formalités.",
-    "admission": "Les candidatures dont le dossier est complet sont admises.",
-    "": "{title} : adopté tel que présenté.",
-}
 # Text, days until it is due, horizon; two of each meeting, the earliest meeting first.
 DECISIONS = (
     ("Renouveler la convention avec la région", 45, "medium"),

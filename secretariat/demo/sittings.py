@@ -10,7 +10,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from secretariat.demo.bodies import ELECTED_LOT, TERM_YEARS, Board
-from secretariat.demo.minutes import ASSEMBLY_NOTES, BOARD_NOTES, DECISIONS, RESOLUTIONS
+from secretariat.demo.minutes import ASSEMBLY_NOTES, BOARD_NOTES, DECISIONS
 from secretariat.meetings.commands import RecordPresence, SaveMinutes
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.decisions.rules import Horizon
@@ -23,7 +23,6 @@ from secretariat.meetings.voting.commands import (
     RecordRound,
     SaveCandidate,
     SaveElection,
-    SaveResolution,
 )
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
@@ -75,7 +74,7 @@ def hold_assembly(sitting: Sitting, random: Random, board: Board, convened_on: d
     services, meeting_id = sitting.services, sitting.meeting_id
     chair = board.people[0]
     election_id, candidates = _prepare_election(sitting, board, convened_on)
-    resolutions = _write_resolutions(services, meeting_id)
+    resolutions = services.voting.make_resolutions(meeting_id)
     services.meetings.convene(meeting_id, on=convened_on)
     voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
     random.shuffle(voters)
@@ -133,7 +132,7 @@ def hold_assembly(sitting: Sitting, random: Random, board: Board, convened_on: d
 def hold_board(sitting: Sitting, random: Random, board: Board, rank: int) -> None:
     """Most of the board, a pouvoir, one vote, and decisions of which some are late."""
     services, meeting_id = sitting.services, sitting.meeting_id
-    resolutions = _write_resolutions(services, meeting_id)
+    resolutions = services.voting.make_resolutions(meeting_id)
     services.meetings.convene(meeting_id, on=sitting.held_on - timedelta(days=10))
     seats = [entry.party_id for entry in services.meetings.roll(meeting_id).entries]
     chair_id = board.people[0].person_id
@@ -195,7 +194,7 @@ def prepare_coming(services: Any, board: Board, meeting_id: int, today: date) ->
     )
     for rank, person in enumerate((*leaving[:3], *board.others[-4:])):
         _stand(services, election_id, person, today - timedelta(days=2 + rank))
-    _write_resolutions(services, meeting_id)
+    services.voting.make_resolutions(meeting_id)
     voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
     for rank, giver in enumerate(voters[5:8]):
         services.proxies.record(
@@ -256,21 +255,3 @@ def _elect(sitting: Sitting, election_id: int, candidates: list[int], at: dateti
     voting.record_round(RecordRound(round_id=second, ballot_count=ballots, blank_count=blank, votes=votes))
     voting.close_round(second, at + timedelta(minutes=16))
     voting.close_election(election_id)
-
-
-def _write_resolutions(services: Any, meeting_id: int) -> tuple[int, ...]:
-    """One resolution for each item to be voted, with its text."""
-    made: tuple[int, ...] = services.voting.make_resolutions(meeting_id)
-    for row in services.voting.resolutions(meeting_id):
-        text = next(text for word, text in RESOLUTIONS.items() if word in row.title.casefold())
-        services.voting.save_resolution(
-            SaveResolution(
-                meeting_id=meeting_id,
-                title=row.title,
-                text=text.format(title=row.title),
-                agenda_item_id=row.agenda_item_id,
-                part=row.part,
-                resolution_id=row.id,
-            )
-        )
-    return made

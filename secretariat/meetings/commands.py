@@ -11,6 +11,7 @@ from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.fields import FieldCheck
 from secretariat.base.i18n import N_
 from secretariat.meetings.rules import Ballot, Part, Presence
+from secretariat.meetings.rules.subjects import Subject
 
 _LONGEST = timedelta(hours=14)
 
@@ -73,9 +74,10 @@ class SaveMeeting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveAgendaItem:
-    """Add an item at the end of the agenda (or before ``position``, from 1), or change the one with ``item_id``.
+    """Add an item before those that end the agenda (or before ``position``, from 1), or change that of ``item_id``.
 
-    Without ``part`` a new item belongs to the ordinary part, another stays in its own.
+    Without ``part`` a new item belongs to the ordinary part, another stays in its own. Without ``subject`` that
+    of a new item is read in its title, and another keeps its own whatever its title becomes.
     """
 
     meeting_id: int
@@ -85,6 +87,7 @@ class SaveAgendaItem:
     ballot: Ballot = Ballot.OPEN
     majority: str = ""
     part: Part | None = None
+    subject: Subject | None = None
     position: int | None = None
     item_id: int | None = None
     version: int | None = None

@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.association.rules import MeetingKind
 from secretariat.meetings.rules import Ballot, DocumentState, MeetingState, MinutesState, Part, Presence
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.store.base import ANNOUNCED, Record
 from secretariat.store.types import Folded, Json, UtcDateTime, Word
 
@@ -61,6 +62,8 @@ class AgendaItem(Record):
     is_late: Mapped[bool] = mapped_column(default=False)  # added after the convocations had left (AG-10)
     part: Mapped[Part] = mapped_column(Word(Part), default=Part.ORDINARY)
     carried_from_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None)
+    subject: Mapped[Subject] = mapped_column(Word(Subject), default=Subject.OTHER)
+    about: Mapped[str] = mapped_column(default="")  # the key of the offer that it took: which minutes, which co-option
 
 
 class MeetingDocument(Record):

@@ -26,6 +26,7 @@ from secretariat.meetings.rules import (
     RollEntry,
     SendingLimit,
 )
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.members.rules import Channel
 
 
@@ -107,6 +108,7 @@ class AgendaRow:
     majority: str
     is_late: bool
     part: Part = Part.ORDINARY
+    subject: Subject = Subject.OTHER
     carried_from_id: int | None = None
     told_on: date | None = None
 

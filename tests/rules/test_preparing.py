@@ -20,11 +20,10 @@ from secretariat.meetings.preparing.rules import (
     Step,
     earliest_second,
     retro_planning,
-    speaks_of_accounts,
-    speaks_of_election,
 )
 from secretariat.meetings.preparing.rules.templates import TEMPLATES
 from secretariat.meetings.rules import Ballot, Part
+from secretariat.meetings.rules.subjects import Subject, subject_of
 
 HELD_ON = date(2027, 6, 17)
 
@@ -47,7 +46,7 @@ def plan(**changes: Any) -> dict[Step, Deadline]:
         "territory": Territory.METROPOLE,
         "today": date(2027, 5, 1),
         "has_election": True,
-        "agenda": ("Comptes 2026",),
+        "agenda": (Subject.ACCOUNTS,),
     }
     return {each.step: each for each in retro_planning(Preparation(**{**values, **changes}))}
 
@@ -68,7 +67,7 @@ def test_the_days_stand_in_their_order() -> None:
     found = retro_planning(
         Preparation(
             kind=MeetingKind.ORDINARY, held_on=HELD_ON, statutes=Statutes(), territory=Territory.METROPOLE,
-            today=date(2027, 5, 1), has_election=True, agenda=("Comptes",),
+            today=date(2027, 5, 1), has_election=True, agenda=(Subject.ACCOUNTS,),
         )
     )  # fmt: skip
     assert [each.on for each in found] == sorted(each.on for each in found)
@@ -149,10 +148,10 @@ def test_an_article_is_named_in_a_sentence(article: str, said: str) -> None:
 
 
 def test_titles_tell_accounts_and_elections() -> None:
-    assert speaks_of_accounts("Approbation des comptes 2026")
-    assert not speaks_of_accounts("Compte rendu d’activité")
-    assert speaks_of_election("Élection des administrateurs")
-    assert speaks_of_election("Renouvellement du tiers sortant")
+    assert subject_of("Approbation des comptes 2026") is Subject.ACCOUNTS
+    assert subject_of("Compte rendu d’activité") is Subject.ACTIVITY
+    assert subject_of("Élection des administrateurs") is Subject.ELECTION
+    assert subject_of("Renouvellement du tiers sortant") is Subject.ELECTION
 
 
 def test_the_agenda_of_a_mixed_assembly_has_two_parts_one_after_the_other() -> None:

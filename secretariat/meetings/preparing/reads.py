@@ -12,11 +12,12 @@ from secretariat.association.rules import NoticeMode
 from secretariat.base.fields import made_from
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.preparing.rows import MeetingPlan, SecondCall
-from secretariat.meetings.preparing.rules import Preparation, earliest_second, retro_planning, speaks_of_election
+from secretariat.meetings.preparing.rules import Preparation, earliest_second, retro_planning
 from secretariat.meetings.proxies.records import Proxy
 from secretariat.meetings.reads.convocations import waiting_records
 from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules import Ballot, DocumentState, MeetingState
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.voting.records import Candidate, Election, Resolution
 
 _COMING = (MeetingState.DRAFT, MeetingState.CONVENED)
@@ -41,7 +42,7 @@ def plan_of(session: Session, meeting: Meeting, today: date) -> MeetingPlan:
             today=today,
             convened_on=None if waiting_records(session, meeting.id) else meeting.convened_on,
             has_election=bool(elections or meeting.candidacy_text) or any(is_election(item) for item in agenda),
-            agenda=tuple(item.title for item in agenda),
+            agenda=tuple(item.subject for item in agenda),
             attached=tuple(each.title for each in documents if each.state is DocumentState.ATTACHED),
             expected=tuple(each.title for each in documents if each.state is DocumentState.EXPECTED),
         )
@@ -85,8 +86,8 @@ def second_call(session: Session, meeting: Meeting) -> SecondCall:
 
 
 def is_election(item: AgendaItem) -> bool:
-    """Whether an item is an election, by its title and because it is voted."""
-    return item.ballot is not Ballot.NONE and speaks_of_election(item.title)
+    """Whether an item is an election that is voted."""
+    return item.ballot is not Ballot.NONE and item.subject is Subject.ELECTION
 
 
 def has_earlier(session: Session, meeting: Meeting) -> bool:

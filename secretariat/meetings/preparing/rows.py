@@ -9,6 +9,7 @@ from secretariat.association.rules import MeetingKind
 from secretariat.meetings.preparing.rules import Deadline, Standing
 from secretariat.meetings.preparing.rules.templates import OfferKind
 from secretariat.meetings.rules import Ballot, MeetingState, Part
+from secretariat.meetings.rules.subjects import Subject
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,5 +61,7 @@ class AgendaOffer:
     presenter: str
     ballot: Ballot
     part: Part
+    subject: Subject = Subject.OTHER
+    about: str = ""
     majority: str = ""
     item_id: int | None = None

@@ -35,6 +35,7 @@ from secretariat.meetings.phrases import (
 from secretariat.meetings.phrases.wordings import CONVOCATION, PROXY
 from secretariat.meetings.rows import AgendaRow, ConvocationDraft, MeetingSheet, RecipientRow
 from secretariat.meetings.rules import DocumentState, Part, proxies_day
+from secretariat.meetings.rules.subjects import own_words
 
 _BASES = {
     QuorumBase.ROLL: N_("members on the roll"),
@@ -98,7 +99,7 @@ class Letters:
             agenda=tuple(
                 AgendaItem(
                     title=item.title,
-                    details=tuple(filter(None, item.details.split("\n"))),
+                    details=tuple(filter(None, own_words(item.details).split("\n"))),
                     heading=_part_heading(meeting.agenda, rank),
                 )
                 for rank, item in enumerate(meeting.agenda)

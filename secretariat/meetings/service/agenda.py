@@ -12,9 +12,12 @@ from secretariat.meetings import reads
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.records import AgendaItem, Meeting, MeetingDocument
 from secretariat.meetings.rules import DocumentState, MeetingState, Part
+from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.meetings.service.base import MeetingsPart, refuse_ended
 from secretariat.meetings.service.sealing import refuse_signed
 from secretariat.store.attachments import content_of, keep
+
+_CLOSING = (Subject.FORMALITIES, Subject.QUESTIONS)
 
 
 class SameAgenda(Refusal):
@@ -37,14 +40,17 @@ class AgendaActions(MeetingsPart):
                 item = unit.get(AgendaItem, command.item_id)
                 if title != item.title:
                     refuse_other_agenda(meeting)
-                unit.save(AgendaItem, item.id, command, part=command.part or item.part, position=item.position)
+                subject = command.subject or item.subject
+                kept = {"part": command.part or item.part, "about": item.about if subject is item.subject else ""}
+                unit.save(AgendaItem, item.id, command, subject=subject, position=item.position, **kept)
                 number_items(reads.agenda_records(unit.session, meeting.id))
                 return item.id
             refuse_other_agenda(meeting)
             items = reads.agenda_records(unit.session, meeting.id)
             item = AgendaItem(**AgendaItem.told_by(command))
             item.part, item.is_late = command.part or Part.ORDINARY, meeting.state is not MeetingState.DRAFT
-            place = len(items) if command.position is None else max(0, min(command.position - 1, len(items)))
+            item.subject = command.subject or subject_of(title)
+            place = _usual_place(items, item) if command.position is None else max(0, command.position - 1)
             number_items([*items[:place], item, *items[place:]])
             return unit.add(item).id
 
@@ -98,6 +104,19 @@ class AgendaActions(MeetingsPart):
             unit.label(N_("Document “{title}” removed"), title=document.title)
             refuse_signed(unit.get(Meeting, document.meeting_id))
             unit.delete(document)
+
+
+def _usual_place(items: Sequence[AgendaItem], new: AgendaItem) -> int:
+    """The end of its part, but before the powers for formalities and any other business, which close an agenda."""
+    closing = _CLOSING[_CLOSING.index(new.subject) + 1 :] if new.subject in _CLOSING else _CLOSING
+    place = len(items)
+    while place and (items[place - 1].subject in closing or _comes_later(items[place - 1], new)):
+        place -= 1
+    return place
+
+
+def _comes_later(item: AgendaItem, new: AgendaItem) -> bool:
+    return item.part is Part.EXTRAORDINARY and new.part is Part.ORDINARY
 
 
 def number_items(items: Sequence[AgendaItem]) -> list[AgendaItem]:

@@ -38,7 +38,7 @@ class MeetingEditing(QObject):
         page = self._page
         if page.view.sheet is not None:
             page.view.show_side(page.item_editor)
-            page.item_editor.open_item(page.view.sheet.id, item)
+            page.item_editor.open_item(page.view.sheet, item)
 
     def edit_document(self, document: Any) -> None:
         """Type the title of a document in the right column."""

@@ -10,13 +10,15 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 from secretariat.association.phrases import check_coming
 from secretariat.association.rules import ASSEMBLIES, MEETING_KIND_LABELS, MeetingKind
 from secretariat.base.dates import Tense
-from secretariat.base.i18n import _, pgettext
+from secretariat.base.i18n import _, labels, pgettext
 from secretariat.bodies.rows import BodyRow
 from secretariat.bodies.rules import BodyKind
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.meetings.rows import AgendaRow, DocumentRow, MeetingSheet
 from secretariat.meetings.rules import BALLOT_LABELS, Ballot
+from secretariat.meetings.rules.subjects import Subject, own_words, standard_text, subject_of
 from secretariat.ui.drafts import Drafts
+from secretariat.ui.widgets.basics import boxed, button, row
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
 from secretariat.ui.widgets.editor import Editor
 from secretariat.ui.widgets.fields import ComboField, EnumField
@@ -140,27 +142,64 @@ class MeetingEditor(Editor):
 
 
 class ItemEditor(Editor):
-    """Gives a ``SaveAgendaItem`` from the right column."""
+    """Gives a ``SaveAgendaItem`` from the right column; the subject of a new item follows its title until chosen."""
 
     def __init__(self, drafts: Drafts, parent: QWidget | None = None) -> None:
         self._meeting_id = 0
+        self._kind = MeetingKind.ORDINARY
         self._item: AgendaRow | None = None
-        form = Form()
-        form.add("title", _("Title"), QLineEdit(), required=True)
+        self._proposed = Subject.OTHER
+        form, title, self._text = Form(), QLineEdit(), QPlainTextEdit()
+        self._subject, self._ballot = EnumField(Subject, labels(Subject)), EnumField(Ballot, BALLOT_LABELS)
+        self.standard = button(_("Take the standard text"), "link", compact=True, on=self._take_standard)
+        form.add("title", _("Title"), title, required=True)
+        form.add("subject", _("What it is about"), self._subject,
+                 help=_("Deadlines and rules follow the subject, whatever the title."))  # fmt: skip
         form.add("presenter", _("Presented by"), QLineEdit())
-        form.add("ballot", _("Decision"), EnumField(Ballot, BALLOT_LABELS),
+        form.add("ballot", _("Decision"), self._ballot,
                  help=_("The majority is that of the statutes, unless its resolution says another."))  # fmt: skip
-        form.add("details", _("Text of the resolution or details"), QPlainTextEdit())
+        form.add("details", _("Text of the resolution or details"), self._text)
+        form.add_widget(boxed(row(self.standard, None)))
         super().__init__(form, self._command, title=_("Agenda item"), verb=_("Record"), drafts=drafts, parent=parent)
+        title.textEdited.connect(self._propose)
+        self._text.textChanged.connect(self._offer_standard)
+        for field in (self._subject, self._ballot):
+            field.currentIndexChanged.connect(self._follow_subject)
 
-    def open_item(self, meeting_id: int, item: AgendaRow | None) -> None:
+    def open_item(self, sheet: MeetingSheet, item: AgendaRow | None) -> None:
         """The form of an item, or an empty one."""
-        self._meeting_id, self._item = meeting_id, item
-        values = dict.fromkeys(self.form.fields) | {"ballot": Ballot.OPEN}
+        self._meeting_id, self._kind, self._item, self._proposed = sheet.id, sheet.kind, item, Subject.OTHER
+        values = dict.fromkeys(self.form.fields) | {"ballot": Ballot.OPEN, "subject": Subject.OTHER}
         if item is not None:
             values = {key: getattr(item, key) for key in self.form.fields}
-        name = f"item:{item.id}" if item else f"item:new:{meeting_id}"
+        name = f"item:{item.id}" if item else f"item:new:{sheet.id}"
         self.begin(values, title=_("Edit the item") if item else _("New item"), draft_name=name)
+        self._offer_standard()
+
+    def _propose(self, title: str) -> None:
+        if self._item is None and self._subject.value() is self._proposed:
+            self._proposed = subject_of(title)
+            self._subject.set_value(self._proposed)
+
+    def _standard_text(self) -> str:
+        return "" if self._ballot.value() is Ballot.NONE else standard_text(self._subject.value(), self._kind)
+
+    def _follow_subject(self) -> None:
+        """A standard text goes with its subject and its vote; words of one's own stay."""
+        typed = self._text.toPlainText()
+        is_chosen = self._subject.hasFocus() or self._ballot.hasFocus()
+        if is_chosen and typed and not own_words(typed):
+            self._take_standard()
+        self._offer_standard()
+
+    def _offer_standard(self) -> None:
+        self.standard.setVisible(bool(self._standard_text()) and not self._text.toPlainText().strip())
+        self.standard.setToolTip(self._standard_text())
+
+    def _take_standard(self) -> None:
+        if self.standard.hasFocus():
+            self._text.setFocus()
+        self._text.setPlainText(self._standard_text())
 
     def _command(self, values: dict[str, Any]) -> SaveAgendaItem:
         return SaveAgendaItem(

@@ -9,6 +9,7 @@ from PySide6.QtCore import QObject
 from secretariat.base.i18n import _
 from secretariat.meetings.rows import MeetingSheet
 from secretariat.meetings.rules import Ballot, MeetingState, MinutesState
+from secretariat.meetings.rules.subjects import own_words
 from secretariat.meetings.writing.rules.joining import renewed
 from secretariat.meetings.writing.rules.plain import inline, literal_lines
 from secretariat.ui.act import act
@@ -61,7 +62,7 @@ class MinutesWriter(QObject):
             return
         parts = []
         for item in sheet.agenda:
-            parts += [f"## {item.position}. {inline(item.title)}", *literal_lines(item.details)]
+            parts += [f"## {item.position}. {inline(item.title)}", *literal_lines(own_words(item.details))]
             if item.ballot is not Ballot.NONE:
                 parts.append(_("This resolution, put to the vote, is … by … votes for, … against and … abstentions."))
         self._put(sheet, "\n\n".join(parts) + "\n", is_agenda=True)

@@ -8,8 +8,8 @@ from datetime import date, timedelta
 
 from secretariat.association.rules import ASSEMBLIES, MeetingKind, NoticeMode, Statutes, Territory, earliest_second_date
 from secretariat.base.i18n import N_, Labelled
-from secretariat.base.text import fold
 from secretariat.meetings.rules import sending_limit
+from secretariat.meetings.rules.subjects import Subject, subject_of
 
 AUDITORS_DAYS = 45
 """Days before the meeting when an auditor receives the accounts to be approved."""
@@ -38,13 +38,11 @@ class Standing(enum.StrEnum):
 
 
 _CLOSINGS = frozenset({Step.CANDIDACIES, Step.PROXIES, Step.MEETING})
-_ACCOUNTS = ("comptes", "accounts")
-_ELECTIONS = ("election", "renouvellement", "elire")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Preparation:
-    """What the planning of one meeting is made from; titles are those of the agenda and of the documents."""
+    """What the planning of one meeting is made from; the subjects of its agenda, the titles of its documents."""
 
     kind: MeetingKind
     held_on: date
@@ -55,14 +53,14 @@ class Preparation:
     candidacies_due_on: date | None = None
     proxies_due_on: date | None = None
     has_election: bool = False
-    agenda: tuple[str, ...] = ()
+    agenda: tuple[Subject, ...] = ()
     attached: tuple[str, ...] = ()
     expected: tuple[str, ...] = ()
 
     @property
     def has_accounts(self) -> bool:
         """Whether accounts are put to the assembly."""
-        return self.kind in ASSEMBLIES and any(speaks_of_accounts(title) for title in self.agenda)
+        return self.kind in ASSEMBLIES and Subject.ACCOUNTS in self.agenda
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,17 +93,6 @@ class Deadline:
         return self.step is Step.CANDIDACIES and self.is_chosen and self.on > self.ruled_on
 
 
-def speaks_of_accounts(title: str) -> bool:
-    """Whether a title is about the accounts."""
-    return any(word in fold(title).split() for word in _ACCOUNTS)
-
-
-def speaks_of_election(title: str) -> bool:
-    """Whether a title is about an election."""
-    folded = fold(title)
-    return any(word in folded for word in _ELECTIONS)
-
-
 def retro_planning(meeting: Preparation) -> tuple[Deadline, ...]:
     """Every day that counts before a meeting, from the earliest, and the meeting itself last."""
     statutes = meeting.statutes
@@ -114,7 +101,7 @@ def retro_planning(meeting: Preparation) -> tuple[Deadline, ...]:
         found.append(
             _counted(
                 meeting, Step.AUDITORS, AUDITORS_DAYS, AUDITORS_ARTICLE, is_clear=False, is_advisory=True,
-                is_done=any(speaks_of_accounts(title) for title in meeting.attached),
+                is_done=any(subject_of(title) is Subject.ACCOUNTS for title in meeting.attached),
             )
         )  # fmt: skip
     if meeting.kind in ASSEMBLIES:

@@ -7,8 +7,9 @@ from dataclasses import dataclass
 from secretariat.association.rules import MeetingKind
 from secretariat.base.i18n import N_, Labelled, labels
 from secretariat.meetings.rules import Ballot, Part
+from secretariat.meetings.rules.subjects import Subject
 
-_Point = tuple[str, str, Ballot]
+_Point = tuple[str, str, Ballot, Subject]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -18,6 +19,7 @@ class TypicalItem:
     title: str
     presenter: str = ""
     ballot: Ballot = Ballot.OPEN
+    subject: Subject = Subject.OTHER
     part: Part = Part.ORDINARY
 
 
@@ -34,27 +36,30 @@ OFFER_LABELS = labels(OfferKind)
 
 
 def _items(part: Part, *points: _Point) -> tuple[TypicalItem, ...]:
-    return tuple(TypicalItem(title=title, presenter=who, ballot=ballot, part=part) for title, who, ballot in points)
+    return tuple(
+        TypicalItem(title=title, presenter=who, ballot=ballot, subject=subject, part=part)
+        for title, who, ballot, subject in points
+    )
 
 
 PREVIOUS_MINUTES = TypicalItem(
-    title=N_("Approval of the minutes of the previous assembly"), presenter=N_("President"), ballot=Ballot.OPEN
+    title=N_("Approval of the minutes of the previous assembly"), presenter=N_("President"), subject=Subject.MINUTES
 )
-_FORMALITIES: _Point = (N_("Powers for formalities"), "", Ballot.OPEN)
-_OTHER_BUSINESS: _Point = (N_("Any other business"), "", Ballot.NONE)
+_FORMALITIES: _Point = (N_("Powers for formalities"), "", Ballot.OPEN, Subject.FORMALITIES)
+_OTHER_BUSINESS: _Point = (N_("Any other business"), "", Ballot.NONE, Subject.QUESTIONS)
 _ORDINARY: tuple[_Point, ...] = (
-    (N_("President’s report"), N_("President"), Ballot.OPEN),
-    (N_("Activity report {past_year}"), N_("Secretary"), Ballot.OPEN),
-    (N_("Accounts {past_year}"), N_("Treasurer"), Ballot.OPEN),
-    (N_("Discharge of the directors"), N_("Treasurer"), Ballot.OPEN),
-    (N_("Allocation of the result"), N_("Treasurer"), Ballot.OPEN),
-    (N_("Budget {year}"), N_("Treasurer"), Ballot.OPEN),
-    (N_("Membership fees {next_year}"), N_("Treasurer"), Ballot.OPEN),
-    (N_("Election of directors"), "", Ballot.SECRET),
+    (N_("President’s report"), N_("President"), Ballot.OPEN, Subject.REPORT),
+    (N_("Activity report {past_year}"), N_("Secretary"), Ballot.OPEN, Subject.ACTIVITY),
+    (N_("Accounts {past_year}"), N_("Treasurer"), Ballot.OPEN, Subject.ACCOUNTS),
+    (N_("Discharge of the directors"), N_("Treasurer"), Ballot.OPEN, Subject.DISCHARGE),
+    (N_("Allocation of the result"), N_("Treasurer"), Ballot.OPEN, Subject.RESULT),
+    (N_("Budget {year}"), N_("Treasurer"), Ballot.OPEN, Subject.BUDGET),
+    (N_("Membership fees {next_year}"), N_("Treasurer"), Ballot.OPEN, Subject.DUES),
+    (N_("Election of directors"), "", Ballot.SECRET, Subject.ELECTION),
 )
 _EXTRAORDINARY: tuple[_Point, ...] = (
-    (N_("Reasons for the changes of the statutes"), N_("President"), Ballot.NONE),
-    (N_("Changes of the statutes"), N_("President"), Ballot.OPEN),
+    (N_("Reasons for the changes of the statutes"), N_("President"), Ballot.NONE, Subject.OTHER),
+    (N_("Changes of the statutes"), N_("President"), Ballot.OPEN, Subject.STATUTES),
     _FORMALITIES,
 )
 TEMPLATES: dict[MeetingKind, tuple[TypicalItem, ...]] = {
@@ -63,19 +68,19 @@ TEMPLATES: dict[MeetingKind, tuple[TypicalItem, ...]] = {
     MeetingKind.MIXED: (*_items(Part.ORDINARY, *_ORDINARY), *_items(Part.EXTRAORDINARY, *_EXTRAORDINARY)),
     MeetingKind.BOARD: _items(
         Part.ORDINARY,
-        (N_("Admissions and departures"), N_("Secretary"), Ballot.OPEN),
-        (N_("State of the accounts and of the dues"), N_("Treasurer"), Ballot.NONE),
-        (N_("Projects and events"), "", Ballot.NONE),
-        (N_("Date of the next meeting"), "", Ballot.NONE),
+        (N_("Admissions and departures"), N_("Secretary"), Ballot.OPEN, Subject.ADMISSIONS),
+        (N_("State of the accounts and of the dues"), N_("Treasurer"), Ballot.NONE, Subject.OTHER),
+        (N_("Projects and events"), "", Ballot.NONE, Subject.OTHER),
+        (N_("Date of the next meeting"), "", Ballot.NONE, Subject.OTHER),
         _OTHER_BUSINESS,
     ),
     MeetingKind.BUREAU: _items(
         Part.ORDINARY,
-        (N_("Current business"), "", Ballot.NONE),
-        (N_("Preparation of the next board"), N_("Secretary"), Ballot.NONE),
+        (N_("Current business"), "", Ballot.NONE, Subject.OTHER),
+        (N_("Preparation of the next board"), N_("Secretary"), Ballot.NONE, Subject.OTHER),
         _OTHER_BUSINESS,
     ),
     MeetingKind.COMMISSION: _items(
-        Part.ORDINARY, (N_("Progress of the work"), "", Ballot.NONE), _OTHER_BUSINESS
+        Part.ORDINARY, (N_("Progress of the work"), "", Ballot.NONE, Subject.OTHER), _OTHER_BUSINESS
     ),
 }  # fmt: skip

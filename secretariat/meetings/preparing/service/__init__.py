@@ -24,6 +24,7 @@ from secretariat.meetings.preparing.service.second import second_meeting
 from secretariat.meetings.preparing.transfer import calendar_entries
 from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules import SERIES, Ballot, MeetingState, Part, reference_of
+from secretariat.meetings.rules.subjects import standard_text
 from secretariat.meetings.service.agenda import number_items, refuse_other_agenda
 from secretariat.meetings.service.base import refuse_ended
 from secretariat.store.units import ReadUnit, WriteUnit
@@ -162,7 +163,9 @@ def begin_agenda(unit: WriteUnit, meeting: Meeting) -> None:
                 position=position,
                 title=_(item.title, **years),
                 presenter=_(item.presenter) if item.presenter else "",
+                details=standard_text(item.subject, meeting.kind),
                 ballot=item.ballot,
+                subject=item.subject,
                 part=item.part,
             )
         )
@@ -171,19 +174,24 @@ def begin_agenda(unit: WriteUnit, meeting: Meeting) -> None:
 
 def _missing(unit: ReadUnit, meeting: Meeting, every: Sequence[AgendaOffer]) -> list[AgendaOffer]:
     items = meeting_reads.agenda_records(unit.session, meeting.id)
-    titles = {item.title for item in items}
+    known = {item.about or item.title for item in items}  # by its title an item that was typed, or is older
     carried = {item.carried_from_id for item in items}
     return [
         each
         for each in every
-        if (each.item_id not in carried if each.item_id is not None else each.title not in titles)
+        if (each.item_id not in carried if each.item_id is not None else known.isdisjoint((each.about, each.title)))
     ]
 
 
 def _insert(unit: WriteUnit, meeting: Meeting, chosen: Sequence[AgendaOffer], every: Sequence[AgendaOffer]) -> None:
     """Put offers before the items that the agenda has, co-options just before the elections."""
     order = {kind: rank for rank, kind in enumerate(OfferKind)}
-    known = {each.title: order[each.kind] for each in every if each.kind is not OfferKind.RATIFICATION}
+    known = {
+        name: order[each.kind]
+        for each in every
+        if each.kind is not OfferKind.RATIFICATION
+        for name in (each.about, each.title)
+    }
     items = meeting_reads.agenda_records(unit.session, meeting.id)
     for offer in sorted(chosen, key=lambda each: order[each.kind]):
         item = made_from(
@@ -198,7 +206,7 @@ def _insert(unit: WriteUnit, meeting: Meeting, chosen: Sequence[AgendaOffer], ev
             place = _before_election(items)
         else:
             rank = order[offer.kind]
-            place = sum(known.get(each.title, len(order)) <= rank for each in items)
+            place = sum(known.get(each.about or each.title, len(order)) <= rank for each in items)
         items.insert(place, item)
         items = number_items(items)
         unit.add(item)

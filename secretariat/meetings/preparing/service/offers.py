@@ -22,6 +22,7 @@ from secretariat.meetings.preparing.rows import AgendaOffer
 from secretariat.meetings.preparing.rules.templates import PREVIOUS_MINUTES, OfferKind
 from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules import Ballot, MeetingState, MinutesState, Part
+from secretariat.meetings.rules.subjects import Subject, standard_text
 from secretariat.meetings.voting.records import Election, Resolution
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.voting.service.ending import end_voted
@@ -43,16 +44,23 @@ def offers(session: Session, meeting: Meeting) -> tuple[AgendaOffer, ...]:
 
 
 def end_votes(unit: WriteUnit, meeting: Meeting) -> None:
-    """What was voted takes its effect on bodies: elections end, and co-options are ratified whose item, as it was
-    offered, this meeting adopted."""
+    """What was voted takes its effect on bodies: elections end, and co-options are ratified whose item this
+    meeting adopted."""
     end_voted(unit, meeting)
-    query = select(Resolution.title).where(
-        Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED
-    )
-    adopted = set(unit.session.scalars(query))
+    adopted = adopted_offers(unit.session, meeting)
     for offer in _ratifications(unit.session, meeting):
-        if offer.title in adopted:
+        if adopted & {offer.about, offer.title}:
             unit.get(Mandate, int(offer.key.rpartition(":")[2])).ratified_on = meeting.held_on
+
+
+def adopted_offers(session: Session, meeting: Meeting) -> set[str]:
+    """What a meeting adopted: the ``about`` of each item that took an offer, however renamed; else the title."""
+    query = (
+        select(AgendaItem.about, Resolution.title)
+        .outerjoin_from(Resolution, AgendaItem, Resolution.agenda_item_id == AgendaItem.id)
+        .where(Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED)
+    )
+    return {about or title for about, title in session.execute(query)}
 
 
 def _approvals(session: Session, meeting: Meeting) -> list[AgendaOffer]:
@@ -72,7 +80,9 @@ def _approvals(session: Session, meeting: Meeting) -> list[AgendaOffer]:
                 of_meeting=_(OF_MEETING[each.kind]),
                 date=date_text(each.held_on),
             ),
-            details="",
+            subject=Subject.MINUTES,
+            about=f"{OfferKind.APPROVAL.value}:{each.id}",
+            details=standard_text(Subject.MINUTES, meeting.kind),
             why=each.reference,
             presenter=_(PREVIOUS_MINUTES.presenter),
             ballot=Ballot.OPEN,
@@ -102,6 +112,7 @@ def _follow_up(session: Session, meeting: Meeting) -> list[AgendaOffer]:
         AgendaOffer(
             key=OfferKind.FOLLOW_UP.value,
             kind=OfferKind.FOLLOW_UP,
+            about=OfferKind.FOLLOW_UP.value,
             title=_("Follow-up of decisions"),
             details="\n".join(line_of(row) for row in rows),
             why=ngettext("{count} open decision", "{count} open decisions", len(rows)),
@@ -163,7 +174,9 @@ def _ratifications(session: Session, meeting: Meeting) -> list[AgendaOffer]:
             )
             if row.replaces
             else _("Ratification of the co-option of {name}", name=row.person),
-            details="",
+            subject=Subject.RATIFICATION,
+            about=f"{OfferKind.RATIFICATION.value}:{row.id}",
+            details=standard_text(Subject.RATIFICATION, meeting.kind),
             why=_("co-opted on {date}", date=date_text(row.starts_on)),
             presenter="",
             ballot=Ballot.OPEN,

@@ -6,6 +6,7 @@ from secretariat.association.rules import MeetingKind
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.meetings.rules import Part
+from secretariat.meetings.rules.subjects import own_words
 from secretariat.meetings.writing.rules.elections import election_blocks
 from secretariat.meetings.writing.rules.facts import DecisionFact, ItemFact, MeetingFacts
 from secretariat.meetings.writing.rules.movements import movement_sentences
@@ -57,7 +58,7 @@ def item_blocks(item: ItemFact, facts: MeetingFacts) -> list[str]:
         blocks.append(_("Presented by: {name}.", name=item.presenter))
     if item.is_late:
         blocks.append(_late(item))
-    blocks += literal_lines(item.details)
+    blocks += literal_lines(own_words(item.details))
     blocks += map(literal_text, item.notes)
     for resolution in item.resolutions:
         blocks += resolution_blocks(resolution, resolution.chair or facts.chair)

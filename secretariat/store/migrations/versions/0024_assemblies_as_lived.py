@@ -1,7 +1,11 @@
 """The assembly as it is lived: statutes that are silent, votes from elsewhere, ways to vote, minutes and their register."""
 
+import re
+
 import sqlalchemy as sa
 from alembic import op
+
+from secretariat.base.text import fold
 
 revision = "0024"
 down_revision = "0023"
@@ -114,4 +118,30 @@ def _register() -> None:
 
 
 def _agenda() -> None:
-    pass
+    """An item knows what it is; those that exist are recognised by their titles, this once."""
+    op.add_column("agenda_item", sa.Column("subject", sa.String(32), nullable=False, server_default="other"))
+    op.add_column("agenda_item", sa.Column("about", sa.String(), nullable=False, server_default=""))
+    telling = (
+        ("minutes", r"proces.verba(l|ux)|pv|minutes"),
+        ("ratification", r"co-?optations?|co-?options?"),
+        ("election", r"(re)?elections?|elire|renouvellement .*(conseil|ca|bureau|tiers|moitie|admin\w+|mandats?)"),
+        ("dissolution", r"dissolution|fusion|merger"),
+        ("statutes", r"statuts|modifications? statutaires?|statutes"),
+        ("by_laws", r"reglement interieur|internal rules"),
+        ("accounts", r"comptes(?!.rendus)|(bilan|rapport) financier|accounts"),
+        ("discharge", r"quitus|discharge"),
+        ("result", r"affectation d\w+ resultats?|allocation of the result"),
+        ("budget", r"budget"),
+        ("dues", r"cotisations?|membership fees"),
+        ("report", r"(rapport|bilan) moral|president's report"),
+        ("activity", r"(rapport|bilan|rendu) d'activites?|activity report"),
+        ("admissions", r"admissions?"),
+        ("formalities", r"formalites|formalities"),
+        ("questions", r"(questions?|points?) diverse?s?|^divers$|other business"),
+    )
+    connection = op.get_bind()
+    for item_id, title in connection.execute(sa.text("SELECT id, title FROM agenda_item")).all():
+        found = next((subject for subject, words in telling if re.search(rf"\b({words})\b", fold(title))), None)
+        if found is not None:
+            told = sa.text("UPDATE agenda_item SET subject = :subject WHERE id = :id")
+            connection.execute(told, {"subject": found, "id": item_id})
