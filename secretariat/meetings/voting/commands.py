@@ -16,6 +16,7 @@ from secretariat.meetings.rules import Part
 from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally
+from secretariat.meetings.voting.rules.questions import Question
 from secretariat.meetings.voting.rules.result_file import VoteColumns
 from secretariat.meetings.voting.rules.words import Choice, CountedAs, ElectionKind, VoteMethod
 
@@ -24,7 +25,8 @@ from secretariat.meetings.voting.rules.words import Choice, CountedAs, ElectionK
 class SaveResolution:
     """Add a resolution, or change the one with ``resolution_id``; its text as Markdown.
 
-    Without ``rule`` and ``method`` a new one takes those of the meeting's statutes, another keeps its own.
+    Without ``rule`` and ``method`` a new one takes those of the meeting's statutes, another keeps its own;
+    without ``question`` a new one is voted for or against.
     ``explanation`` says why a resolution that was not on the agenda sent is put to the vote all the same (AG-10).
     """
 
@@ -35,6 +37,7 @@ class SaveResolution:
     part: Part = Part.ORDINARY
     method: VoteMethod | None = None
     rule: MajorityRule | None = None
+    question: Question | None = None
     explanation: str = ""
     resolution_id: int | None = None
     version: int | None = None
@@ -50,6 +53,8 @@ class SaveResolution:
             elif fraction == 1 and self.rule.is_strict:
                 check.refuse("rule", N_("Nothing is more than all the votes: choose “at least” for unanimity."))
         check.finish()
+        if self.question is not None:
+            object.__setattr__(self, "question", self.question.checked())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -136,7 +141,7 @@ class SaveElection:
     seats: int
     title: str = ""
     agenda_item_id: int | None = None
-    kind: ElectionKind = ElectionKind.SEVERAL
+    kind: ElectionKind | None = None
     rounds: int = 2
     tie_break: TieBreak | None = None
     is_secret: bool | None = None
@@ -183,7 +188,8 @@ class SaveCandidate:
 class RecordRound:
     """What came out of the box in a round, in votes: ``votes`` by candidate (for lists, by the first of each).
 
-    ``before`` is what it was typed over: what others changed since stays.
+    ``against`` are the noes, where each is approved. ``before`` is what it was typed over: what others
+    changed since stays.
     """
 
     round_id: int
@@ -191,10 +197,11 @@ class RecordRound:
     blank_count: int = 0
     null_count: int = 0
     votes: Mapping[int, int]
+    against: Mapping[int, int] = field(default_factory=dict)
     version: int | None = None
     before: RecordRound | None = None
 
     def numbers(self) -> dict[Any, int]:
-        """All that was counted, by the name of the field or by candidate."""
+        """All that was counted, by the name of the field or by candidate; the noes by the candidate's id negated."""
         papers = {"ballot_count": self.ballot_count, "blank_count": self.blank_count, "null_count": self.null_count}
-        return {**papers, **self.votes}
+        return {**papers, **self.votes, **{-id_: votes for id_, votes in self.against.items()}}

@@ -29,7 +29,8 @@ def votes_entailed(unit: WriteUnit) -> Iterator[str]:
             same = {name: new for name, (old, new) in told.items() if getattr(resolution, name) == old}
             for name, new in same.items():
                 setattr(resolution, name, new)
-            if len(same) < len(told) or resolution.text not in ("", unit.get(AgendaItem, item_id).details):
+            has_words = len(same) < len(told) or resolution.text not in ("", unit.get(AgendaItem, item_id).details)
+            if has_words and resolution.election_id is None:
                 yield _(
                     "Resolution {number} has its own words, which are those put to the vote: change it too.",
                     number=resolution.number,

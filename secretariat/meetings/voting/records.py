@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.association.rules import MajorityBase, TieBreak
 from secretariat.meetings.rules import Part
+from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.words import (
     Choice,
     CountedAs,
@@ -24,6 +25,9 @@ class Resolution(Record):
     """A text put to the vote with the rule that decides it; ``figures`` is what was true when it was proclaimed.
 
     ``fraction`` is exact (« 2/3 »); ``number`` runs on through both parts of a mixed assembly (AG-33).
+    ``question`` is a ``Question``, None for or against; ``earlier`` are the rounds before the last, each with its
+    ``figures`` and who voted in ``advance``; ``settled`` is the letter preferred in a tie. With ``election_id`` it
+    elects all who stand there.
     """
 
     __tablename__ = "resolution"
@@ -46,6 +50,10 @@ class Resolution(Record):
     closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
     figures: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     explanation: Mapped[str] = mapped_column(Text, default="")
+    question: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    earlier: Mapped[list[dict[str, Any]] | None] = mapped_column(Json, default=None)
+    settled: Mapped[str] = mapped_column(default="")
+    election_id: Mapped[int | None] = mapped_column(ForeignKey("election.id"), default=None, index=True)
     presented_text: Mapped[str] = mapped_column(Text, default="")  # before it was changed in the sitting
     amended_by: Mapped[str] = mapped_column(default="")
 
@@ -64,6 +72,13 @@ class VoteCount(Record):
     abstention_count: Mapped[int] = mapped_column(default=0)
     blank_count: Mapped[int] = mapped_column(default=0)
     null_count: Mapped[int] = mapped_column(default=0)
+    boxes: Mapped[dict[str, int] | None] = mapped_column(Json, default=None)
+
+    def hold(self, tally: Tally) -> None:
+        """Keep a tally in the place of the former one."""
+        for choice in Choice:
+            setattr(self, f"{choice.value}_count", tally.of(choice))
+        self.boxes = dict(tally.boxes) or None
 
 
 class NamedVote(Record):
@@ -149,7 +164,7 @@ class ElectionRound(Record):
 
 
 class CandidateVotes(Record):
-    """The votes of one candidate in one round."""
+    """The votes of one candidate in one round; ``against`` say no, where each is approved."""
 
     __tablename__ = "candidate_votes"
     __extra__ = (UniqueConstraint("round_id", "candidate_id"),)
@@ -157,6 +172,7 @@ class CandidateVotes(Record):
     round_id: Mapped[int] = mapped_column(ForeignKey("election_round.id"), index=True)
     candidate_id: Mapped[int] = mapped_column(ForeignKey("candidate.id"), index=True)
     votes: Mapped[int] = mapped_column(default=0)
+    against: Mapped[int] = mapped_column(default=0)
 
 
 class BallotMark(Record):

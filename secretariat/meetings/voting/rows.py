@@ -9,8 +9,10 @@ from datetime import date, datetime
 from secretariat.association.rules import TieBreak
 from secretariat.meetings.rules import Part, Reason
 from secretariat.meetings.sitting.rules import QuorumNow
+from secretariat.meetings.voting.rules.deciding import Scales
 from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures, WayFigures
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally
+from secretariat.meetings.voting.rules.questions import Question, Stage
 from secretariat.meetings.voting.rules.result_file import VoteColumns
 from secretariat.meetings.voting.rules.round_figures import RoundFigures
 from secretariat.meetings.voting.rules.words import (
@@ -37,7 +39,8 @@ class ResolutionRow:
     """A resolution with its rule; ``figures`` are those of its proclamation, None before.
 
     ``is_late`` tells that it was not on the agenda sent (AG-10); ``explanation`` why it is put all the same, or why
-    it was withdrawn or not put.
+    it was withdrawn or not put. ``stage`` is what is put to the vote now, or was last, after the ``earlier`` rounds;
+    ``settled`` the letter preferred in a tie. With ``election_id`` it elects a whole list.
     """
 
     id: int
@@ -57,6 +60,14 @@ class ResolutionRow:
     figures: Figures | None
     explanation: str
     recused: tuple[RecusalRow, ...]
+    stage: Stage
+    earlier: tuple[Figures, ...]
+    settled: str
+    election_id: int | None
+
+    @property
+    def question(self) -> Question:
+        return self.stage.question
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,6 +106,7 @@ class VoteSheet:
     ways: Mapping[CountedAs, WayFigures]
     votes_present: int
     colleges: Mapping[str, int]
+    scales: Scales
     voters: tuple[VoterRow, ...]
     counts: tuple[Counted, ...]
     tally: Tally
@@ -125,6 +137,7 @@ class RoundRow:
     blank_count: int
     null_count: int
     votes: Mapping[int, int]
+    against: Mapping[int, int]
     voted_count: int
     voted_votes: int
     figures: RoundFigures | None
@@ -157,7 +170,8 @@ class CandidateRow:
 class ElectionRow:
     """Seats of a body to fill; ``candidates`` in the order of lists and names, ``vacant`` seats not filled yet.
 
-    ``needs_next`` tells that a further round is due.
+    ``needs_next`` tells that a further round is due. Mandates run until ``ends_on``: ``mandate_ends_on``, or else the
+    day of the meeting and the ``term_months`` of the body; None without an end.
     """
 
     id: int
@@ -179,6 +193,8 @@ class ElectionRow:
     round_rows: tuple[RoundRow, ...]
     vacant: int
     needs_next: bool
+    ends_on: date | None
+    term_months: int | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

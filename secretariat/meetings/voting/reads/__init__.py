@@ -30,11 +30,12 @@ from secretariat.meetings.voting.records import (
     VoteCount,
 )
 from secretariat.meetings.voting.rows import RecusalRow, ResolutionRow
-from secretariat.meetings.voting.rules.colleges import decide_by_college
+from secretariat.meetings.voting.rules.deciding import Scales, decided
 from secretariat.meetings.voting.rules.electorate import ADVANCE, Electorate, electorate_of
-from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures, college_decision, decision_of
-from secretariat.meetings.voting.rules.majority import MajorityRule, Tally, decide, fraction_of
-from secretariat.meetings.voting.rules.words import Choice, CountedAs
+from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures
+from secretariat.meetings.voting.rules.majority import MajorityRule, Tally, fraction_of
+from secretariat.meetings.voting.rules.questions import Question, Stage
+from secretariat.meetings.voting.rules.words import Choice, CountedAs, ResolutionState
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
 
@@ -53,6 +54,24 @@ def majority_rule(statutes: Statutes) -> MajorityRule:
 def rule_of(resolution: Resolution) -> MajorityRule:
     """How a resolution is decided, as it was prepared."""
     return made_from(MajorityRule, resolution, fraction=fraction_of(resolution.fraction))
+
+
+def earlier_of(resolution: Resolution) -> tuple[Figures, ...]:
+    """The rounds of a resolution that another one followed."""
+    return tuple(Figures.from_json(each["figures"]) for each in resolution.earlier or ())
+
+
+def stage_of(resolution: Resolution) -> Stage:
+    """What a resolution puts to the vote now, or did last."""
+    question, earlier = Question.from_json(resolution.question), earlier_of(resolution)
+    ranking = earlier[-1].ranking if earlier else None
+    return Stage(question=question, letters=ranking.staying if ranking else question.letters, number=len(earlier) + 1)
+
+
+def resolution_of_election(session: Session, election_id: int) -> Resolution | None:
+    """The vote on the whole list of an election, as long as it is not over."""
+    is_waiting = Resolution.state.in_((ResolutionState.PENDING, ResolutionState.OPEN))
+    return session.scalar(select(Resolution).where(Resolution.election_id == election_id, is_waiting))
 
 
 def moment_of_part(session: Session, meeting: Meeting, part: Part, at: datetime, today: date) -> Moment:
@@ -91,7 +110,9 @@ def voted_in_advance(session: Session, meeting_id: int) -> frozenset[int]:
         | BallotMark.round_id.in_(rounds.where(Election.meeting_id == meeting_id)),
         BallotMark.counted_as.in_(ADVANCE),
     )
-    return frozenset(session.scalars(named)) | frozenset(session.scalars(marked))
+    earlier = session.scalars(select(Resolution.earlier).where(Resolution.meeting_id == meeting_id))
+    before = (party_id for held in earlier for each in held or () for party_id in each["advance"])
+    return frozenset((*session.scalars(named), *session.scalars(marked), *before))
 
 
 def resolution_records(session: Session, meeting_id: int) -> list[Resolution]:
@@ -133,6 +154,8 @@ def _resolution_row(resolution: Resolution, recused: Iterable[RecusalRow], is_la
         is_late=is_late,
         figures=Figures.from_json(resolution.figures) if resolution.figures else None,
         recused=tuple(recused),
+        stage=stage_of(resolution),
+        earlier=earlier_of(resolution),
     )
 
 
@@ -206,13 +229,6 @@ def college_weights(session: Session, meeting: Meeting) -> dict[str, Fraction]:
     return {college: Fraction(weight) for college, weight in plain.items()}
 
 
-def by_college(counted: Iterable[Counted]) -> dict[str, Tally]:
-    found: dict[str, Tally] = {}
-    for each in counted:
-        found[each.college] = found.get(each.college, Tally()) + each.tally
-    return found
-
-
 def by_way(counted: Iterable[Counted]) -> dict[CountedAs, Tally]:
     found: dict[CountedAs, Tally] = {}
     for each in counted:
@@ -220,21 +236,25 @@ def by_way(counted: Iterable[Counted]) -> dict[CountedAs, Tally]:
     return found
 
 
+def scales_of(session: Session, meeting: Meeting, rule: MajorityRule, voters: Electorate) -> Scales:
+    """How the votes of some voters are weighed under a rule."""
+    statutes = meeting_reads.statutes_of(session, meeting)
+    weights = college_weights(session, meeting) if statutes.votes_by_college else None
+    return Scales(rule=rule, bases=voters.bases, weights=weights, empty=statutes.empty_college)
+
+
 def decision(
     session: Session,
     meeting: Meeting,
+    resolution: Resolution,
     rule: MajorityRule,
     counted: tuple[Counted, ...],
     voters: Electorate,
     casting: Choice | None,
 ) -> Decision:
     """What the counts decide under a rule; raises ``WrongWeights`` for colleges without weights."""
-    statutes = meeting_reads.statutes_of(session, meeting)
-    if statutes.votes_by_college:
-        weights = college_weights(session, meeting)
-        return college_decision(decide_by_college(by_college(counted), weights, rule, statutes.empty_college, casting))
-    tally = sum((each.tally for each in counted), Tally())
-    return decision_of(decide(tally, rule, voters.bases, casting))
+    scales = scales_of(session, meeting, rule, voters)
+    return decided(stage_of(resolution), counted, scales, casting, resolution.settled)
 
 
 def rule_then(session: Session, resolution: Resolution, voters: Electorate, at: datetime) -> MajorityRule:

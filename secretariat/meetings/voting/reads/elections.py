@@ -45,10 +45,13 @@ def election_row(session: Session, election: Election, today: date) -> ElectionR
     meeting = session.get_one(Meeting, election.meeting_id)
     candidates = candidate_records(session, election.id)
     rounds = round_rows(session, election.id)
+    body = session.get_one(Body, election.body_id)
     return made_from(
         ElectionRow,
         election,
-        body=session.scalar(select(Body.name).where(Body.id == election.body_id)) or "",
+        body=body.name,
+        ends_on=mandates_end(election, meeting, body),
+        term_months=None if election.mandate_ends_on else body.term_months,
         candidates=candidate_rows(session, meeting, election, candidates, today),
         round_rows=rounds,
         vacant=seats_left(election.seats, candidates),
@@ -56,10 +59,15 @@ def election_row(session: Session, election: Election, today: date) -> ElectionR
     )
 
 
+def mandates_end(election: Election, meeting: Meeting, body: Body) -> date | None:
+    """The day given with an election, or else that of its meeting and the term of the body."""
+    return election.mandate_ends_on or (add_months(meeting.held_on, body.term_months) if body.term_months else None)
+
+
 def needs_next(election: Election, candidates: Sequence[Candidate], rounds: Sequence[RoundRow]) -> bool:
     """Whether a round is still to be held: none was, or seats are left for another one and somebody stands."""
     if not rounds:
-        return True
+        return election.kind is not ElectionKind.TOGETHER
     last = rounds[-1]
     is_over = election.is_closed or last.number >= election.rounds
     if is_over or last.state is RoundState.OPEN or not standing(candidates):
@@ -95,11 +103,13 @@ def round_rows(session: Session, election_id: int) -> tuple[RoundRow, ...]:
     for each in round_records(session, election_id):
         marks = select(func.count(), func.coalesce(func.sum(BallotMark.votes), 0)).where(BallotMark.round_id == each.id)
         voted_count, voted_votes = session.execute(marks).one()
+        counted = votes_records(session, each.id)
         rows.append(
             made_from(
                 RoundRow,
                 each,
-                votes={row.candidate_id: row.votes for row in votes_records(session, each.id)},
+                votes={row.candidate_id: row.votes for row in counted},
+                against={row.candidate_id: row.against for row in counted if row.against},
                 voted_count=voted_count,
                 voted_votes=voted_votes,
                 figures=RoundFigures.from_json(each.figures) if each.figures else None,

@@ -28,7 +28,7 @@ def vote_ended_at(session: Session, meeting: Meeting, resolution: Resolution, no
     voted, though the count be corrected later, unless a roll call or the ticks at the box tell who did.
     """
     rows = [each for each in reads.count_records(session, resolution.id) if each.counted_as not in ADVANCE]
-    since = resolution.opened_at
+    since = next((each.at for each in reversed(reads.earlier_of(resolution))), resolution.opened_at)
     if since is None or not rows or not _departures(session, meeting, since, now):
         return now
     typed = VoteCount.__tablename__, [each.id for each in rows]

@@ -15,6 +15,7 @@ from secretariat.meetings.rules import Reason
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.records import BallotMark, NamedVote, Resolution
 from secretariat.meetings.voting.rows import VoterRow, VoteSheet
+from secretariat.meetings.voting.rules.deciding import by_college, uneven
 from secretariat.meetings.voting.rules.electorate import ADVANCE, Electorate
 from secretariat.meetings.voting.rules.figures import Counted, Decision, ways_of
 from secretariat.meetings.voting.rules.majority import Tally
@@ -44,7 +45,7 @@ def vote_sheet(
     decision: Decision | None = None
     obstacle: Reason | None = None
     try:
-        decision = reads.decision(session, meeting, rule, counted, voters, chosen)
+        decision = reads.decision(session, meeting, resolution, rule, counted, voters, chosen)
     except Refusal as refusal:
         obstacle = (refusal.message, refusal.values)
     voted = sum(mark.votes for mark in marks.values())
@@ -54,9 +55,9 @@ def vote_sheet(
     marked_here = sum(mark.votes for mark in marks.values() if mark.counted_as not in ADVANCE)
     missing = missing_of(voters.votes, tally.total) or over_marked(in_box, marked_here)
     if obstacle is None:
-        obstacle = excess or missing
+        obstacle = excess or uneven(reads.stage_of(resolution), counted) or missing
         if obstacle is None and decision is not None and decision.awaits_casting:
-            obstacle = (N_("As many votes for as against: say what the chair votes."), {})
+            obstacle = undecided(decision)
     rules = reads.statutes_of_part(session, meeting, resolution.part)
     colleges: dict[str, int] = {}
     if has_colleges:
@@ -69,6 +70,7 @@ def vote_sheet(
         ways=ways_of(voters),
         votes_present=voters.votes,
         colleges=colleges,
+        scales=reads.scales_of(session, meeting, rule, voters),
         voters=voter_rows(voters, named, marks, is_sealed=is_sealed),
         cast=voters.cast,
         counts=counted,
@@ -84,6 +86,13 @@ def vote_sheet(
     )
 
 
+def undecided(decision: Decision) -> Reason:
+    """Why a tie cannot be proclaimed yet."""
+    if decision.ranking is None:
+        return N_("As many votes for as against: say what the chair votes."), {}
+    return N_("Proposals are equal ({letters}): settle the tie first."), {"letters": ", ".join(decision.ranking.level)}
+
+
 def excess_of(voters: Electorate, counted: tuple[Counted, ...], has_colleges: bool) -> Reason | None:
     """Why the counts cannot be true: more votes than are present, in all, in one way or in one college."""
     total = sum(each.tally.total for each in counted)
@@ -93,7 +102,7 @@ def excess_of(voters: Electorate, counted: tuple[Counted, ...], has_colleges: bo
         if way is not CountedAs.ALL and tally.total > voters.votes_by(way):
             return _TOO_MANY, {"counted": tally.total, "present": voters.votes_by(way)}
     if has_colleges:
-        for college, tally in reads.by_college(counted).items():
+        for college, tally in by_college(counted).items():
             if tally.total > voters.votes_of_college(college):
                 return _TOO_MANY_IN_COLLEGE, {
                     "college": college or "—",

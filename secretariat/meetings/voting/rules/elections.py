@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import Protocol
 
@@ -32,12 +32,16 @@ class Contender:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RoundCount:
-    """What came out of the box, in votes: ``votes`` by the contender's id (of the head of a list for lists)."""
+    """What came out of the box, in votes: ``votes`` by the contender's id (of the head of a list for lists).
+
+    Where each candidate is approved, ``votes`` say yes and ``against`` no.
+    """
 
     ballot_count: int
     blank_count: int
     null_count: int
     votes: Mapping[int, int]
+    against: Mapping[int, int] = field(default_factory=dict)
 
     @property
     def expressed(self) -> int:
@@ -102,7 +106,7 @@ def max_names(kind: ElectionKind, seats: int) -> int:
 
 def check_count(count: RoundCount, kind: ElectionKind, seats: int, votes_present: int | None = None) -> None:
     """Raise :class:`CountsDisagree` for figures that cannot all be true; ``votes_present`` bounds the ballots."""
-    if min(count.ballot_count, count.blank_count, count.null_count, *count.votes.values(), 0) < 0:
+    if min(count.ballot_count, count.blank_count, count.null_count, *count.votes.values(), *count.against.values()) < 0:
         raise CountsDisagree(N_("Votes are counted from zero up: correct the negative number."))
     if votes_present is not None and count.ballot_count > votes_present:
         raise CountsDisagree(
@@ -112,11 +116,14 @@ def check_count(count: RoundCount, kind: ElectionKind, seats: int, votes_present
         )
     if count.expressed < 0:
         raise CountsDisagree(N_("There are more blank and null votes than votes in the box: count again."))
-    if max(count.votes.values(), default=0) > count.expressed:
+    if any(count.against.values()) and kind is not ElectionKind.APPROVAL:
+        raise CountsDisagree(N_("Nobody is voted against in this election: count the votes of each candidate."))
+    answers = (count.votes.get(id_, 0) + count.against.get(id_, 0) for id_ in (*count.votes, *count.against))
+    if max(answers, default=0) > count.expressed:
         raise CountsDisagree(
             N_("A candidate has more votes than the {expressed} cast: count again."), expressed=count.expressed
         )
-    if sum(count.votes.values()) > count.expressed * max_names(kind, seats):
+    if kind is not ElectionKind.APPROVAL and sum(count.votes.values()) > count.expressed * max_names(kind, seats):
         raise CountsDisagree(
             N_("The candidates have {total} votes in all, {most} at most could be cast: count again."),
             total=sum(count.votes.values()),
@@ -148,14 +155,15 @@ def round_outcome(
     The first of several rounds asks for more than half of the votes cast (neither blank nor null) where the statutes
     say so; another one elects those with the most votes. Nobody is elected without a vote. Lists: the one elected
     takes the seats in the order of its names, as far as it has names. All who are not elected may stand again.
+    Where each is approved, every round elects those with more yes than no, the first by yes up to the seats.
     Ties are broken by the day of birth, by the day of joining (of the head of a list), and by lot where the statutes
     say so or where the days do not tell.
     """
     standing = tuple(contenders)
-    is_absolute = is_first_absolute and number == 1 and rounds > 1
+    is_absolute = is_first_absolute and number == 1 and rounds > 1 and kind is not ElectionKind.APPROVAL
     needed = count.absolute if is_absolute else 1
     runners = heads_of_lists(standing) if kind is ElectionKind.LIST else standing
-    passed = [each for each in runners if count.votes.get(each.id, 0) >= needed]
+    passed = [each for each in runners if count.votes.get(each.id, 0) >= needed + count.against.get(each.id, 0)]
     places = min(1, seats) if kind is ElectionKind.LIST else seats
     chosen, preferred, tie = _best(passed, count.votes, places, tie_break)
     elected = _members(chosen, standing, seats) if kind is ElectionKind.LIST else tuple(each.id for each in chosen)

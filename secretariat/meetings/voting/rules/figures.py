@@ -62,11 +62,33 @@ class CollegeThen:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Ranking:
+    """Where a count leaves proposals, told by their letters: ``order`` from the first, ``retained`` or empty.
+
+    ``profiles`` are the votes of each: one number for a version, five by mentions; with colleges they are parts of
+    their sum. ``level`` are equal at the head; ``staying`` go to another round, or alone to the final vote.
+    """
+
+    profiles: Mapping[str, tuple[int, ...]]
+    order: str
+    retained: str = ""
+    level: str = ""
+    staying: str = ""
+
+    def to_json(self) -> dict[str, Any]:
+        return asdict(self) | {"profiles": {letter: list(each) for letter, each in self.profiles.items()}}
+
+    @classmethod
+    def from_json(cls, plain: Mapping[str, Any]) -> Ranking:
+        return cls(**{**plain, "profiles": {letter: tuple(each) for letter, each in plain["profiles"].items()}})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Figures:
     """All that was true when a vote was proclaimed.
 
     ``votes_present`` could be cast and ``tally`` were; ``explanation`` says why the two differ. ``base_count`` and
-    ``needed`` are votes; with colleges they are 0 and ``score`` decides.
+    ``needed`` are votes; with colleges they are 0 and ``score`` decides. ``ranking`` is None for or against.
     """
 
     at: datetime
@@ -88,6 +110,7 @@ class Figures:
     casting: Choice | None
     recused: tuple[RecusedThen, ...]
     explanation: str
+    ranking: Ranking | None = None
 
     @property
     def difference(self) -> int:
@@ -100,7 +123,9 @@ class Figures:
 
     def to_json(self) -> dict[str, Any]:
         """Plain values: instants in ISO form, fractions as text."""
-        plain = {each.name: getattr(self, each.name) for each in fields(Figures)}
+        plain = {each.name: getattr(self, each.name) for each in fields(Figures) if each.name != "ranking"}
+        if self.ranking is not None:
+            plain["ranking"] = self.ranking.to_json()
         return plain | {
             "at": self.at.isoformat(),
             "opened_at": self.opened_at.isoformat() if self.opened_at else None,
@@ -108,7 +133,7 @@ class Figures:
             "quorum": asdict(self.quorum),
             "tally": self.tally.to_json(),
             "by_way": {way.value: tally.to_json() for way, tally in self.by_way.items()},
-            "by_college": [asdict(each) for each in self.by_college],
+            "by_college": [asdict(each) | {"tally": each.tally.to_json()} for each in self.by_college],
             "rule": self.rule.to_json(),
             "verdict": self.verdict.value,
             "casting": self.casting.value if self.casting else None,
@@ -133,13 +158,14 @@ class Figures:
                 "verdict": Verdict(plain["verdict"]),
                 "casting": Choice(plain["casting"]) if plain["casting"] else None,
                 "recused": tuple(RecusedThen(**each) for each in plain["recused"]),
+                "ranking": Ranking.from_json(plain["ranking"]) if "ranking" in plain else None,
             }
         )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decision:
-    """What a count decides, whichever way votes are weighed."""
+    """What a count decides, whichever way votes are weighed; ``awaits_casting`` until a tie is settled."""
 
     is_adopted: bool
     verdict: Verdict
@@ -150,6 +176,7 @@ class Decision:
     is_unanimous: bool
     awaits_casting: bool
     by_college: tuple[CollegeThen, ...] = ()
+    ranking: Ranking | None = None
 
 
 def decision_of(outcome: Outcome) -> Decision:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Any
 
@@ -17,22 +18,31 @@ HALF = Fraction(1, 2)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tally:
-    """Votes by choice, each at least zero; two tallies add up."""
+    """Votes by choice, each at least zero; two tallies add up.
+
+    Between proposals ``boxes`` take the place of for and against: « B » holds the votes of a version, « B1 » to « B5 »
+    those of each mention of a proposal, from the best. Empty boxes are left out.
+    """
 
     for_count: int = 0
     against_count: int = 0
     abstention_count: int = 0
     blank_count: int = 0
     null_count: int = 0
+    boxes: Mapping[str, int] = field(default_factory=dict, hash=False)
 
     def __post_init__(self) -> None:
-        if min(self.for_count, self.against_count, self.abstention_count, self.blank_count, self.null_count) < 0:
+        object.__setattr__(self, "boxes", {box: votes for box, votes in (self.boxes or {}).items() if votes})
+        if min(self.to_json().values()) < 0:
             raise ValueError("votes are counted from zero up")
 
     @property
     def expressed(self) -> int:
-        """For and against."""
-        return self.for_count + self.against_count
+        """For and against, or for a version; by mentions the votes of the proposal that has most."""
+        judged: Counter[str] = Counter()
+        for box, votes in self.boxes.items():
+            judged[box[0] if box[1:] else ""] += votes
+        return self.for_count + self.against_count + max(judged.values(), default=0)
 
     @property
     def total(self) -> int:
@@ -45,18 +55,35 @@ class Tally:
         return 0 < self.for_count == self.total
 
     def __add__(self, other: Tally) -> Tally:
-        return Tally(**{each.name: getattr(self, each.name) + getattr(other, each.name) for each in fields(Tally)})
+        return Tally.from_json(Counter(self.to_json()) + Counter(other.to_json()))
 
-    def plus(self, choice: Choice, votes: int) -> Tally:
-        """This tally with ``votes`` more of one choice."""
-        return self + Tally(**{f"{choice.value}_count": votes})
+    def of(self, choice: Choice | str) -> int:
+        """The votes of a choice, or of a box by its name."""
+        return self.to_json().get(_key(choice), 0)
+
+    def having(self, choice: Choice | str, votes: int) -> Tally:
+        """This tally with so many votes for a choice or a box."""
+        return Tally.from_json(self.to_json() | {_key(choice): votes})
+
+    def plus(self, choice: Choice | str, votes: int) -> Tally:
+        """This tally with ``votes`` more of one choice or box."""
+        return self.having(choice, self.of(choice) + votes)
 
     def to_json(self) -> dict[str, int]:
-        return {each.name: getattr(self, each.name) for each in fields(Tally)}
+        """Every number under its name, those of the boxes too."""
+        return {**{name: getattr(self, name) for name in _COUNTS}, **self.boxes}
 
     @classmethod
     def from_json(cls, plain: Mapping[str, int]) -> Tally:
-        return cls(**plain)
+        boxes = {name: votes for name, votes in plain.items() if name not in _COUNTS}
+        return cls(**{name: plain.get(name, 0) for name in _COUNTS}, boxes=boxes)
+
+
+def _key(choice: Choice | str) -> str:
+    return f"{choice.value}_count" if isinstance(choice, Choice) else choice
+
+
+_COUNTS = tuple(map(_key, Choice))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -17,6 +17,16 @@ class VoteMethod(Labelled):
     ELECTRONIC = "electronic", N_("Electronic vote")
 
 
+class Way(Labelled):
+    """What voters are asked: the first, the second and the last of a resolution, the others of an election."""
+
+    FOR_AGAINST = "for_against", N_("For or against")
+    VERSIONS = "versions", N_("Between several versions")
+    EACH = "each", N_("Yes or no for each candidate")
+    WHOLE_LIST = "whole_list", N_("The whole list at once")
+    MENTIONS = "mentions", N_("By mentions")
+
+
 class ResolutionState(Labelled):
     PENDING = "pending", N_("To be voted")
     OPEN = "open", N_("Vote open")
@@ -51,6 +61,8 @@ class ElectionKind(Labelled):
     SINGLE = "single", N_("One name per ballot")
     SEVERAL = "several", N_("As many names as seats")
     LIST = "list", N_("Lists")
+    APPROVAL = "approval", Way.EACH.label
+    TOGETHER = "together", Way.WHOLE_LIST.label  # by a resolution, without rounds
 
 
 class RoundState(enum.StrEnum):

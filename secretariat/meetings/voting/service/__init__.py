@@ -9,9 +9,11 @@ from secretariat.meetings.voting.service.resolutions import ResolutionActions
 from secretariat.meetings.voting.service.rounds import RoundActions
 from secretariat.meetings.voting.service.secrecy import SecrecyActions
 from secretariat.meetings.voting.service.votes import VoteActions
+from secretariat.meetings.voting.service.ways import WayActions
 
 
 class VotingService(
-    ResolutionActions, SecrecyActions, VoteActions, CountActions, ElectionActions, RoundActions, ImportActions
-):
+    ResolutionActions, SecrecyActions, VoteActions, CountActions, ElectionActions, RoundActions, ImportActions,
+    WayActions,
+):  # fmt: skip
     """Everything about votes; the parts stand beside it."""

@@ -47,7 +47,9 @@ class CountActions(VotingPart):
                 for each in command.counts:
                     if each.tally.total and each.college not in weights:
                         raise WrongStep(N_("Votes are counted by college here: say of which college each count is."))
-            counts = command.counts
+            counts, stage = command.counts, reads.stage_of(resolution)
+            for each in counts:
+                stage.check(each.tally)
             if command.before is not None:
                 now = [each for each in reads.counts(unit.session, resolution.id) if each.counted_as not in ADVANCE]
                 counts = recounted(command.before, counts, now)
@@ -61,6 +63,7 @@ class CountActions(VotingPart):
             unit.label(N_("Resolution {number}: unanimous"), number=resolution.number)
             if resolution.method is VoteMethod.SECRET:
                 raise SecretVote(N_("A secret ballot is counted: type what came out of the box."))
+            reads.stage_of(resolution).check(Tally(for_count=1))
             voters = self._voters(unit, meeting, resolution, unit.now)
             here = {party_id: way for party_id, way in voters.ways.items() if way in _HERE}
             if resolution.method is VoteMethod.ROLL_CALL:
@@ -159,8 +162,7 @@ def _replace_counts(
     for each in counts:
         row = former.pop((each.college, each.counted_as), None)
         row = row or VoteCount(resolution_id=resolution_id, college=each.college, counted_as=each.counted_as)
-        for name, votes in each.tally.to_json().items():
-            setattr(row, name, votes)
+        row.hold(each.tally)
         unit.add(row)
     for row in former.values():
         if row.counted_as not in keep:

@@ -16,7 +16,7 @@ from secretariat.meetings.proxies.records import Proxy, ProxyHanding
 from secretariat.meetings.records import Roll, RollLine
 from secretariat.meetings.sitting.records import Movement, OfficersChange, Sitting, SittingPause
 from secretariat.meetings.sitting.rows import VotesSoFar
-from secretariat.meetings.voting.reads import voted_in_advance
+from secretariat.meetings.voting.reads import earlier_of, voted_in_advance
 from secretariat.meetings.voting.records import Election, ElectionRound, Resolution
 from secretariat.meetings.voting.rules.words import ResolutionState, RoundState
 from secretariat.store.base import Base
@@ -127,9 +127,7 @@ def _refuse_vote(session: Session, image: Image, values: Mapping[str, Any]) -> N
 
 def _votes(session: Session, meeting_id: int) -> list[_Vote]:
     """Every vote of a meeting that was opened."""
-    resolutions = select(Resolution.id, Resolution.opened_at, Resolution.closed_at, Resolution.state).where(
-        Resolution.meeting_id == meeting_id, Resolution.opened_at.is_not(None)
-    )
+    resolutions = select(Resolution).where(Resolution.meeting_id == meeting_id)
     rounds = (
         select(ElectionRound.id, ElectionRound.opened_at, ElectionRound.closed_at, ElectionRound.state)
         .join(Election, Election.id == ElectionRound.election_id)
@@ -140,10 +138,11 @@ def _votes(session: Session, meeting_id: int) -> list[_Vote]:
             table=Resolution.__tablename__,
             id=row.id,
             opened_at=row.opened_at,
-            decided_at=row.closed_at if row.state in _DECIDED else None,
+            decided_at=row.closed_at if row.state in _DECIDED else max((e.at for e in earlier_of(row)), default=None),
             is_open=row.state is ResolutionState.OPEN,
         )
-        for row in session.execute(resolutions)
+        for row in session.scalars(resolutions)
+        if row.opened_at is not None
     ]
     found += [
         _Vote(

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from sqlalchemy import select
 
 from secretariat.base.errors import Refusal
@@ -11,14 +13,18 @@ from secretariat.bodies.records import Body
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.records import Meeting
+from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.reads import elections as election_reads
-from secretariat.meetings.voting.records import Candidate, Election
+from secretariat.meetings.voting.records import Candidate, Election, Resolution
 from secretariat.meetings.voting.rows import ElectionRow
-from secretariat.meetings.voting.rules.words import ElectionKind
+from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState
 from secretariat.meetings.voting.service.base import VotingPart, WrongStep
 from secretariat.meetings.voting.service.resolutions import give_way
+from secretariat.meetings.voting.service.together import drop_vote, follow_kind
+from secretariat.meetings.voting.service.wiping import cast_on
 from secretariat.members.records import Party
+from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
 
 
@@ -60,16 +66,24 @@ class ElectionActions(VotingPart):
             statutes = meeting_reads.statutes_of(unit.session, meeting)
             if command.agenda_item_id is not None:
                 give_way(unit, meeting.id, command.agenda_item_id)
-            return unit.save(
-                Election, command.election_id, command, title=title, tie_break=command.tie_break or statutes.tie_break,
+            election = unit.save(
+                Election, command.election_id, replace(command, kind=command.kind or ElectionKind.SEVERAL),
+                title=title, tie_break=command.tie_break or statutes.tie_break,
                 is_secret=statutes.elections_are_secret if command.is_secret is None else command.is_secret,
-            ).id  # fmt: skip
+            )  # fmt: skip
+            follow_kind(unit, meeting, election)
+            return election.id
 
     def remove_election(self, election_id: int, version: int | None = None) -> None:
         """Remove an election and its candidates before the first round."""
         with self._store.write("") as unit:
             _meeting, election = self._prepared_election(unit, election_id, version)
             unit.label(N_("Election “{title}” removed"), title=election.title)
+            for resolution in records_with(unit.session, Resolution.election_id, election_id):
+                if resolution.state is ResolutionState.PENDING:
+                    drop_vote(unit, resolution)
+                else:
+                    resolution.election_id = None
             for candidate in election_reads.candidate_records(unit.session, election_id):
                 unit.delete(candidate)
             unit.delete(election)
@@ -133,7 +147,9 @@ class ElectionActions(VotingPart):
         """An election of which no round was opened, and its meeting."""
         election = unit.load(Election, election_id, version)
         meeting = self._locked(unit, election.meeting_id)
-        if election.is_closed or election_reads.round_records(unit.session, election_id):
+        vote = reads.resolution_of_election(unit.session, election_id)
+        is_voted = vote is not None and (vote.state is ResolutionState.OPEN or cast_on(unit, vote.id))
+        if is_voted or election.is_closed or election_reads.round_records(unit.session, election_id):
             raise WrongStep(
                 N_("A round of “{title}” was opened: the election and its candidates no longer change."),
                 title=election.title,

@@ -41,9 +41,7 @@ def end_voted(unit: WriteUnit, meeting: Meeting) -> None:
 def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
     """Give their mandates to those who keep their seats, from the day of the meeting; the mandates' ids."""
     body = unit.get(Body, election.body_id)
-    end = election.mandate_ends_on
-    if end is None and body.term_months:
-        end = add_months(meeting.held_on, body.term_months)
+    end = election_reads.mandates_end(election, meeting, body)
     made = []
     for candidate in filter(keeps_seat, election_reads.candidate_records(unit.session, election.id)):
         _end_outgoing(unit, meeting, candidate, body)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from secretariat.association.rules import Statutes
 from secretariat.base.errors import Refusal
+from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.interchange.foreign import open_table
 from secretariat.interchange.tables import Table
@@ -279,8 +280,7 @@ def _add_count(unit: WriteUnit, resolution_id: int, way: CountedAs, college: str
     row = known.get((college, way))
     if row is None:
         row = VoteCount(resolution_id=resolution_id, college=college, counted_as=way)
-        for name in tally.to_json():
-            setattr(row, name, 0)
-    for name, votes in tally.to_json().items():
-        setattr(row, name, getattr(row, name) + votes)
+    else:
+        tally += made_from(Tally, row)
+    row.hold(tally)
     unit.add(row)

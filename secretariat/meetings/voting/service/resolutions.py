@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import takewhile
 
 from sqlalchemy import select
 
@@ -21,8 +22,9 @@ from secretariat.meetings.voting.reads import elections as election_reads
 from secretariat.meetings.voting.records import Election, NamedVote, Resolution, VoteCount
 from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.majority import MajorityRule, fraction_text
-from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
+from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState, VoteMethod
 from secretariat.meetings.voting.service.base import NotInStatutes, VotingPart, WrongStep
+from secretariat.meetings.voting.service.wiping import ask
 from secretariat.store.units import WriteUnit
 
 _BEFORE = (ResolutionState.PENDING,)
@@ -108,6 +110,8 @@ class ResolutionActions(VotingPart):
                 resolution.part = _part(meeting, command.part)
             if command.rule is not None:
                 _set_rule(resolution, command.rule)
+            if command.question is not None:
+                ask(unit, resolution, command.question)
             if command.method is not None:
                 change_method(unit, meeting, resolution, command.method)
             _number(others)
@@ -141,6 +145,7 @@ class ResolutionActions(VotingPart):
             if _has_votes(unit, resolution_id):
                 raise AlreadyVoted(_KEPT)
             _refuse_once_voted(known)
+            _part_list(unit, resolution)
             _delete(unit, resolution)
             _number([each for each in known if each.id != resolution_id])
 
@@ -150,6 +155,7 @@ class ResolutionActions(VotingPart):
             _meeting, resolution = self._resolution(unit, resolution_id, *_BEFORE, version=version)
             unit.label(N_("Resolution {number} withdrawn"), number=resolution.number)
             resolution.state = ResolutionState.WITHDRAWN
+            _part_list(unit, resolution)
             resolution.explanation = reason.strip() or resolution.explanation
 
     def not_put(self, resolution_id: int, reason: str, version: int | None = None) -> None:
@@ -161,6 +167,7 @@ class ResolutionActions(VotingPart):
             if not reason.strip():
                 raise ReasonNeeded(N_("Say why the resolution is not put to the vote: the minutes give the reason."))
             resolution.state = ResolutionState.NOT_PUT
+            _part_list(unit, resolution)
             # The minutes tell what was true at that minute of the sitting: that the quorum was lost, say.
             sitting = sitting_reads.sitting_record(unit.session, meeting.id)
             is_in_sitting = sitting is not None and sitting.opened_at is not None and sitting.closed_at is None
@@ -170,18 +177,41 @@ class ResolutionActions(VotingPart):
 
 def give_way(unit: WriteUnit, meeting_id: int, item_id: int) -> None:
     """An election takes the place of the vote that was made of its item; what was written or voted there stays."""
-    item, known = unit.get(AgendaItem, item_id), reads.resolution_records(unit.session, meeting_id)
-    for each in known:
-        is_made = each.agenda_item_id == item_id and each.state is ResolutionState.PENDING
-        if not is_made or each.text not in ("", item.details) or reads.named_votes(unit.session, each.id):
-            continue
-        left = [other for other in known if other is not each]
-        after = [other for other in left if other.number > each.number]
-        if all(other.state in _STILL for other in after):
-            for other in after:
-                other.number -= 1
-        _delete(unit, each)
-        known = left
+    item = unit.get(AgendaItem, item_id)
+    for each in reads.resolution_records(unit.session, meeting_id):
+        is_made = each.agenda_item_id == item_id and each.state is ResolutionState.PENDING and not each.election_id
+        if is_made and each.text in ("", item.details) and not _has_votes(unit, each.id):
+            drop_resolution(unit, each)
+
+
+def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title: str) -> Resolution:
+    """A resolution under the rule of the statutes, numbered where its item stands unless later ones were voted."""
+    items = meeting_reads.agenda_records(unit.session, meeting.id)
+    item = next((each for each in items if each.id == item_id), None)
+    later = {None, *(each.id for each in items[items.index(item) + 1 :])} if item is not None else set()
+    known = reads.resolution_records(unit.session, meeting.id)
+    made = _new(unit, meeting, _part(meeting, item.part if item is not None else Part.ORDINARY), item, title)
+    after = list(takewhile(lambda each: each.state in _STILL and each.agenda_item_id in later, reversed(known)))
+    made.number = after[-1].number if after else max((each.number for each in known), default=0) + 1
+    for each in after:
+        each.number += 1
+    return unit.add(made)
+
+
+def drop_resolution(unit: WriteUnit, resolution: Resolution) -> None:
+    """Remove a resolution that something else replaces; later ones move up, unless one of them was voted."""
+    known = reads.resolution_records(unit.session, resolution.meeting_id)
+    after = [other for other in known if other.number > resolution.number]
+    if all(other.state in _STILL for other in after):
+        for other in after:
+            other.number -= 1
+    _delete(unit, resolution)
+
+
+def _part_list(unit: WriteUnit, resolution: Resolution) -> None:
+    """Candidates who are not voted on together after all are voted on one by one."""
+    if resolution.election_id is not None:
+        unit.get(Election, resolution.election_id).kind = ElectionKind.APPROVAL
 
 
 def drop_votes(unit: WriteUnit, meeting_id: int, item_id: int | None) -> None:
@@ -268,6 +298,8 @@ def refuse_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, met
     allowed = meeting_reads.statutes_of(unit.session, meeting).electronic_vote_allowed
     if method is VoteMethod.ELECTRONIC and resolution.method is not method and not allowed:
         raise NotInStatutes(N_("The statutes do not provide for electronic voting: choose another way."))
+    if method is VoteMethod.ROLL_CALL and reads.stage_of(resolution).boxes:
+        raise WrongStep(N_("A roll call is answered for or against: count the hands or the ballots of each proposal."))
     if method is not VoteMethod.SECRET or resolution.id is None:
         return
     if reads.named_votes(unit.session, resolution.id):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from random import SystemRandom
@@ -63,6 +63,8 @@ class RoundActions(VotingPart):
             is_busy = election_reads.open_round_record(unit.session, meeting.id) is not None
             if is_busy or any(each.state is ResolutionState.OPEN for each in others):
                 raise AnotherVoteOpen(N_("Another vote is open: close it first."))
+            if election.kind is ElectionKind.TOGETHER:
+                raise WrongStep(N_("“{title}” is one vote on the whole list: open that vote."), title=election.title)
             if not election_reads.needs_next(election, candidates, known):
                 raise WrongStep(N_("“{title}” needs no further round: close the election."), title=election.title)
             if not election_reads.standing(candidates):
@@ -77,14 +79,14 @@ class RoundActions(VotingPart):
             unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
             former = {row.candidate_id: row for row in election_reads.votes_records(unit.session, round_.id)}
             if command.before is not None:
-                command = _over(command, command.before, round_, {id_: row.votes for id_, row in former.items()})
+                command = _over(command, command.before, _count(unit, round_))
             count = made_from(RoundCount, command)
             self._check_round(unit, meeting, election, round_, count, unit.now)
             round_.ballot_count, round_.blank_count = command.ballot_count, command.blank_count
             round_.null_count = command.null_count
-            for candidate_id, votes in command.votes.items():
+            for candidate_id in {**command.votes, **command.against}:
                 row = former.pop(candidate_id, None) or CandidateVotes(round_id=round_.id, candidate_id=candidate_id)
-                row.votes = votes
+                row.votes, row.against = command.votes.get(candidate_id, 0), command.against.get(candidate_id, 0)
                 unit.add(row)
             for row in former.values():
                 unit.delete(row)
@@ -218,7 +220,7 @@ class RoundActions(VotingPart):
         candidates = election_reads.candidate_records(unit.session, election.id)
         contenders = election_reads.standing(candidates)
         runners = heads_of_lists(contenders) if election.kind is ElectionKind.LIST else contenders
-        if not set(count.votes) <= {each.id for each in runners}:
+        if not {*count.votes, *count.against} <= {each.id for each in runners}:
             raise CountsDisagree(N_("Votes are counted for somebody who does not stand in this round: correct them."))
         at = round_ended_at(unit.session, meeting, round_, count.ballot_count, at, self._today(unit))
         present = self._round_voters(unit, meeting, round_, at).votes
@@ -226,21 +228,23 @@ class RoundActions(VotingPart):
 
 
 def _count(unit: ReadUnit, round_: ElectionRound) -> RoundCount:
+    counted = election_reads.votes_records(unit.session, round_.id)
     return RoundCount(
         ballot_count=round_.ballot_count,
         blank_count=round_.blank_count,
         null_count=round_.null_count,
-        votes={row.candidate_id: row.votes for row in election_reads.votes_records(unit.session, round_.id)},
+        votes={row.candidate_id: row.votes for row in counted},
+        against={row.candidate_id: row.against for row in counted if row.against},
     )
 
 
-def _over(typed: RecordRound, before: RecordRound, round_: ElectionRound, votes: Mapping[int, int]) -> RecordRound:
+def _over(typed: RecordRound, before: RecordRound, count: RoundCount) -> RecordRound:
     """What was typed, with what another window recorded since of all that was not."""
-    now = replace(typed, ballot_count=round_.ballot_count, blank_count=round_.blank_count,
-                  null_count=round_.null_count, votes=votes)
+    now = made_from(RecordRound, count, round_id=typed.round_id)
     found = joined(before.numbers(), typed.numbers(), now.numbers())
     return replace(
         typed,
         ballot_count=found["ballot_count"], blank_count=found["blank_count"], null_count=found["null_count"],
-        votes={key: count for key, count in found.items() if isinstance(key, int)},
+        votes={key: votes for key, votes in found.items() if isinstance(key, int) and key > 0},
+        against={-key: votes for key, votes in found.items() if isinstance(key, int) and key < 0},
     )  # fmt: skip

@@ -14,14 +14,17 @@ from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.rules import QuorumNow
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.reads.instants import vote_ended_at
-from secretariat.meetings.voting.reads.sheets import excess_of, missing_of, over_marked, vote_sheet
+from secretariat.meetings.voting.reads.sheets import excess_of, missing_of, over_marked, undecided, vote_sheet
 from secretariat.meetings.voting.records import Recusal, Resolution
 from secretariat.meetings.voting.rows import VoteSheet
+from secretariat.meetings.voting.rules.deciding import uneven
 from secretariat.meetings.voting.rules.electorate import ADVANCE, Electorate
 from secretariat.meetings.voting.rules.figures import Counted, Figures, QuorumThen, RecusedThen, ways_of
 from secretariat.meetings.voting.rules.majority import Tally, fraction_text
 from secretariat.meetings.voting.rules.words import Choice, ResolutionState
 from secretariat.meetings.voting.service.base import VotingPart, WrongInstant, no_voter, voted_already
+from secretariat.meetings.voting.service.together import elect_together, refuse_unfit
+from secretariat.meetings.voting.service.wiping import go_on
 from secretariat.members.records import Party
 from secretariat.store.units import WriteUnit
 
@@ -91,6 +94,7 @@ class VoteActions(VotingPart):
                     ),
                     number=resolution.number,
                 )
+            refuse_unfit(unit, resolution)
             resolution.state, resolution.opened_at = ResolutionState.OPEN, when
 
     def recuse(self, resolution_id: int, party_id: int, reason: str = "") -> None:
@@ -131,6 +135,7 @@ class VoteActions(VotingPart):
     ) -> Figures:
         """Close the vote and keep its result with all its figures, which are never computed again.
 
+        Where ``ranking.staying`` of the figures names versions, the vote stays open for their round, from nothing.
         ``casting`` is the chair's choice in a tie, where the statutes let it decide; ``explanation`` says why the
         counts and the votes present differ. Raises :class:`TooManyVotes`, :class:`CountsDiffer`,
         :class:`NoCastingVote`, :class:`ChairUndecided`, ``NoQuorum``.
@@ -138,7 +143,8 @@ class VoteActions(VotingPart):
         with self._store.write("") as unit:
             meeting, resolution = self._resolution(unit, resolution_id, *_OPEN, version=version)
             when = at or vote_ended_at(unit.session, meeting, resolution, unit.now, self._today(unit))
-            if resolution.opened_at is not None and when < resolution.opened_at:
+            since = next((each.at for each in reversed(reads.earlier_of(resolution))), resolution.opened_at)
+            if since is not None and when < since:
                 raise WrongInstant(N_("This minute is before the vote was opened: correct it."))
             moment = self._moment_with_quorum(unit, meeting, resolution.part, when)
             voters = reads.electorate(unit.session, meeting, moment, resolution_id=resolution_id)
@@ -156,15 +162,16 @@ class VoteActions(VotingPart):
                     )
                 )
             chosen = reads.casting_of(unit.session, meeting.id, resolution_id, when) or casting
-            decision = reads.decision(unit.session, meeting, rule, counted, voters, chosen)
+            decision = reads.decision(unit.session, meeting, resolution, rule, counted, voters, chosen)
             if decision.awaits_casting:
-                raise ChairUndecided(N_("As many votes for as against: say what the chair votes."))
+                said, values = undecided(decision)
+                raise ChairUndecided(said, **values)
             is_cast = decision.is_tie and rule.has_casting_vote
             figures = made_from(
                 Figures,
                 decision,
                 at=when,
-                opened_at=resolution.opened_at,
+                opened_at=since,
                 ways=ways_of(voters),
                 votes_present=voters.votes,
                 quorum=quorum_then(moment.quorum),
@@ -179,10 +186,15 @@ class VoteActions(VotingPart):
                 ),
                 explanation=explanation.strip(),
             )
+            if decision.ranking is not None and decision.ranking.staying:
+                unit.label(N_("Resolution {number}: round closed"), number=resolution.number)
+                go_on(unit, resolution, figures)
+                return figures
             message = N_("Resolution {number} adopted") if decision.is_adopted else N_("Resolution {number} rejected")
             unit.label(message, number=resolution.number)
             resolution.state = ResolutionState.ADOPTED if decision.is_adopted else ResolutionState.REJECTED
             resolution.closed_at, resolution.figures = when, figures.to_json()
+            elect_together(unit, meeting, resolution)
             return figures
 
     def _check_counts(
@@ -198,6 +210,8 @@ class VoteActions(VotingPart):
         excess = excess_of(voters, counted, has_colleges)
         if excess is not None:
             raise TooManyVotes(excess[0], **excess[1])
+        if (short := uneven(reads.stage_of(resolution), counted)) is not None:
+            raise CountsDiffer(short[0], **short[1])
         marks = reads.ballot_marks(unit.session, resolution_id=resolution.id).values()
         missing = missing_of(voters.votes, sum(each.tally.total for each in counted)) or over_marked(
             sum(each.tally.total for each in counted if each.counted_as not in ADVANCE),

@@ -75,7 +75,15 @@ def _online_votes() -> None:
 
 
 def _ways_to_vote() -> None:
-    pass
+    with op.batch_alter_table("resolution", table_kwargs={"sqlite_autoincrement": True}) as batch:
+        batch.add_column(sa.Column("question", sa.Text(), nullable=True))
+        batch.add_column(sa.Column("earlier", sa.Text(), nullable=True))
+        batch.add_column(sa.Column("settled", sa.String(), nullable=False, server_default=""))
+        batch.add_column(sa.Column("election_id", _ID, nullable=True))
+        batch.create_foreign_key("fk_resolution_election_id", "election", ["election_id"], ["id"])
+    op.create_index("ix_resolution_election_id", "resolution", ["election_id"])
+    op.add_column("vote_count", sa.Column("boxes", sa.Text(), nullable=True))
+    op.add_column("candidate_votes", sa.Column("against", sa.Integer(), nullable=False, server_default="0"))
 
 
 def _minutes() -> None:
