@@ -17,6 +17,8 @@ if TYPE_CHECKING:
 
 # Pictures, and the joints and shades of pictures: a paper says the same without them.
 _ORNAMENTS = frozenset({"So", "Sk", "Cc", "Cf", "Cn", "Co", "Mn"})
+# What stands for a letter that no typeface has: a sign of its own, since an archive may not show a font's hole.
+_BOX = "□"
 _lock = Lock()
 subsetting = Lock()
 
@@ -74,6 +76,10 @@ def is_left_out(character: str, face: Face) -> bool:
     return category(character) in _ORNAMENTS and ord(character) not in font(name).face.charToGlyph
 
 
+def _shown(character: str, name: str) -> str:
+    return character if ord(character) in font(name).face.charToGlyph else _BOX
+
+
 def runs(text: str, face: Face) -> list[tuple[str, str]]:
     """The text cut where the font changes: ``(registered font name, text)`` in order."""
     found: list[tuple[str, str]] = []
@@ -82,9 +88,9 @@ def runs(text: str, face: Face) -> list[tuple[str, str]]:
             continue
         name = font_name(character, face)
         if found and found[-1][0] == name:
-            found[-1] = (name, found[-1][1] + character)
+            found[-1] = (name, found[-1][1] + _shown(character, name))
         else:
-            found.append((name, character))
+            found.append((name, _shown(character, name)))
     return found
 
 
@@ -95,7 +101,8 @@ class _Widths(dict[str, float]):
         self._face = face
 
     def __missing__(self, character: str) -> float:
-        measured: float = font(font_name(character, self._face)).face.getCharWidth(ord(character)) / 1000
+        name = font_name(character, self._face)
+        measured: float = font(name).face.getCharWidth(ord(_shown(character, name))) / 1000
         found = self[character] = 0.0 if is_left_out(character, self._face) else measured
         return found
 
@@ -139,7 +146,7 @@ def reach_below(text: str, face: Face, size: float) -> float:
 def _glyph_extent(name: str, character: str) -> tuple[int, int]:
     """Lowest and highest point of one glyph in thousandths of the size, from the ``glyf`` table."""
     face = font(name).face
-    glyph = face.charToGlyph.get(ord(character), 0)
+    glyph = face.charToGlyph[ord(_shown(character, name))]
     start, end = face.glyphPos[glyph], face.glyphPos[glyph + 1]
     if start == end:
         return 0, 0

@@ -22,6 +22,7 @@ from secretariat.documents.letterhead import (
     draw_reference_lines,
     draw_running_head,
 )
+from secretariat.documents.metadata import held_invoice
 from secretariat.documents.page import TOLD_IN_FULL, NothingToPrint, Paper, new_paper
 from secretariat.documents.structure import PARAGRAPH
 from secretariat.documents.styles import MARGIN, PANEL, TEXT_WIDTH
@@ -105,7 +106,7 @@ def write_series(
     """
     total = len(readers) if isinstance(readers, Sized) else 0
     counts: list[int] = []
-    with new_paper(target, title=title, author=author, invariant=invariant, factur_x=factur_x) as paper:
+    with new_paper(target, title=title, author=author, invariant=invariant, held=held_invoice(factur_x)) as paper:
         write = begin(paper)
         for reader in readers:
             if len(counts) == TOLD_IN_FULL:

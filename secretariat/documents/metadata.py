@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from functools import cache
 from html import escape  # of XML too, without what reads the web
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.base.resources import resource
 
@@ -24,11 +25,29 @@ xmlns:pdf="http://ns.adobe.com/pdf/1.3/" xmlns:pdfuaid="http://www.aiim.org/pdfu
 {archive}</rdf:Description></rdf:RDF></x:xmpmeta>
 <?xpacket end="r"?>"""
 
-FACTUR_X = "factur-x.xml"
-"""The name under which an invoice holds its data."""
+_FACTUR_X = "factur-x.xml"
+
+
+class Held(NamedTuple):
+    """Data that a paper holds beside what it shows (PDF/A-3); ``name`` is a file's name in ASCII.
+
+    ``relation`` is ``Data`` for what a table is made from, ``Alternative`` for the whole paper in another form.
+    """
+
+    name: str
+    media_type: str
+    description: str
+    data: bytes
+    relation: str = "Data"
+
+
+def held_invoice(xml: bytes) -> Held | None:
+    """The Factur-X of an invoice as its paper holds it; None without any."""
+    return Held(_FACTUR_X, "text/xml", "Factur-X", xml, "Alternative") if xml else None
+
 
 # An archive is told what the marks of PDF/UA and of Factur-X mean, which its own norm does not know.
-_ARCHIVE = """<pdfaid:part xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">{part}</pdfaid:part>\
+_ARCHIVE = """<pdfaid:part xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">3</pdfaid:part>\
 <pdfaid:conformance xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">A</pdfaid:conformance>
 <pdfaExtension:schemas xmlns:pdfaExtension="http://www.aiim.org/pdfa/ns/extension/" \
 xmlns:pdfaSchema="http://www.aiim.org/pdfa/ns/schema#" xmlns:pdfaProperty="http://www.aiim.org/pdfa/ns/property#">\
@@ -45,18 +64,19 @@ _READ_ALOUD = _SCHEMA.format(
     _PROPERTY.format("part", "Integer", "internal", "Part of PDF/UA"),
 )  # fmt: skip
 _FX = "urn:factur-x:pdfa:CrossIndustryDocument:invoice:1p0#"
-_INVOICE = {"DocumentType": "INVOICE", "DocumentFileName": FACTUR_X, "Version": "1.0", "ConformanceLevel": "EN 16931"}
+_INVOICE = {"DocumentType": "INVOICE", "DocumentFileName": _FACTUR_X, "Version": "1.0", "ConformanceLevel": "EN 16931"}
 
 
+@cache
 def colours() -> bytes:
     """The profile that says which colours the numbers of a paper mean (sRGB)."""
     return resource("colours", "srgb.icc").read_bytes()
 
 
-def xmp(info: PDFInfo, made: TimeStamp, *, is_archived: bool, is_invoice: bool = False) -> bytes:
-    """The packet that says the same as the information of the document, and that it can be read aloud (PDF/UA-1).
+def xmp(info: PDFInfo, made: TimeStamp, held: Held | None) -> bytes:
+    """The packet that says the same as the information of the document.
 
-    ``is_archived`` adds that it can be kept (PDF/A-2a), and ``is_invoice`` then that it holds Factur-X (PDF/A-3a).
+    And that it can be read aloud (PDF/UA-1), that it can be kept (PDF/A-3a), and whether it holds Factur-X.
     """
     year, month, day, hour, minute, second = made.YMDhms
     date = f"{year:04d}-{month:02d}-{day:02d}T{hour:02d}:{minute:02d}:{second:02d}{made.dhh:+03d}:{made.dmm:02d}"
@@ -65,14 +85,14 @@ def xmp(info: PDFInfo, made: TimeStamp, *, is_archived: bool, is_invoice: bool =
         "producer": info.producer,
     }  # fmt: skip
     told = {name: escape(text, quote=False) for name, text in texts.items()}
-    return _PACKET.format(**told, date=date, archive=_archive(is_invoice) * is_archived).encode()
+    return _PACKET.format(**told, date=date, archive=_archive(held is not None and held.name == _FACTUR_X)).encode()
 
 
 def _archive(is_invoice: bool) -> str:
     if not is_invoice:
-        return _ARCHIVE.format(part=2, schemas=_READ_ALOUD)
+        return _ARCHIVE.format(schemas=_READ_ALOUD)
     known = "".join(_PROPERTY.format(name, "Text", "external", f"{name} of Factur-X") for name in _INVOICE)
     schemas = _READ_ALOUD + _SCHEMA.format("Factur-X PDFA Extension Schema", _FX, "fx", known)
     marks = "".join(f"<fx:{name}>{value}</fx:{name}>" for name, value in _INVOICE.items())
     own = f'</rdf:Description>\n<rdf:Description rdf:about="" xmlns:fx="{_FX}">{marks}'
-    return _ARCHIVE.format(part=3, schemas=schemas) + own
+    return _ARCHIVE.format(schemas=schemas) + own

@@ -13,6 +13,7 @@ from secretariat.documents.flow import break_lines, break_pieces
 from secretariat.documents.fonts import Face
 from secretariat.documents.letterhead import Letterhead
 from secretariat.documents.markdown import markdown_blocks
+from secretariat.documents.metadata import Held
 from secretariat.documents.page import new_paper
 from secretariat.documents.signatures import Signatory, signature_strips
 from secretariat.documents.stacked import heading_strips, write_stacked
@@ -49,7 +50,7 @@ class Minutes:
     """What the minutes say. ``facts`` are ``(label, text)`` (date, place, chair, secretary, quorum…).
 
     ``body`` is Markdown. ``state`` stands under the title (« Projet soumis à approbation »); ``mark``, such as the
-    number and fingerprint of a seal, at the foot of each page.
+    number and fingerprint of a seal, at the foot of each page. ``votes`` is the statement of votes, held inside.
     """
 
     letterhead: Letterhead
@@ -62,6 +63,7 @@ class Minutes:
     attendees: tuple[Attendee, ...] = ()
     signatories: tuple[Signatory, ...] = ()
     mark: str = ""
+    votes: Held | None = None
 
 
 def write_minutes(
@@ -69,7 +71,7 @@ def write_minutes(
 ) -> int:
     """Write the minutes and return their number of pages; raises ``CannotWrite`` and ``Cancelled``."""
     with new_paper(
-        target, title=minutes.title, author=minutes.letterhead.name, invariant=invariant, is_archived=True
+        target, title=minutes.title, author=minutes.letterhead.name, invariant=invariant, held=minutes.votes
     ) as paper:
         lines = tuple(text for text in (minutes.subtitle, minutes.state) if text)
         start = heading_strips(minutes.title, lines, wide=TEXT_WIDTH)

@@ -13,6 +13,7 @@ from secretariat.base.i18n import N_, language
 from secretariat.documents.encoding import Encoder
 from secretariat.documents.fonts import subsetting
 from secretariat.documents.ink import Ink, Part, PlacedPart
+from secretariat.documents.metadata import Held
 from secretariat.documents.structure import PageShape, Stamp, Whole
 from secretariat.documents.styles import MM, PAGE_HEIGHT, PAGE_WIDTH
 from secretariat.documents.target import Target, whole_file
@@ -35,8 +36,8 @@ class NothingToPrint(Refusal):
 class Paper:
     """One PDF document of A4 pages, upright or ``is_landscape``; nothing reaches the file before :meth:`save`.
 
-    ``is_archived`` makes a file that can be kept for good (PDF/A), ``invariant`` the same bytes in two runs (tests).
-    ``factur_x`` is the XML of the one invoice that it shows, which it then holds.
+    It can be read aloud (PDF/UA-1) and kept for good (PDF/A-3a), with the data that are ``held`` inside it.
+    ``invariant`` makes the same bytes in two runs (tests).
     Of a paper that ``is_cut`` each section is a file of its own, given by :meth:`files`.
     Once ``is_brief`` is set, what is drawn anew tells only titles, pictures and links apart: that is faster.
     """
@@ -50,16 +51,15 @@ class Paper:
         subject: str = "",
         invariant: bool = False,
         is_landscape: bool = False,
-        is_archived: bool = False,
         is_cut: bool = False,
-        factur_x: bytes = b"",
+        held: Held | None = None,
     ) -> None:
         from reportlab.pdfbase import pdfdoc
 
         from secretariat.documents.ready_objects import PagesDocument
 
         self._file = file
-        self._is_archived, self._factur_x = is_archived or bool(factur_x), factur_x
+        self._held = held
         self._width, self._height = (PAGE_HEIGHT, PAGE_WIDTH) if is_landscape else (PAGE_WIDTH, PAGE_HEIGHT)
         self._pdfdoc = pdfdoc
         self._document = PagesDocument(lang="fr-FR" if language() == "fr" else "en-GB", invariant=invariant)
@@ -128,7 +128,7 @@ class Paper:
         name = f"Picture{len(self._images) + 1}"
         try:
             reader = ImageReader(io.BytesIO(data))
-            if self._is_archived and reader._image.mode == "CMYK":
+            if reader._image.mode == "CMYK":
                 # The colours of the file are said to be those of screens.
                 reader = ImageReader(reader._image.convert("RGB"))
             picture = pdfdoc.PDFImageXObject(name, reader, mask="auto")
@@ -166,13 +166,7 @@ class Paper:
         resources = self._pdfdoc.PDFResourceDictionary()
         resources.basicFonts()
         resources.XObject = self._xobjects
-        return {
-            "width": self._width * MM,
-            "height": self._height * MM,
-            "resources": resources,
-            "is_archived": self._is_archived,
-            "factur_x": self._factur_x,
-        }
+        return {"width": self._width * MM, "height": self._height * MM, "resources": resources, "held": self._held}
 
     def __enter__(self) -> Paper:
         return self

@@ -11,15 +11,24 @@ from typing import Any
 from reportlab import rl_config
 from reportlab.pdfbase.pdfdoc import PDFArray, PDFDocument, PDFObject, PDFTrueTypeFont, format
 
-from secretariat.documents.metadata import FACTUR_X, colours, xmp
-from secretariat.documents.structure import DOCUMENT, MOST_PACKED, PAGES, STRUCTURE, Stamp, Whole, filled
+from secretariat.documents.metadata import Held, colours, xmp
+from secretariat.documents.structure import (
+    DOCUMENT,
+    MOST_PACKED,
+    PAGES,
+    RESOURCES,
+    STRUCTURE,
+    Stamp,
+    Whole,
+    filled,
+    spelled,
+)
 
 # Fonts and images stay the bytes that they are: a fifth shorter than as text, and there is nothing to turn.
 rl_config.useA85 = 0
 # Where an object lies: 1, its offset, 0; or 2, the number of its packet, its rank there.
 # The byte before says how the table is written.
 _PLACE = Struct(">xBIH")
-
 
 
 @lru_cache(maxsize=32)
@@ -54,7 +63,7 @@ class PagesDocument(PDFDocument):
         self._sections: list[int] = []
         self._common: list[tuple[int, bytes]] = []
         # ReportLab has taken the first number.
-        self.objectcounter = max(PAGES, STRUCTURE, DOCUMENT)
+        self.objectcounter = max(PAGES, STRUCTURE, DOCUMENT, RESOURCES)
 
     def number(self) -> int:
         """The number of a new object."""
@@ -128,7 +137,7 @@ class PagesDocument(PDFDocument):
             yield self.finish(**about)
             self.objectcounter = self.objectcounter if is_first else first
 
-    def finish(self, *, width: float, height: float, resources: PDFObject, is_archived: bool, factur_x: bytes) -> bytes:
+    def finish(self, *, width: float, height: float, resources: PDFObject, held: Held | None) -> bytes:
         """The file, its pages of this size in points."""
         self._flush()
         if not self._common:
@@ -139,28 +148,27 @@ class PagesDocument(PDFDocument):
                     made.Widths = _spelled(tuple(made.Widths.sequence))
         self.write(
             PAGES,
-            b"<</Type/Pages/Count %d/MediaBox[0 0 %.4f %.4f]/Resources %b/Kids[%b]>>"
-            % (len(self._pages), width, height, self.Reference(resources).format(self), _references(self._pages)),
+            b"<</Type/Pages/Count %d/MediaBox[0 0 %.4f %.4f]/Kids[%b]>>"
+            % (len(self._pages), width, height, _references(self._pages)),
         )
+        self.write(RESOURCES, format(resources, self, toplevel=1))
         # The digest tells two files apart.
         self.info.digest(self.signature)
         info, about = self.Reference(self.info).format(self), self.number()
-        metadata = xmp(self.info, self._timeStamp, is_archived=is_archived, is_invoice=bool(factur_x))
+        metadata = xmp(self.info, self._timeStamp, held)
         self.write(about, b"<</Type/Metadata/Subtype/XML/Length %d>>stream\n%b\nendstream" % (len(metadata), metadata))
         self.write(
             STRUCTURE,
             b"<</Type/StructTreeRoot/K %d 0 R/ParentTree<</Nums[%b]>>>>" % (DOCUMENT, b" ".join(self._parents)),
         )
         self.write(DOCUMENT, b"<</S/Document/P %d 0 R/K[%b]>>" % (STRUCTURE, _references(self._sections)))
-        intent = b""
-        if is_archived:
-            profile = self.number()
-            self.write_stream(profile, colours(), b"/N 3")
-            intent = (
-                b"/OutputIntents[<</Type/OutputIntent/S/GTS_PDFA1/OutputConditionIdentifier(sRGB)/Info(sRGB)"
-                b"/DestOutputProfile %d 0 R>>]" % profile
-            )
-        intent += self._embedded(factur_x) if factur_x else b""
+        profile = self.number()
+        self.write(profile, b"<</N 3/Length %d>>stream\n%b\nendstream" % (len(colours()), colours()))
+        intent = (
+            b"/OutputIntents[<</Type/OutputIntent/S/GTS_PDFA1/OutputConditionIdentifier(sRGB)/Info(sRGB)"
+            b"/DestOutputProfile %d 0 R>>]" % profile
+        )
+        intent += self._embedded(held) if held else b""
         root = self.number()
         self.write(
             root,
@@ -171,22 +179,23 @@ class PagesDocument(PDFDocument):
         # Formatting an object may register others behind it.
         while len(self._common) < len(self.numberToId):
             for number, name in list(self.numberToId.items())[len(self._common) :]:
-                self._common.append((number, format(self.idToObject[name], self, toplevel=1)))
+                self._common.append((number, _ended(format(self.idToObject[name], self, toplevel=1))))
         for number, data in self._common:
             self.write(number, data)
         return self._closed(b"/Root %d 0 R/Info %b" % (root, info))
 
-    def _embedded(self, data: bytes) -> bytes:
-        """Write the data of an invoice; what the catalogue says of them."""
-        stream, file, name = self.number(), self.number(), FACTUR_X.encode()
+    def _embedded(self, held: Held) -> bytes:
+        """Write the data that the paper holds; what the catalogue says of them."""
+        stream, file, name = self.number(), self.number(), held.name.encode("ascii")
         made = self._timeStamp
         day = b"D:%04d%02d%02d%02d%02d%02d%+03d'%02d'" % (*made.YMDhms, made.dhh, made.dmm)
-        about = b"/Type/EmbeddedFile/Subtype/text#2Fxml/Params<</Size %d/ModDate(%b)>>" % (len(data), day)
-        self.write_stream(stream, data, about)
+        kind = held.media_type.replace("/", "#2F").encode("ascii")
+        about = b"/Type/EmbeddedFile/Subtype/%b/Params<</Size %d/ModDate(%b)>>" % (kind, len(held.data), day)
+        self.write_stream(stream, held.data, about)
         self.write(
             file,
-            b"<</Type/Filespec/F(%b)/UF(%b)/Desc(Factur-X)/AFRelationship/Alternative/EF<</F %d 0 R/UF %d 0 R>>>>"
-            % (name, name, stream, stream),
+            b"<</Type/Filespec/F(%b)/UF(%b)/Desc%b/AFRelationship/%b/EF<</F %d 0 R/UF %d 0 R>>>>"
+            % (name, name, spelled(held.description).encode("ascii"), held.relation.encode("ascii"), stream, stream),
         )
         return b"/AF[%d 0 R]/Names<</EmbeddedFiles<</Names[(%b) %d 0 R]>>>>" % (file, name, file)
 
@@ -212,6 +221,12 @@ class PagesDocument(PDFDocument):
             % (number, number + 1, index, digest, digest, entries, len(data), data, start)
         )
         return b"".join(self._file)
+
+
+def _ended(data: bytes) -> bytes:
+    """An object of ReportLab's with the end of a line after its stream, which PDF/A asks for and it leaves out."""
+    body, end, after = data.rpartition(b"endstream")
+    return b"%b\n%b" % (body, end) if end and not after.strip() else data
 
 
 def _references(numbers: Sequence[int]) -> bytes:

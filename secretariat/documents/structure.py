@@ -171,8 +171,8 @@ class Stamp:
         for number, shape, here in zip(self._pages, pages, clicks, strict=True):
             contents = " ".join([f"{stream} 0 R" if stream else _ref(next(own)) for stream in shape.streams])
             found.append(
-                f"<</Type/Page/Parent {PAGES} 0 R/Tabs/S/StructParents {name(number)}/Contents[{contents}]"
-                f"{f'/Annots[{here}]' if here else ''}>>"
+                f"<</Type/Page/Parent {PAGES} 0 R/Resources {RESOURCES} 0 R/Tabs/S/StructParents {name(number)}"
+                f"/Contents[{contents}]{f'/Annots[{here}]' if here else ''}>>"
             )
         return found
 
@@ -203,7 +203,7 @@ class Stamp:
         return f"<<{told}/P {inside}{where}/K {what}>>"
 
 
-PAGES, STRUCTURE, DOCUMENT = 2, 3, 4
+PAGES, STRUCTURE, DOCUMENT, RESOURCES = 2, 3, 4, 5
 """The numbers of the objects that all pages and elements know."""
 
 

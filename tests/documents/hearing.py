@@ -25,6 +25,13 @@ class Heard(NamedTuple):
     text: str
 
 
+def _check_archive(data: bytes, reader: pypdf.PdfReader) -> None:
+    """What veraPDF once found wrong of PDF/A: resources that pages inherit, streams without the end of a line."""
+    assert reader.trailer["/Root"]["/OutputIntents"]
+    assert "/Resources" not in reader.trailer["/Root"]["/Pages"]
+    assert data.count(b"endstream\nendobj") == data.count(b"\nendstream\nendobj")
+
+
 def hear(data: bytes) -> list[Heard]:
     """What is said, in order; fails where something is neither said nor an ornament, or said twice."""
     reader = pypdf.PdfReader(io.BytesIO(data))
@@ -36,6 +43,7 @@ def hear(data: bytes) -> list[Heard]:
     assert "<pdfuaid:part>1</pdfuaid:part>" in metadata
     assert reader.metadata is not None
     assert reader.metadata.title
+    _check_archive(data, reader)
     pages = {page.indirect_reference.idnum: number for number, page in enumerate(reader.pages)}
     marked = [_marked(page) for page in reader.pages]
     numbers = root["/StructTreeRoot"]["/ParentTree"]["/Nums"]

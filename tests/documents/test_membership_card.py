@@ -110,6 +110,7 @@ def test_letters_that_no_font_has_are_seen_as_boxes_not_left_out() -> None:
     assert blank is None
     assert written is not None
     assert written[2] - written[0] > 8
+    assert "□□□□" in texts(_pdf([card(name="株式会社", holder="")]))[0], "a sign, not the hole of a font (PDF/UA)"
 
 
 def test_an_emoji_that_no_font_has_is_left_out_of_the_paper() -> None:

@@ -155,7 +155,7 @@ def test_minutes_can_be_kept_for_good() -> None:
     root = pypdf.PdfReader(io.BytesIO(data)).trailer["/Root"]
     told = ElementTree.fromstring(root["/Metadata"].get_data().split(b"?>", 1)[1].rsplit(b"<?", 1)[0])
     kept = "{http://www.aiim.org/pdfa/ns/id/}"
-    assert [told.findtext(f".//{kept}{name}") for name in ("part", "conformance")] == ["2", "A"]
+    assert [told.findtext(f".//{kept}{name}") for name in ("part", "conformance")] == ["3", "A"]
     (intent,) = root["/OutputIntents"]
     assert intent["/DestOutputProfile"].get_data()[36:40] == b"acsp"
     assert all(is_embedded for _name, is_embedded in fonts(data))

@@ -1,4 +1,4 @@
-"""The assembly as it is lived: statutes that are silent, votes from elsewhere, ways to vote, minutes and their register."""
+"""The assembly as it is lived: silent statutes, votes from elsewhere, ways to vote, minutes and their register."""
 
 import re
 
