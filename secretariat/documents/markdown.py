@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
 from markdown_it import MarkdownIt
@@ -9,14 +10,17 @@ from markdown_it.tree import SyntaxTreeNode
 
 from secretariat.documents.blocks import Block, PlacedBox, PlacedText, Strip, gap
 from secretariat.documents.flow import Line, break_pieces
-from secretariat.documents.fonts import Face
+from secretariat.documents.fonts import Face, width
 from secretariat.documents.structure import BODY, BULLETS, ITEM, LABEL, LIST, Mark, P
-from secretariat.documents.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, INK, MARGIN, PANEL, TEXT_WIDTH
+from secretariat.documents.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, INK, INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
 from secretariat.documents.tables import Align, Column, TableShape, shaded
 
 _HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}
 _INDENT = 6.0
 _MARKER_GAP = 5.2
+_HOUR_SIZE, _HOUR_GAP = 8.0, 2.5
+HOUR = re.compile(r"\[(\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]")
+"""A paragraph that is only « [19 h 12] » stands in the margin of the next line; typed brackets are escaped."""
 
 
 def markdown_blocks(text: str) -> list[Block]:
@@ -38,6 +42,7 @@ class _Writer:
         self._depth = 0
         self._pending: tuple[str, ...] = ()
         self._level = 1
+        self._hour = ""
 
     def _mark(self, *kinds: str) -> Mark:
         """The next element begins, inside the item of a list where there is one."""
@@ -63,6 +68,8 @@ class _Writer:
             self._level = min(self._level + 1, int(node.tag[1]) + 1)
             mark = self._mark(f"H{self._level}")
             self._text(_pieces(node, is_bold=True), left, size, pitch, keeps_with_next=True, mark=mark)
+        elif node.type == "paragraph" and node.level == 0 and (hour := HOUR.fullmatch(node.children[0].content)):
+            self._hour = hour[1]
         elif node.type == "paragraph":
             self._strips.append(gap(1.8))
             self._text(_pieces(node), left)
@@ -93,7 +100,7 @@ class _Writer:
             for at in range(before, len(self._strips)):
                 strip = self._strips[at]
                 if strip.texts:
-                    first = strip.texts[0]
+                    first = strip.texts[-1]
                     mark = PlacedText(
                         left + _INDENT - _MARKER_GAP, first.baseline, ((Face.REGULAR, marker),), first.size, INK, begins
                     )
@@ -143,11 +150,15 @@ class _Writer:
     ) -> None:
         mark = mark or self._mark(P)
         lines = break_pieces(pieces, size, MARGIN + TEXT_WIDTH - left)
-        last = len(lines) - 1
+        last, baseline = len(lines) - 1, pitch / 2 + size * 0.12
         for rank, line in enumerate(lines):
-            text = PlacedText(left, pitch / 2 + size * 0.12, line, size, INK, None if rank else mark)
+            texts = [PlacedText(left, baseline, line, size, INK, None if rank else mark)]
+            if self._hour:
+                x = MARGIN - _HOUR_GAP - width(self._hour, Face.REGULAR, _HOUR_SIZE)
+                hour = PlacedText(x, baseline, ((Face.REGULAR, f"{self._hour} "),), _HOUR_SIZE, INK_SOFT, mark)
+                texts, self._hour = [hour, texts[0]._replace(mark=None)], ""
             keeps = keeps_with_next if rank == last else rank in (0, last - 1)
-            self._strips.append(Strip(pitch, (text,), keeps_with_next=keeps))
+            self._strips.append(Strip(pitch, tuple(texts), keeps_with_next=keeps))
 
 
 _FACES = {

@@ -25,6 +25,7 @@ class Changes:
     kind: str = "do"  # do, undo, redo
     is_undoable: bool = True
     operation: str = ""  # the number of the gesture that asked for it
+    is_typing: bool = False  # a text kept by itself while it is typed: no news to who types
     entailed: tuple[str, ...] = ()  # what follows from the action and may be news to who did it
 
     def outdates(self, tables: Container[str]) -> bool:

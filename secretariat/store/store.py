@@ -196,6 +196,7 @@ class Store:
                 kind=unit.kind,
                 is_undoable=unit.is_undoable,
                 operation=operation.number,
+                is_typing=unit.is_typing,
                 entailed=entailed,
             )
         )

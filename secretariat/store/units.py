@@ -20,6 +20,7 @@ from secretariat.store.bulk import Columns, columns_of, filled, insert_columns, 
 from secretariat.store.faults import StillUsed
 from secretariat.store.following import changed_since
 from secretariat.store.journal import Image, counter, journal_change, journal_entry, pack, plain, touched
+from secretariat.store.stretches import take_over
 
 R = TypeVar("R", bound=Record)
 _BLOCK = 5_000
@@ -58,6 +59,7 @@ class WriteUnit(ReadUnit):
         self.kind = "do"
         self.undoes: int | None = None
         self.is_undoable = True
+        self.is_typing = False
         self.counter: tuple[str, Mapping[str, Any]] | None = None
         self.images: list[Image] = []
         self.journaled_as: int | None = None
@@ -72,6 +74,14 @@ class WriteUnit(ReadUnit):
     def tell(self, kind: type[Record]) -> None:
         """Have screens and other seats read a table again, of which rows were written past the journal."""
         self.images.append(Image(kind.__tablename__, 0, 0, "block"))
+
+    def go_on_typing(self) -> None:
+        """Last in an action that keeps a text at each pause: a stretch of typing is one line of the history and one
+        step of undo, and the text stands in the journal once."""
+        self.is_typing = True
+        self.session.flush()
+        if len(self.images) == 1:
+            take_over(self.session, self.images[0], message=self.message, seat=self.seat, now=self.now)
 
     def countered_by(self, name: str, **values: object) -> None:
         """Undoing this action is not a replay: the registered counter-entry ``name`` is made instead."""

@@ -77,7 +77,7 @@ class WindowChanges:
         self._last_typed.forget()
         if changes.kind == "undo":
             self.context.notify(_("Undone: {label}", label=changes.label))
-        elif changes.label:
+        elif changes.label and not changes.is_typing:
             label = _("Done again: {label}", label=changes.label) if changes.kind == "redo" else changes.label
             # What follows for others stays in sight until it was read.
             text = " ".join((f"{label}.", *changes.entailed)) if changes.entailed else label

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
-from secretariat.meetings.writing.rules.joining import joined, renewed
+from secretariat.meetings.writing.rules.joining import Clash, joined, paragraphs, text_of
 
 BEFORE = "# Séance\n\nUn.\n\nDeux.\n\nTrois.\n"
 
@@ -19,24 +21,50 @@ BEFORE = "# Séance\n\nUn.\n\nDeux.\n\nTrois.\n"
         (BEFORE.replace("Deux.", "Deux, dit Paul."), BEFORE.replace("Deux.", "Deux, dit Claire."),
          "# Séance\n\nUn.\n\nDeux, dit Claire.\n\nDeux, dit Paul.\n\nTrois.\n"),
         (BEFORE.replace("Deux.\n\n", ""), BEFORE.replace("Trois.", "Trois voix."),
-         "# Séance\n\nUn.\n\nDeux.\n\nTrois voix.\n\nTrois.\n"),
+         "# Séance\n\nUn.\n\nTrois voix.\n"),
+        (BEFORE.replace("Un.", "Un, dit Paul."), BEFORE.replace("Deux.", "Deux voix."),
+         "# Séance\n\nUn, dit Paul.\n\nDeux voix.\n\nTrois.\n"),
+        (BEFORE.replace("Deux.\n\n", ""), BEFORE.replace("Deux.", "Deux voix."), BEFORE.replace("Deux.", "Deux voix.")),
         (BEFORE.replace("Un.", "Une\nfois."), BEFORE.replace("Un.", "Une fois."), BEFORE.replace("Un.", "Une\nfois.")),
         ("", "", ""),
     ],
 )  # fmt: skip
 def test_what_only_one_changed_is_taken_and_where_both_wrote_both_stay(mine: str, theirs: str, both: str) -> None:
-    assert joined(BEFORE if mine or theirs else "", mine, theirs) == both
+    assert joined(BEFORE if mine or theirs else "", mine, theirs).text == both
 
 
 def test_two_who_write_the_same_from_nothing_have_it_once() -> None:
-    assert joined("", BEFORE + "\nPaul.\n", BEFORE + "\nClaire.\n") == BEFORE + "\nClaire.\n\nPaul.\n"
+    assert joined("", BEFORE + "\nPaul.\n", BEFORE + "\nClaire.\n").text == BEFORE + "\nClaire.\n\nPaul.\n"
 
 
-def test_a_draft_written_again_takes_the_place_of_the_one_before_and_what_was_typed_stays() -> None:
-    now = BEFORE.replace("Deux.", "Deux voix.")
-    typed = BEFORE.replace("Trois.", "Trois.\n\nPaul remercie.")
-    assert renewed(typed, BEFORE, BEFORE) == typed
-    assert renewed(typed, BEFORE, "") == typed
-    assert renewed(typed, now, BEFORE) == typed.replace("Deux.", "Deux voix.")
-    assert renewed("", now, BEFORE) == now
-    assert renewed("Une note.\n", now, BEFORE) == "Une note.\n\n" + now
+def test_only_the_same_paragraph_is_a_question() -> None:
+    mine = BEFORE.replace("Deux.", "Deux. Paul parle.\n\nPuis il se tait.").replace("Un.", "Un seul.")
+    found = joined(BEFORE, mine, BEFORE.replace("Deux.", "Deux, dit Claire."))
+    assert found.clashes == (Clash(theirs="Deux, dit Claire.", mine="Deux. Paul parle."),)
+    assert joined(BEFORE, mine, BEFORE.replace("Trois.", "Trois voix.")).clashes == ()
+
+
+_EDITS = st.lists(st.tuples(st.integers(0, 8), st.sampled_from(["add", "change", "remove"])), max_size=5)
+
+
+def _edited(parts: list[str], edits: list[tuple[int, str]], who: str) -> list[str]:
+    made = list(parts)
+    for rank, (at, edit) in enumerate(edits):
+        if edit == "add" or at >= len(made):
+            made.insert(at, f"{who} ajoute {rank}")
+        elif edit == "change":
+            made[at] += f" {who}{rank}"
+        else:
+            del made[at]
+    return made
+
+
+@given(_EDITS, _EDITS)
+def test_whatever_both_do_all_that_either_wrote_is_there_and_what_both_left_too(
+    own: list[tuple[int, str]], other: list[tuple[int, str]]
+) -> None:
+    base = [f"Alinéa{number}" for number in range(6)]
+    mine, theirs = _edited(base, own, "Paul"), _edited(base, other, "Claire")
+    both = paragraphs(joined(text_of(base), text_of(mine), text_of(theirs)).text)
+    assert {*mine, *theirs} - {*base} | {*mine} & {*theirs} <= set(both)
+    assert len(both) == len(set(both))

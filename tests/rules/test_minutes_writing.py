@@ -477,6 +477,7 @@ def test_complete_minutes_lack_nothing() -> None:
 def test_the_checker_names_what_is_missing() -> None:
     bare = meeting(
         chair=None,
+        opened_at=None,
         closed_at=None,
         channels=(),
         items=(

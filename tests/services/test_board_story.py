@@ -148,16 +148,16 @@ def test_the_minutes_say_all_this_in_sentences(app: Application, clock: FixedClo
     assert "17 présents ou représentés sur 17, pour 9 requis" in opening
     assert "17 voix peuvent s’exprimer, détenues par 17 membres présents." in first
     assert "**adoptée** à l’unanimité (17 voix)" in first
-    assert "M. Hugo Delmas quitte la séance à 15 h 20 et n’a pas pris part au vote." in second
+    assert "M. Hugo Delmas quitte la séance à 15 h 20 et n’a pas pris part au vote." in first  # and before the second
     assert "16 voix peuvent s’exprimer, détenues par 16 membres présents." in second
     assert "**adoptée** par 15 voix pour et une contre." in second
-    assert "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Léa Guérin." in third
+    assert "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Léa Guérin." in second
     assert "16 voix peuvent s’exprimer, détenues par 15 membres présents." in third
     assert "**adoptée** par 14 voix pour et 2 contre." in third
-    assert "Mme Léa Guérin quitte la séance à 16 h 10" in fourth
-    assert "le pouvoir de M. Karim Khelifi devient caduc." in fourth
+    assert "Mme Léa Guérin quitte la séance à 16 h 10" in third
+    assert "le pouvoir de M. Karim Khelifi devient caduc." in third
     assert "14 voix peuvent s’exprimer, détenues par 14 membres présents." in fourth
-    assert "M. Karim Khelifi revient en séance à 16 h 20." in fifth
+    assert "M. Karim Khelifi revient en séance à 16 h 20." in fourth
     assert "15 voix peuvent s’exprimer, détenues par 15 membres présents." in fifth
     assert "la séance est levée à 17 h." in fifth
 
@@ -169,7 +169,7 @@ def test_the_minutes_say_that_a_pouvoir_fell(app: Application, clock: FixedClock
     app.sitting.close_sitting(meeting)
     text = plain(app.writing.draft_minutes(meeting))
     sentence = "M. Hugo Delmas rejoint la séance à 15 h 12 ; le pouvoir donné à Mme Léa Guérin tombe."
-    assert sentence in text.partition("Deuxième résolution")[2], text
+    assert sentence in text.partition("Première résolution")[2].partition("Deuxième résolution")[0], text
 
 
 @pytest.mark.usefixtures("in_french")

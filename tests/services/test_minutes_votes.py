@@ -63,8 +63,9 @@ def test_who_leaves_while_a_vote_is_open_is_told_at_that_vote(app: Application, 
     app.voting.open_vote(other)
     room.vote(16, resolution=other)
     app.voting.proclaim(other)
-    first, second = written(app, room.meeting, "### Première").split("### Deuxième")
-    assert "M. Hugo Delmas quitte la séance à 15 h 11 et n’a pas pris part au vote. Le quorum demeure" in first
+    first, second = written(app, room.meeting, "[15 h 11]").split("### Deuxième")
+    assert "M. Hugo Delmas quitte la séance à 15 h 11 et n’a pas pris part au vote. [15 h 12] ### Première" in first
+    assert "Le quorum demeure" in first
     assert "Hugo" not in second
 
 
@@ -77,7 +78,7 @@ def test_who_voted_by_name_and_left_is_not_said_to_have_missed_the_vote(app: App
     others = {party_id: Choice.FOR for name, party_id in room.people.items() if name not in ("Hugo", "Basile", "Jules")}
     app.voting.record_named_votes(RecordNamedVotes(resolution_id=room.resolution, choices=others))
     app.voting.proclaim(room.resolution, explanation="Un administrateur ne répond pas")
-    text = written(app, room.meeting, "### Première")
+    text = written(app, room.meeting, "[15 h 11]")
     assert "M. Hugo Delmas quitte la séance à 15 h 11. " in text
     assert "M. Basile Cordier quitte la séance à 15 h 11 et n’a pas pris part au vote." in text
     assert text.count("pris part au vote") == 2  # and Jules, who stayed
@@ -94,7 +95,7 @@ def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, 
     clock.instant = at(15, 30)
     app.sitting.close_sitting(room.meeting)
     lost = "Le quorum n’étant plus atteint (8 présents ou représentés sur 17, pour 9 requis), cette résolution n’est"
-    first, second = written(app, room.meeting, "### Première").split("### Deuxième")
+    first, second = written(app, room.meeting, "[15 h 10]").split("### Deuxième")
     assert f"{lost} pas mise aux voix. La séance est abrégée." in first
     assert first.count("quitte la séance à 15 h 10") == 9
     assert "pris part au vote" not in first

@@ -55,12 +55,11 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
         "**Invité** (1) : Zoé Tanguy, expert-comptable",
         "Le quorum est fixé à la moitié au moins (art. 9). On compte 17 présents ou représentés sur 17, pour 9 requis. "
         "Le quorum étant atteint, le conseil d’administration peut valablement délibérer.",
-        "Le trésorier présente le budget.",
         "### Première résolution : ",
         "17 voix peuvent s’exprimer, détenues par 17 membres présents.",
         "est **adoptée** à l’unanimité (17 voix).",
+        "[15 h 20] M. Hugo Delmas quitte la séance à 15 h 20 et n’a pas pris part au vote.",
         "### Deuxième résolution : Budget",
-        "M. Hugo Delmas quitte la séance à 15 h 20 et n’a pas pris part au vote.",
         "Le quorum demeure atteint : 16 présents ou représentés sur 17, pour 9 requis.",
         "16 voix peuvent s’exprimer, détenues par 16 membres présents.",
         "est **adoptée** par 15 voix pour et une contre.",
@@ -70,8 +69,9 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
         "Mme Léa Guérin quitte la séance à 16 h 10 et n’a pas pris part au vote ; le pouvoir de M. Karim Khelifi "
         "devient caduc.",
         "14 voix peuvent s’exprimer, détenues par 14 membres présents.",
-        "### Cinquième résolution : Calendrier",
         "M. Karim Khelifi revient en séance à 16 h 20.",
+        "Le trésorier présente le budget.",
+        "[16 h 30] ### Cinquième résolution : Calendrier",
         "15 voix peuvent s’exprimer, détenues par 15 membres présents.",
         "| 2027-CA-06-01 | Envoyer le barème | Léa Guérin | |",
         "la séance est levée à 17 h.",
@@ -134,8 +134,8 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
 def test_the_checker_reads_what_is_saved(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     lacking = {message for message, _values in app.writing.missing(meeting)}
-    assert {"who kept the minutes", "the text of the minutes", "how the convocation was sent"} <= lacking
-    assert "the hour of the closing" not in lacking
+    assert {"who kept the minutes", "how the convocation was sent"} <= lacking
+    assert lacking.isdisjoint({"the hour of the closing", "the text of the minutes"})  # the sitting wrote them
     body = app.writing.draft_minutes(meeting)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=body, secretary="Inès Carlier"))
     left = {message for message, _values in app.writing.missing(meeting)}

@@ -231,7 +231,7 @@ class MinutesView(MeetingPart):
         is_shared = self._before["body"] not in (before["body"], mine.get("body"))
         if is_shared:
             written = self.text.as_written
-            texts["body"] = joined(written(before["body"]), written(mine["body"]), written(self._before["body"]))
+            texts["body"] = joined(written(before["body"]), written(mine["body"]), written(self._before["body"])).text
         place = self.text.textCursor().position()
         self.text.insert_draft(texts["body"])
         cursor = self.text.textCursor()

@@ -10,7 +10,7 @@ from secretariat.base.i18n import _
 from secretariat.meetings.rows import MeetingSheet
 from secretariat.meetings.rules import Ballot, MeetingState, MinutesState
 from secretariat.meetings.rules.subjects import own_words
-from secretariat.meetings.writing.rules.joining import renewed
+from secretariat.meetings.writing.rules.joining import joined
 from secretariat.meetings.writing.rules.plain import inline, literal_lines
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -70,6 +70,6 @@ class MinutesWriter(QObject):
     def _put(self, sheet: MeetingSheet, text: str, *, is_agenda: bool) -> None:
         shown, key = self._view.text, (sheet.id, is_agenda)
         draft = shown.as_written(text)
-        shown.insert_draft(renewed(shown.as_written(shown.markdown()), draft, self._written.get(key, "")))
+        shown.insert_draft(joined(self._written.get(key, ""), draft, shown.as_written(shown.markdown())).text)
         self._written[key] = draft
         shown.edited.emit()

@@ -18,6 +18,7 @@ from secretariat.meetings.phrases import OF_MEETING, capitalised, votes_text
 from secretariat.meetings.printing.minutes import minutes_document
 from secretariat.meetings.rows import MinutesDraft
 from secretariat.meetings.writing.rules.facts import MeetingFacts, ResolutionFact
+from secretariat.meetings.writing.rules.minutes import plain_text
 from secretariat.meetings.writing.rules.numbers import resolution_name, year_in_letters
 from secretariat.meetings.writing.rules.opening import heading
 from secretariat.meetings.writing.rules.people import Named
@@ -29,8 +30,8 @@ from secretariat.members.rules import Gender
 
 def minutes_paper(draft: MinutesDraft, facts: MeetingFacts) -> Minutes:
     """The minutes; what their text tells already is not printed a second time above it."""
-    paper = minutes_document(draft)
-    body = draft.meeting.minutes.body
+    body = plain_text(facts, draft.meeting.minutes.body)
+    paper = replace(minutes_document(draft), body=body)
     if year_in_letters(facts.held_on) in body:
         paper = replace(paper, facts=())
     if heading(_("Agenda")) in body:
@@ -98,7 +99,7 @@ def decisions_listing(draft: MinutesDraft, facts: MeetingFacts) -> Listing:
     meeting = draft.meeting
     rows = [
         (str(each.number), each.title or each.text, short_result(each), "", "")
-        for item in (*facts.items, *((facts.loose,) if facts.loose else ()))
+        for item in facts.all_items
         for each in item.resolutions
     ]
     rows.sort(key=lambda row: int(row[0]))

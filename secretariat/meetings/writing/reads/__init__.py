@@ -16,7 +16,7 @@ from secretariat.mailing.records import Mailing, Message
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.decisions import reads as decision_reads
 from secretariat.meetings.reads.convocations import convocations
-from secretariat.meetings.records import Attendance, Meeting
+from secretariat.meetings.records import Annex, Attendance, Meeting
 from secretariat.meetings.rules import MeetingState, Presence
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
@@ -26,16 +26,19 @@ from secretariat.meetings.writing.reads.naming import Names, family_key, present
 from secretariat.meetings.writing.reads.timeline import Timeline
 from secretariat.meetings.writing.reads.votes import Votes
 from secretariat.meetings.writing.rules.facts import (
+    AnnexFact,
     AttendanceFact,
     DecisionFact,
     ItemFact,
     MeetingFacts,
+    NoteFact,
     PauseFact,
     Pouvoirs,
     QuorumFact,
 )
 from secretariat.meetings.writing.rules.people import Named, to
 from secretariat.members.rules import Channel
+from secretariat.store.statements import records_with
 
 
 def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MeetingFacts:
@@ -51,8 +54,18 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
     votes = Votes(session, meeting, sheet, names, timeline, quorum)
     # A note on the sitting as a whole stands with the item that was voted last.
     places = {note.id: note.agenda_item_id or votes.item_at(note.at) for note in sheet.notes}
+
+    def notes(place: int | None) -> tuple[NoteFact, ...]:
+        since, until = sheet.opened_at or now, sheet.closed_at or now
+        return tuple(
+            NoteFact(id=note.id, text=note.text, instant=note.at if since <= note.at <= until else None)
+            for note in sheet.notes
+            if places[note.id] == place and note.text
+        )
+
     items = tuple(
         ItemFact(
+            id=row.id,
             number=row.position,
             title=row.title,
             presenter=presenter_text(session, names, row.presenter, meeting.held_on),
@@ -60,7 +73,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
             told_on=row.told_on,
             last_sending_on=sheet.meeting.sending.last_on,
             part=part,
-            notes=tuple(note.text for note in sheet.notes if places[note.id] == row.id and note.text),
+            notes=notes(row.id),
             resolutions=votes.resolutions_of(row.id),
             elections=votes.elections_of(row.id),
         )
@@ -96,11 +109,16 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         attendance=_attendance(sheet, names, opening, attended, voted_in_advance(session, meeting.id)),
         quorum=quorum,
         has_failed=has_failed,
-        notes=tuple(note.text for note in sheet.notes if places[note.id] is None and note.text),
+        notes=notes(None),
         items=items,
-        loose=_loose(votes, tuple(note.text for note in sheet.notes if places[note.id] == 0 and note.text)),
+        loose=_loose(votes, notes(0)),
         pauses=tuple(
-            PauseFact(from_at=timeline.local(each.from_at), to_at=timeline.local(each.to_at) if each.to_at else None)
+            PauseFact(
+                id=each.id,
+                instant=each.from_at,
+                from_at=timeline.local(each.from_at),
+                to_at=timeline.local(each.to_at) if each.to_at else None,
+            )
             for each in sheet.pauses
         ),
         last_movements=timeline.until(sheet.closed_at, is_vote=False),
@@ -112,10 +130,17 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         ),
         last_chair=names.chair(last) if has_successor else None,
         last_secretary=names.typed(last.secretary) if has_successor else None,
+        annexes=annexes(session, meeting.id),
     )
 
 
-def _loose(votes: Votes, notes: tuple[str, ...]) -> ItemFact | None:
+def annexes(session: Session, meeting_id: int) -> tuple[AnnexFact, ...]:
+    """The files that go with the minutes of a meeting, in their order."""
+    found = records_with(session, Annex.meeting_id, meeting_id)
+    return tuple(made_from(AnnexFact, each, number=number) for number, each in enumerate(found, start=1))
+
+
+def _loose(votes: Votes, notes: tuple[NoteFact, ...]) -> ItemFact | None:
     """Resolutions and elections outside the agenda, after its items."""
     resolutions, elections = votes.resolutions_of(None), votes.elections_of(None)
     if not resolutions and not elections:

@@ -18,7 +18,7 @@ from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.sitting.rules import Officers
 from secretariat.meetings.writing.rules.people import Named, listed, named
 from secretariat.members.records import Party
-from secretariat.members.rules import PartyKind, gender_of
+from secretariat.members.rules import Gender, PartyKind, gender_of
 
 _TITLES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")
 
@@ -50,6 +50,22 @@ class Names:
             return named(elector.name if elector else name, civility)
         person = self._persons.get(party_id) or (elector.representative if elector else "")
         return named(person, self._civilities.get(bare(person), ""), organisation=elector.name if elector else name)
+
+    def person(self, party_id: int) -> tuple[str, str]:
+        """The name of who sits for somebody on the roll, and of the organisation where it is one."""
+        name, _civility, kind = self._party(party_id)
+        elector = self._electors[party_id]
+        if kind is PartyKind.PERSON or not self._is_assembly:
+            return elector.name, ""
+        return self._persons.get(party_id) or elector.representative, elector.name or name
+
+    def called(self, name: str, *, in_full: bool = False) -> str:
+        """« Mme Toumi »; the whole name where the civility is not known."""
+        if name.casefold().startswith(_TITLES):
+            return name
+        civility = self._civilities.get(bare(name), "")
+        is_short = not in_full and gender_of(civility) is not Gender.NONE
+        return named(name.split(" ", 1)[-1] if is_short else name, civility).text
 
     def all_of(self, party_ids: Iterable[int]) -> tuple[Named, ...]:
         """In the order of names."""

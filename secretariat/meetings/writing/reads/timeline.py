@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from dataclasses import replace
 from datetime import datetime, time, timedelta
 from itertools import pairwise
 from zoneinfo import ZoneInfo
@@ -11,6 +12,7 @@ from secretariat.meetings.proxies.rules import Pouvoir, ProxyStanding
 from secretariat.meetings.sitting.rows import MovementRow, SittingSheet
 from secretariat.meetings.sitting.rules import Mode, Moment, MovementKind
 from secretariat.meetings.writing.reads.naming import Names
+from secretariat.meetings.writing.rules.entries import Told, key_of
 from secretariat.meetings.writing.rules.facts import Moved, MovementFact
 from secretariat.meetings.writing.rules.people import Named
 
@@ -41,12 +43,14 @@ class Timeline:
         since = self._told_until
         rows = [row for row in self._sheet.movements if row.at > since and (at is None or row.at <= at)]
         facts = [
-            (row.at, 0, self._movement(row, at if is_vote and row.party_id not in took_part else None)) for row in rows
+            (row.at, 0, replace(fact, key=key_of(Told.MOVEMENT, row.id)))
+            for row in rows
+            if (fact := self._movement(row, at if is_vote and row.party_id not in took_part else None)) is not None
         ]
         facts += [(when, 1, fact) for when, fact in self._desk(since, at)]
         facts += [(when, 2, fact) for when, fact in self._successions() if since < when and (at is None or when <= at)]
         self._told_until = max(since, at) if at is not None else datetime.max.replace(tzinfo=self._zone)
-        return tuple(fact for _at, _rank, fact in sorted(facts, key=lambda each: each[:2]) if fact is not None)
+        return tuple(replace(fact, instant=when) for when, _rank, fact in sorted(facts, key=lambda each: each[:2]))
 
     def _movement(self, row: MovementRow, vote_at: datetime | None) -> MovementFact | None:
         before, after = self._sheet.moment(row.at - _INSTANT), self._sheet.moment(row.at)
@@ -110,14 +114,16 @@ class Timeline:
 
     def _successions(self) -> Iterable[tuple[datetime, MovementFact]]:
         """Who took the chair or the minutes from somebody else."""
-        for former, present in pairwise(self._sheet.officers):
+        for rank, (former, present) in enumerate(pairwise(self._sheet.officers)):
             chair, secretary = self._names.chair(present), self._names.typed(present.secretary)
             assert present.since is not None
             hour = self.local(present.since)
             if chair is not None and former.is_chair_replaced_by(present):
-                yield present.since, MovementFact(at=hour, who=chair, moved=Moved.TOOK_CHAIR)
+                key = key_of(Told.OFFICERS, rank, "chair")
+                yield present.since, MovementFact(at=hour, who=chair, moved=Moved.TOOK_CHAIR, key=key)
             if secretary is not None and former.is_secretary_replaced_by(present):
-                yield present.since, MovementFact(at=hour, who=secretary, moved=Moved.TOOK_MINUTES)
+                key = key_of(Told.OFFICERS, rank, "minutes")
+                yield present.since, MovementFact(at=hour, who=secretary, moved=Moved.TOOK_MINUTES, key=key)
 
     def _desk(self, since: datetime, until: datetime | None) -> Iterable[tuple[datetime, MovementFact]]:
         """Pouvoirs given in the sitting apart from a departure, and those handed to another holder."""
@@ -130,7 +136,7 @@ class Timeline:
             steps = [(handing.at, handing.holder_id, Moved.RECEIVED) for handing in each.handings]
             if each.id in self._given and each.id not in told and each.holder_id is not None:
                 steps.append((each.received_at, each.holder_id, Moved.GAVE))
-            for when, holder, moved in steps:
+            for rank, (when, holder, moved) in enumerate(steps):
                 if since < when and (until is None or when <= until):
                     yield (
                         when,
@@ -139,5 +145,6 @@ class Timeline:
                             who=self._names.of(each.giver_id),
                             moved=moved,
                             gives_to=self._names.of(holder),
+                            key=key_of(Told.PROXY, each.id, rank),
                         ),
                     )

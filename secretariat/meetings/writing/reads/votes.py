@@ -153,6 +153,7 @@ class Votes:
             is_remote=bool(self._meeting.video_link) and not self._sheet.meeting.place,
             fraction=fraction_of(record.fraction),
             movements=movements,
+            instant=at,
             is_late=record.id in self._late,
         )
         if record.is_late and record.state not in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
@@ -277,6 +278,10 @@ class Votes:
             rounds=tuple(self._rounds.get(record.id, ())),
             elected=self._people(elected),
             is_ended=record.is_closed,
+            instant=min(
+                (each.closed_at for each in self._all_rounds if each.election_id == record.id and each.closed_at),
+                default=None,
+            ),
         )
 
     def _people(self, candidates: Iterable[Candidate]) -> tuple[Named, ...]:

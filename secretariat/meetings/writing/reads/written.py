@@ -14,8 +14,10 @@ from secretariat.base.i18n import _
 from secretariat.base.text import text_key
 from secretariat.meetings.decisions.records import Decision
 from secretariat.meetings.records import AgendaItem, Meeting, Minutes
+from secretariat.meetings.sitting.records import SittingNote
 from secretariat.meetings.voting.records import Resolution
 from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.writing.rules.entries import typed_only
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _BEFORE = 4  # words that are shown before the first one sought
@@ -36,10 +38,11 @@ class Writing:
 
 
 def writings(session: Session) -> Iterator[Writing]:
-    """Minutes, points, resolutions and decisions, those of the latest meeting first."""
+    """Minutes, notes, points, resolutions and decisions, those of the latest meeting first."""
     texts = (
         select(Decision.meeting_id, Decision.id, Decision.text, Decision.outcome),
         select(Minutes.meeting_id, null(), Minutes.body),
+        select(SittingNote.meeting_id, null(), SittingNote.text),
         select(AgendaItem.meeting_id, null(), AgendaItem.title, AgendaItem.details),
     )
     found: dict[int, list[tuple[int | None, str, str]]] = {}
@@ -49,7 +52,7 @@ def writings(session: Session) -> Iterator[Writing]:
         found.setdefault(meeting_id, []).append((None, outcome, f"{title}\n{text}"))
     for query in texts:
         for meeting_id, decision_id, *parts in session.execute(query):
-            found.setdefault(meeting_id, []).append((decision_id, "", "\n".join(filter(None, parts))))
+            found.setdefault(meeting_id, []).append((decision_id, "", typed_only("\n".join(filter(None, parts)))))
     meetings = select(Meeting.id, Meeting.reference, Meeting.held_on).order_by(Meeting.held_on.desc(), Meeting.id)
     for id_, reference, held_on in session.execute(meetings):
         for decision_id, outcome, text in found.get(id_, ()):

@@ -1,72 +1,191 @@
-"""What minutes still lack of what is asked of them (AG-34)."""
+"""What is asked of minutes (AG-34, AG-38), what they still lack of it, and where each thing is put right."""
 
 from __future__ import annotations
 
+import enum
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.base.formats import time_text
-from secretariat.base.i18n import N_
+from secretariat.base.formats import date_text, time_text
+from secretariat.base.i18n import N_, _
 from secretariat.base.text import fold
+from secretariat.meetings.phrases import capitalised
 from secretariat.meetings.rules import Reason
 from secretariat.meetings.voting.rules.words import ResolutionState
-from secretariat.meetings.writing.rules.facts import MeetingFacts, ResolutionFact
+from secretariat.meetings.writing.rules.entries import Entry, Told, key_of
+from secretariat.meetings.writing.rules.facts import ElectionFact, ItemFact, MeetingFacts, ResolutionFact
+from secretariat.meetings.writing.rules.minutes import follows_facts, plain_text
 from secretariat.meetings.writing.rules.numbers import resolution_name
+from secretariat.meetings.writing.rules.opening import CHANNELS
 from secretariat.meetings.writing.rules.votes import resolution_blocks
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+_TO_VOTE = (ResolutionState.PENDING, ResolutionState.OPEN)
+_CONVENED_ON = re.compile(r"\b(convo|conven)\w+[^.]*\d")  # a sentence about the convocation with a day in it
+
+
+class Goal(enum.Enum):
+    """Where a thing is put right."""
+
+    TEXT = enum.auto()
+    OPENING = enum.auto()  # officers, place and hours
+    RESOLUTION = enum.auto()
+    VOTE = enum.auto()
+    MANDATES = enum.auto()
+    SITTING = enum.auto()
+    ATTENDANCE = enum.auto()
+    ASSOCIATION = enum.auto()
+    PERSON = enum.auto()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Check:
+    """One thing that is asked; without one that ``is_required`` minutes are not signed.
+
+    ``key`` is the entry that it concerns, ``subject_id`` the resolution, election or person; ``usual`` the text or
+    the day that may be taken at once.
+    """
+
+    reason: Reason
+    is_met: bool
+    goal: Goal
+    key: str = Told.OPENING.value
+    is_required: bool = True
+    place: str = ""
+    subject_id: int = 0
+    usual: str | date | None = None
+
+    @property
+    def text(self) -> str:
+        return capitalised(_(self.reason[0], **self.reason[1]))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Known:
+    """What the file knows beside the facts: the standard text by resolution; by election the day on which mandates
+    usually end, and those elected, with their ids, of whom the prefecture would not be told all it asks."""
+
+    usual_texts: Mapping[int, str] = field(default_factory=dict)
+    usual_ends: Mapping[int, date] = field(default_factory=dict)
+    undeclared: Mapping[int, tuple[tuple[int, str], ...]] = field(default_factory=dict)
 
 
 def missing(facts: MeetingFacts, body: str) -> tuple[Reason, ...]:
-    """What the meeting or the text of its minutes lacks, in the order of AG-34; empty when nothing does."""
-    return (*_of_meeting(facts, _plain(body)), *_of_text(facts, body))
+    """What the meeting or the kept text of its minutes lacks of AG-34, in its order; empty when nothing does."""
+    return tuple(each.reason for each in checks(facts, body) if not each.is_met)
 
 
-def _of_meeting(facts: MeetingFacts, text: str) -> list[Reason]:
-    there = facts.attendance
-    checks: tuple[tuple[object, str], ...] = (
-        (facts.association, N_("the name of the association")),
-        (facts.seat, N_("the address of the seat")),
-        (facts.place or facts.is_remote_possible, N_("the place of the meeting")),
-        (facts.convened_on, N_("the day on which the convocation was sent")),
-        (facts.channels, N_("how the convocation was sent")),
-        (facts.agenda, N_("the agenda")),
-        (facts.chair, N_("who chaired")),
-        (facts.secretary, N_("who kept the minutes")),
-        (there.is_recorded, N_("who attended")),
-        (facts.quorum, N_("the quorum at the opening")),
-        (facts.opened_at, N_("the hour of the opening")),
-        (facts.closed_at, N_("the hour of the closing")),
-    )
-    found: list[Reason] = [(message, {}) for value, message in checks if not value]
-    for item in (*facts.items, *((facts.loose,) if facts.loose else ())):
-        for each in item.resolutions:
-            found += _of_resolution(each, text)
-        found += [
-            (N_("the end of the election “{title}”, which was voted"), {"title": each.title})
-            for each in item.elections
-            if each.rounds and not each.is_ended
-        ]
-    return found
+def checks(
+    facts: MeetingFacts, body: str, known: Known | None = None, entries: Sequence[Entry] | None = None
+) -> tuple[Check, ...]:
+    """All that is asked, met or not; with what is ``known`` also what follows an election.
+
+    A plain text may say in its own words what was not recorded: of it only the text and who signs are required.
+    """
+    text, is_woven = _plain(plain_text(facts, body, entries)), follows_facts(facts, body)
+    found = list(_of_meeting(facts, text))
+    for item in () if facts.has_failed else facts.all_items:
+        for resolution in item.resolutions:
+            found += _of_resolution(resolution, item, "" if is_woven else text, known or Known())
+        for election in item.elections:
+            found += _of_election(election, item, facts, known)
+    is_closed = facts.closed_at is not None
+    found.append(_check(N_("the hour of the closing"), is_closed, Goal.OPENING, key=Told.END.value, place=_("Closing")))
+    if not is_woven:
+        found += _of_text(facts, text) if text else ()
+        found = [replace(each, is_required=each.reason[0] in _SIGNING) for each in found]
+    return (*found, _check(N_("the text of the minutes"), text, Goal.TEXT))
 
 
-def _of_resolution(fact: ResolutionFact, text: str) -> list[Reason]:
+_SIGNING = (N_("who chaired"), N_("who kept the minutes"))
+
+
+def _check(message: str, found: object, goal: Goal, *, key: str = Told.OPENING.value, place: str = "") -> Check:
+    return Check(reason=(message, {}), is_met=bool(found), goal=goal, key=key, place=place)
+
+
+def _of_meeting(facts: MeetingFacts, text: str) -> Iterator[Check]:
+    opening, settings = _("Opening"), _("in the settings of the association")
+    yield _check(N_("the name of the association"), facts.association, Goal.ASSOCIATION, place=settings)
+    yield _check(N_("the address of the seat"), facts.seat, Goal.ASSOCIATION, place=settings)
+    yield _check(N_("the place of the meeting"), facts.place or facts.is_remote_possible, Goal.OPENING, place=opening)
+    # A meeting may be called by word of mouth, and nothing of that is recorded afterwards: it is written.
+    for message, found, example in (
+        (N_("the day on which the convocation was sent"), facts.convened_on or _CONVENED_ON.search(text),
+         _("to write: “convened on 1 June”")),
+        (N_("how the convocation was sent"), facts.channels or any(_plain(_(way)) in text for way in CHANNELS.values()),
+         _("to write: “by e-mail”, “by post”")),
+        (N_("the agenda"), facts.agenda or re.search(rf"{_plain(_('Agenda'))} ?:", text),
+         _("to write: “Agenda: …”")),
+    ):  # fmt: skip
+        yield replace(_check(message, found, Goal.TEXT, place=example), is_required=False)
+    yield _check(_SIGNING[0], facts.chair, Goal.OPENING, place=opening)
+    yield _check(_SIGNING[1], facts.secretary, Goal.OPENING, place=opening)
+    there = _("in the attendance list")
+    yield _check(N_("who attended"), facts.attendance.is_recorded, Goal.ATTENDANCE, place=there)
+    if facts.attendance.is_recorded:
+        yield _check(N_("the quorum at the opening"), facts.quorum, Goal.ATTENDANCE, place=there)
+
+
+def _place(item: ItemFact, *more: str) -> str:
+    return " · ".join((_("item {number}", number=item.number) if item.number else item.title, *more))
+
+
+def _of_resolution(fact: ResolutionFact, item: ItemFact, typed: str, known: Known) -> Iterator[Check]:
     values = {"number": fact.number}
-    found: list[Reason] = []
-    if not fact.text.strip() and not _is_written(fact, text):
-        found.append((N_("the text of resolution {number}"), values))
-    if fact.state in (ResolutionState.PENDING, ResolutionState.OPEN):
-        found.append((N_("the result of resolution {number}"), values))
-    elif fact.state in _VOTED and fact.tally is None:
-        found.append((N_("the votes on resolution {number}"), values))
-    return found
+    asked = Check(
+        reason=(N_("the result of resolution {number}"), values), is_met=fact.state not in _TO_VOTE, goal=Goal.VOTE,
+        key=key_of(Told.VOTE, fact.id), place=_place(item), subject_id=fact.id,
+        is_required=fact.state is ResolutionState.OPEN,  # else the minutes say that it was not put to the vote
+    )  # fmt: skip
+    if fact.state in (*_VOTED, *_TO_VOTE):
+        yield replace(
+            asked, reason=(N_("the text of resolution {number}"), values), goal=Goal.RESOLUTION,
+            is_met=bool(fact.text.strip()) or (bool(typed) and _is_written(fact, typed)),
+            is_required=fact.state in _VOTED, usual=known.usual_texts.get(fact.id),
+        )  # fmt: skip
+    yield asked
 
 
-def _of_text(facts: MeetingFacts, body: str) -> list[Reason]:
-    """What was recorded and is not in the text that will be signed."""
-    if not body.strip():
-        return [(N_("the text of the minutes"), {})]
-    text = _plain(body)
+def _of_election(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known: Known | None) -> Iterator[Check]:
+    if not fact.rounds:
+        return
+    asked = Check(
+        reason=(N_("the end of the election “{title}”, which was voted"), {"title": fact.title}), is_met=fact.is_ended,
+        goal=Goal.SITTING, key=key_of(Told.ELECTION, fact.id), place=_place(item), subject_id=fact.id,
+    )  # fmt: skip
+    yield asked
+    if known is None:
+        return
+    advised = replace(asked, is_required=False)
+    if fact.is_secret:
+        yield replace(
+            advised, reason=(N_("the tellers of the election"), {}), is_met=bool(facts.tellers), goal=Goal.OPENING,
+            place=_place(item, _("two names")),
+        )  # fmt: skip
+    if fact.elected:
+        usual = known.usual_ends.get(fact.id)
+        yield replace(
+            advised, reason=(N_("the end of the mandates"), {}), is_met=fact.mandate_ends_on is not None, usual=usual,
+            goal=Goal.MANDATES,
+            place=_place(item, _("{date}, to be confirmed", date=date_text(usual))) if usual else _place(item),
+        )  # fmt: skip
+        people = known.undeclared.get(fact.id, ())
+        names = _("{name} and {count} more", name=people[0][1], count=len(people) - 1) if len(people) > 1 else ""
+        yield replace(
+            advised, reason=(N_("profession, address and nationality of those elected"), {}), is_met=not people,
+            goal=Goal.PERSON, subject_id=people[0][0] if people else 0,
+            place=_place(item, names or people[0][1]) if people else _place(item),
+        )  # fmt: skip
+
+
+def _of_text(facts: MeetingFacts, text: str) -> Iterator[Check]:
+    """What was recorded and is not in a plain text."""
     found: list[Reason] = []
-    for item in (*facts.items, *((facts.loose,) if facts.loose else ())):
+    for item in () if facts.has_failed else facts.all_items:
         for each in item.resolutions:
             values = {"number": each.number}
             lines = [_plain(line) for line in each.text.splitlines() if line.strip()]
@@ -78,7 +197,7 @@ def _of_text(facts: MeetingFacts, body: str) -> list[Reason]:
         found.append((N_("in the text: the hour of the closing"), {}))
     if facts.kind in ASSEMBLIES and facts.chair is not None and _plain(facts.chair.text) not in text:
         found.append((N_("in the text: who chaired"), {}))
-    return found
+    return (Check(reason=reason, is_met=False, goal=Goal.TEXT) for reason in found)
 
 
 def _is_written(fact: ResolutionFact, text: str) -> bool:

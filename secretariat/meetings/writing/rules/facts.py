@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 from dataclasses import dataclass
-from datetime import date, time
+from datetime import date, datetime, time
 from fractions import Fraction
 
 from secretariat.association.rules import MajorityBase, MeetingKind, TieBreak
@@ -83,7 +83,7 @@ class MovementFact:
     """One movement: to whom a leaver gives a pouvoir, and what becomes of those held for others.
 
     ``fallen_holder`` held the pouvoir of somebody who is back; ``missed_vote`` tells that no vote was cast for them
-    in the vote that follows.
+    in the vote that follows. ``key`` names it in the text.
     """
 
     at: time
@@ -97,6 +97,8 @@ class MovementFact:
     resumed: tuple[Named, ...] = ()
     fallen_holder: Named | None = None
     missed_vote: bool = False
+    key: str = ""
+    instant: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -121,6 +123,10 @@ class ResolutionFact:
     title: str
     text: str
     state: ResolutionState
+    id: int = 0
+    instant: datetime | None = None
+    presented_text: str = ""  # what was read out before it was changed in the sitting
+    amended_by: str = ""
     part: Part = Part.ORDINARY
     method: VoteMethod = VoteMethod.SHOW_OF_HANDS
     is_remote: bool = False
@@ -196,6 +202,8 @@ class ElectionFact:
     candidates: tuple[Named, ...]
     rounds: tuple[RoundFact, ...]
     elected: tuple[Named, ...]
+    id: int = 0
+    instant: datetime | None = None  # of its first round
     is_ended: bool = True
     mandate_ends_on: date | None = None
 
@@ -206,6 +214,28 @@ class PauseFact:
 
     from_at: time
     to_at: time | None
+    id: int = 0
+    instant: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NoteFact:
+    """What was written down; one taken before the opening or after the closing has no ``instant``."""
+
+    text: str
+    id: int = 0
+    instant: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnnexFact:
+    """A file that goes with the minutes, numbered from 1."""
+
+    id: int
+    number: int
+    title: str
+    file_name: str
+    digest: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -218,13 +248,14 @@ class ItemFact:
 
     number: int
     title: str
+    id: int = 0
     details: str = ""
     presenter: str = ""
     is_late: bool = False
     told_on: date | None = None
     last_sending_on: date | None = None
     part: Part = Part.ORDINARY
-    notes: tuple[str, ...] = ()
+    notes: tuple[NoteFact, ...] = ()
     resolutions: tuple[ResolutionFact, ...] = ()
     elections: tuple[ElectionFact, ...] = ()
 
@@ -269,7 +300,7 @@ class MeetingFacts:
     quorum: QuorumFact | None = None
     has_failed: bool = False
     second_gap_days: int = 15
-    notes: tuple[str, ...] = ()
+    notes: tuple[NoteFact, ...] = ()
     items: tuple[ItemFact, ...] = ()
     loose: ItemFact | None = None
     pauses: tuple[PauseFact, ...] = ()
@@ -277,6 +308,13 @@ class MeetingFacts:
     decisions: tuple[DecisionFact, ...] = ()
     last_chair: Named | None = None
     last_secretary: Named | None = None
+    annexes: tuple[AnnexFact, ...] = ()
+    time_zone: str = "Europe/Paris"
+
+    @property
+    def all_items(self) -> tuple[ItemFact, ...]:
+        """The agenda, and what was voted outside it."""
+        return (*self.items, self.loose) if self.loose else self.items
 
     @property
     def signing_chair(self) -> Named | None:

@@ -2,36 +2,100 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from difflib import SequenceMatcher
 
+_ALIKE = 0.5
 
-def joined(before: str, mine: str, theirs: str) -> str:
-    """Both versions of what began as ``before``, by paragraphs.
 
-    What only one of them changed is taken; where both wrote, what both say stands once, and else theirs before mine.
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Clash:
+    """One paragraph that both changed: it stands twice, theirs before mine."""
+
+    theirs: str
+    mine: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Joined:
+    """The text of both, and where they have to choose."""
+
+    text: str
+    clashes: tuple[Clash, ...] = ()
+
+
+def joined(before: str, mine: str, theirs: str) -> Joined:
+    """Both versions of what began as ``before``, paragraph by paragraph.
+
+    What only one of them changed or removed is taken; what one removed and the other changed stays; what both added
+    at one place stands once where it is the same, and else theirs before mine.
     """
-    base, own, other = (_paragraphs(text) for text in (before, mine, theirs))
-    in_own, in_other = _found(base, own), _found(base, other)
+    if theirs in (before, mine):
+        return Joined(text=mine)
+    if mine == before:
+        return Joined(text=theirs)
+    base = paragraphs(before)
+    own, own_new = _changes(base, paragraphs(mine))
+    other, other_new = _changes(base, paragraphs(theirs))
     made: list[str] = []
-    at, at_own, at_other = 0, 0, 0
-    for stop in [*sorted(in_own.keys() & in_other.keys()), len(base)]:
-        to_own, to_other = in_own.get(stop, len(own)), in_other.get(stop, len(other))
-        old, new, others = base[at:stop], own[at_own:to_own], other[at_other:to_other]
-        if _same(new, old):
-            made += others
-        elif _same(others, old) or _same(others, new):
-            made += new
+    clashes: list[Clash] = []
+    for at in range(len(base) + 1):
+        made += _both(other_new.get(at, []), own_new.get(at, []))
+        if at == len(base):
+            break
+        old, new, others = base[at], own.get(at, ""), other.get(at, "")
+        if _words(others) in (_words(old), _words(new)):
+            made.append(new)
+        elif _words(new) == _words(old):
+            made.append(others)
         else:
-            made += _both(others, new)
-        made += other[to_other : to_other + 1]
-        at, at_own, at_other = stop + 1, to_own + 1, to_other + 1
-    return "\n\n".join(made) + "\n" if made else ""
+            made += [others, new]
+            clashes += [Clash(theirs=others, mine=new)] if others and new else []
+    return Joined(text=text_of(made), clashes=tuple(clashes))
 
 
-def renewed(text: str, draft: str, before: str) -> str:
-    """A text with what ``draft`` says now in the place of the draft ``before``; what was typed into it stays."""
-    is_there = bool(_found(_paragraphs(before), _paragraphs(text)))
-    return joined(before if is_there else "", draft, text)
+def paragraphs(text: str) -> list[str]:
+    """What stands between the empty lines of a text."""
+    return [part.strip("\n") for part in text.replace("\r\n", "\n").split("\n\n") if part.strip()]
+
+
+def text_of(parts: Iterable[str]) -> str:
+    """Paragraphs as one text."""
+    text = "\n\n".join(filter(None, parts))
+    return f"{text}\n" if text else ""
+
+
+def _changes(base: list[str], text: list[str]) -> tuple[dict[int, str], dict[int, list[str]]]:
+    """By place in ``base``: what each paragraph that is left became, and what was added before it."""
+    became: dict[int, str] = {}
+    added: dict[int, list[str]] = {}
+    for _kind, start, stop, first, last in _matcher(base, text).get_opcodes():
+        waiting = first
+        for old, new in _pairs(base[start:stop], text[first:last]):
+            added.setdefault(start + old, []).extend(text[waiting : first + new])
+            became[start + old], waiting = text[first + new], first + new + 1
+        added.setdefault(stop, []).extend(text[waiting:last])
+    return became, added
+
+
+def _pairs(old: list[str], new: list[str]) -> Iterator[tuple[int, int]]:
+    """Which paragraph became which: by their places where they are as many, else by their words."""
+    if len(old) == len(new):
+        yield from zip(range(len(old)), range(len(new)), strict=True)
+        return
+    since = 0
+    for at, part in enumerate(old):
+        likeness, back = max(((_likeness(part, new[to]), -to) for to in range(since, len(new))), default=(0.0, 0))
+        if likeness >= _ALIKE:
+            yield at, -back
+            since = 1 - back
+
+
+def _likeness(some: str, other: str) -> float:
+    if other.startswith(some):  # somebody went on typing
+        return 1.0
+    return SequenceMatcher(None, some.split(), other.split(), autojunk=False).ratio()
 
 
 def _both(others: list[str], new: list[str]) -> list[str]:
@@ -41,23 +105,9 @@ def _both(others: list[str], new: list[str]) -> list[str]:
     return made
 
 
-def _paragraphs(text: str) -> list[str]:
-    return [part.strip("\n") for part in text.replace("\r\n", "\n").split("\n\n") if part.strip()]
-
-
-def _words(parts: list[str]) -> list[str]:
-    return [" ".join(part.split()) for part in parts]
-
-
-def _same(some: list[str], others: list[str]) -> bool:
-    return _words(some) == _words(others)
-
-
-def _found(base: list[str], text: list[str]) -> dict[int, int]:
-    """Where the paragraphs of ``base`` that stayed stand in a text."""
-    blocks = _matcher(base, text).get_matching_blocks()
-    return {block.a + step: block.b + step for block in blocks for step in range(block.size)}
+def _words(part: str) -> str:
+    return " ".join(part.split())
 
 
 def _matcher(some: list[str], others: list[str]) -> SequenceMatcher[str]:
-    return SequenceMatcher(None, _words(some), _words(others), autojunk=False)
+    return SequenceMatcher(None, list(map(_words, some)), list(map(_words, others)), autojunk=False)

@@ -17,7 +17,7 @@ from secretariat.meetings.writing.rules.people import Named, body_name, is_all_w
 from secretariat.meetings.writing.rules.quorum import quorum_numbers, quorum_rule
 from secretariat.members.rules import Channel, Gender
 
-_CHANNELS: Mapping[Channel, str] = {
+CHANNELS: Mapping[Channel, str] = {
     Channel.EMAIL: N_("by e-mail"),
     Channel.PAPER: N_("by post"),
     Channel.REGISTERED: N_("by registered letter"),
@@ -82,7 +82,7 @@ def _convocation(facts: MeetingFacts) -> str:
         said.append(of(facts.convened_by))
     said.append(_sent(facts.convened_on))
     if facts.channels:
-        said.append(enumeration([_(_CHANNELS[each]) for each in facts.channels]))
+        said.append(enumeration([_(CHANNELS[each]) for each in facts.channels]))
     return (", " if facts.kind in ASSEMBLIES else " ") + " ".join(said)
 
 

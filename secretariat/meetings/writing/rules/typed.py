@@ -7,16 +7,16 @@ from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
 from typing import TypeVar, cast
 
-from secretariat.meetings.writing.rules.facts import ItemFact, MeetingFacts, ResolutionFact
+from secretariat.meetings.writing.rules.facts import ItemFact, NoteFact, ResolutionFact
 from secretariat.meetings.writing.rules.plain import inline
 
 Fact = TypeVar("Fact")
 
 # Texts of several lines, which keep their lists: they are written line by line where they stand.
 _OF_LINES: Mapping[type, frozenset[str]] = {
-    MeetingFacts: frozenset({"notes"}),
-    ItemFact: frozenset({"notes", "details"}),
-    ResolutionFact: frozenset({"text"}),
+    NoteFact: frozenset({"text"}),
+    ItemFact: frozenset({"details"}),
+    ResolutionFact: frozenset({"text", "presented_text"}),
 }
 
 

@@ -40,7 +40,7 @@ def resolution_blocks(fact: ResolutionFact, chair: Named | None = None, level: s
     name = capitalised(resolution_name(fact.number))
     title = _("{resolution}: {title}", resolution=name, title=fact.title) if fact.title else name
     blocks = [f"{level} {title}"]
-    blocks += literal_lines(fact.text)
+    blocks += text_blocks(fact)
     if fact.is_late:
         added = _("This resolution was added to the agenda after the convocations had been sent.")
         blocks.append(_with(fact.late_reason, added))
@@ -57,6 +57,18 @@ def resolution_blocks(fact: ResolutionFact, chair: Named | None = None, level: s
         blocks += [f"- {_college(each)}" for each in fact.colleges]
     blocks.append(result_sentence(fact, chair))
     return blocks
+
+
+def text_blocks(fact: ResolutionFact) -> list[str]:
+    """The text in full; one that was changed in the sitting as it was presented, then as it was voted."""
+    if not fact.presented_text:
+        return literal_lines(fact.text)
+    changed = (
+        _("**Text changed in the sitting**, as proposed by {name}:", name=fact.amended_by)
+        if fact.amended_by
+        else _("**Text changed in the sitting**:")
+    )
+    return [_("**Text presented**:"), *literal_lines(fact.presented_text), changed, *literal_lines(fact.text)]
 
 
 def rule_sentence(fact: ResolutionFact) -> str:

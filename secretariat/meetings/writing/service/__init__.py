@@ -17,20 +17,22 @@ from secretariat.meetings.reads.minutes_drafts import minutes_draft
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rows import MinutesDraft
 from secretariat.meetings.rules import Reason
-from secretariat.meetings.service.base import MeetingsPart
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.voting.records import Election
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.writing import reads
 from secretariat.meetings.writing.printing import ballots, decisions_listing, extract_paper, voting_papers
 from secretariat.meetings.writing.printing.attendance import attendance_sheet
+from secretariat.meetings.writing.reads import living
 from secretariat.meetings.writing.reads.naming import Names
 from secretariat.meetings.writing.reads.timeline import Timeline
 from secretariat.meetings.writing.reads.votes import ballot_names
 from secretariat.meetings.writing.reads.written import writings
-from secretariat.meetings.writing.rules.checker import missing
+from secretariat.meetings.writing.rows import MinutesPage
+from secretariat.meetings.writing.rules.checker import Check, missing
 from secretariat.meetings.writing.rules.facts import MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import minutes_text
+from secretariat.meetings.writing.service.text import TextActions
 from secretariat.store.units import ReadUnit
 
 _TO_VOTE = (ResolutionState.PENDING, ResolutionState.OPEN)
@@ -40,8 +42,8 @@ class NoSuchResolution(Refusal):
     """The meeting has no resolution with that number."""
 
 
-class WritingService(MeetingsPart):
-    """Reads only: what to do with the text is the caller's to decide."""
+class WritingService(TextActions):
+    """The papers made from what was recorded; the parts that write stand beside it."""
 
     def written(self) -> dict[int, str]:
         """By meeting what a search by ``is_written`` looks in: minutes, points, resolutions and decisions."""
@@ -55,6 +57,24 @@ class WritingService(MeetingsPart):
         """The minutes as Markdown, from everything that was recorded (AG-34); nothing typed is touched."""
         with self._store.read() as unit:
             return minutes_text(self._facts(unit, meeting_id))
+
+    def page(self, meeting_id: int) -> MinutesPage:
+        """All that the page of the minutes shows but what was typed."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            return living.minutes_page(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
+
+    def plain_minutes(self, meeting_id: int) -> str:
+        """The minutes as they would be signed now: what was typed, between the sentences of the facts."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            return living.plain_body(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
+
+    def checks(self, meeting_id: int) -> tuple[Check, ...]:
+        """All that is asked of the minutes as they are kept, met or not (AG-34, AG-38)."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            return living.checks(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def facts(self, meeting_id: int) -> MeetingFacts:
         """What the minutes tell, ready to be put into other papers."""
@@ -154,8 +174,7 @@ class WritingService(MeetingsPart):
 
 
 def _all(facts: MeetingFacts) -> list[ResolutionFact]:
-    items = (*facts.items, *((facts.loose,) if facts.loose else ()))
-    return sorted((each for item in items for each in item.resolutions), key=lambda each: each.number)
+    return sorted((each for item in facts.all_items for each in item.resolutions), key=lambda each: each.number)
 
 
 def _chosen(facts: MeetingFacts, numbers: Sequence[int]) -> list[ResolutionFact]:

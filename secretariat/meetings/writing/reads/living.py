@@ -1,0 +1,77 @@
+"""The minutes as they stand now: what was typed, woven with what is recorded."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.base.dates import add_months
+from secretariat.bodies.records import Body
+from secretariat.bodies.rules import BodyKind
+from secretariat.meetings import reads as meeting_reads
+from secretariat.meetings.records import AgendaItem, Meeting
+from secretariat.meetings.rules.subjects import standard_text
+from secretariat.meetings.sitting import reads as sitting_reads
+from secretariat.meetings.voting.records import Candidate, Election, Resolution
+from secretariat.meetings.writing.reads import annexes, meeting_facts
+from secretariat.meetings.writing.reads.naming import Names
+from secretariat.meetings.writing.reads.speakers import speakers
+from secretariat.meetings.writing.rows import MinutesPage
+from secretariat.meetings.writing.rules import checker
+from secretariat.meetings.writing.rules.minutes import minutes_entries, plain_text
+from secretariat.meetings.writing.rules.speakers import Speakers
+from secretariat.members.records import Party
+
+__all__ = ["annexes", "checks", "minutes_page", "plain_body"]
+
+_DECLARED = (BodyKind.BOARD, BodyKind.BUREAU)
+
+
+def minutes_page(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MinutesPage:
+    """All that the page shows but what was typed."""
+    facts = meeting_facts(session, meeting, now=now, today=today)
+    sitting = sitting_reads.sitting_sheet(session, meeting, now=now, today=today)
+    return MinutesPage(
+        facts=facts,
+        entries=minutes_entries(facts),
+        known=_known(session, meeting),
+        speakers=Speakers(speakers(session, sitting, Names(session, sitting))),
+        sitting=sitting,
+    )
+
+
+def plain_body(session: Session, meeting: Meeting, *, now: datetime, today: date) -> str:
+    """The text as it is signed: Markdown without any reference."""
+    facts = meeting_facts(session, meeting, now=now, today=today)
+    return plain_text(facts, meeting_reads.minutes_row(session, meeting.id).body)
+
+
+def checks(session: Session, meeting: Meeting, *, now: datetime, today: date) -> tuple[checker.Check, ...]:
+    """All that is asked of the minutes as they are kept, met or not."""
+    facts = meeting_facts(session, meeting, now=now, today=today)
+    return checker.checks(facts, meeting_reads.minutes_row(session, meeting.id).body, _known(session, meeting))
+
+
+def _known(session: Session, meeting: Meeting) -> checker.Known:
+    held = select(Election.id, Body).join(Body, Body.id == Election.body_id).where(Election.meeting_id == meeting.id)
+    bodies = dict(session.execute(held).tuples().all())
+    undeclared: dict[int, tuple[tuple[int, str], ...]] = {}
+    elected = (
+        select(Candidate.election_id, Party)
+        .join(Party, Party.id == Candidate.person_id)
+        .where(Candidate.election_id.in_(bodies), Candidate.mandate_id.is_not(None))
+        .order_by(Party.sort_key, Party.id)
+    )
+    for election_id, person in session.execute(elected):
+        if bodies[election_id].kind in _DECLARED and not (person.profession and person.nationality and person.city):
+            undeclared[election_id] = (*undeclared.get(election_id, ()), (person.id, person.name))
+    ends = {id_: add_months(meeting.held_on, body.term_months) for id_, body in bodies.items() if body.term_months}
+    subjects = (
+        select(Resolution.id, AgendaItem.subject)
+        .join(AgendaItem, AgendaItem.id == Resolution.agenda_item_id)
+        .where(Resolution.meeting_id == meeting.id)
+    )
+    texts = {id_: standard_text(subject, meeting.kind) for id_, subject in session.execute(subjects)}
+    return checker.Known(usual_texts=texts, usual_ends=ends, undeclared=undeclared)
