@@ -22,7 +22,7 @@ from secretariat.meetings.preparing.rules import (
     retro_planning,
 )
 from secretariat.meetings.preparing.rules.templates import TEMPLATES
-from secretariat.meetings.rules import Ballot, Part
+from secretariat.meetings.rules import Part
 from secretariat.meetings.rules.subjects import Subject, subject_of
 
 HELD_ON = date(2027, 6, 17)
@@ -162,7 +162,7 @@ def test_the_agenda_of_a_mixed_assembly_has_two_parts_one_after_the_other() -> N
 
 def test_every_kind_of_meeting_has_a_usual_agenda() -> None:
     assert set(TEMPLATES) == set(MeetingKind)
-    assert any(item.ballot is Ballot.SECRET for item in TEMPLATES[MeetingKind.ORDINARY])
+    assert any(item.subject is Subject.ELECTION for item in TEMPLATES[MeetingKind.ORDINARY])
 
 
 @given(

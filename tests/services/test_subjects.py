@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
 from secretariat.application import Application
+from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.preparing.rules import Step
@@ -87,3 +90,15 @@ def test_in_a_mixed_assembly_a_new_item_ends_its_own_part(app: Application) -> N
     agenda = app.meetings.sheet(meeting).agenda
     assert [item.title for item in agenda if item.part is Part.ORDINARY][-2:] == ["Local", "Divers"]
     assert [item.title for item in agenda[-2:]] == ["Siège", "Pouvoirs pour les formalités"]
+
+
+@pytest.mark.parametrize(("is_secret", "ballot"), [(True, Ballot.SECRET), (False, Ballot.OPEN)])
+def test_the_usual_election_is_as_secret_as_the_statutes_say(app: Application, is_secret: bool, ballot: Ballot) -> None:
+    """MEETINGS-19."""
+    prepare(app)
+    app.association.set_statute(
+        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="elections_are_secret", value=is_secret,
+                   effective_on=date(2021, 1, 1))
+    )  # fmt: skip
+    agenda = app.meetings.sheet(app.meetings.save_meeting(assembly(with_typical_agenda=True))).agenda
+    assert [item.ballot for item in agenda if item.subject is Subject.ELECTION] == [ballot]

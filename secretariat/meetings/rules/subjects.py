@@ -7,6 +7,7 @@ import re
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.base.i18n import N_, Labelled, _
 from secretariat.base.text import fold
+from secretariat.meetings.rules import Ballot
 
 
 class Subject(Labelled):
@@ -80,6 +81,13 @@ def subject_of(title: str) -> Subject:
     """What a title seems to be about: proposed once, when the item is made, and never asked again."""
     folded = fold(title)
     return next((subject for subject, words in _TELLING if re.search(rf"\b({words})\b", folded)), Subject.OTHER)
+
+
+def usual_ballot(subject: Subject, otherwise: Ballot, *, elections_are_secret: bool) -> Ballot:
+    """How a subject is decided: an election as the statutes say, any other business by no vote (AG-10, AG-26)."""
+    if subject is Subject.ELECTION:
+        return Ballot.SECRET if elections_are_secret else Ballot.OPEN
+    return Ballot.NONE if subject is Subject.QUESTIONS else otherwise
 
 
 def standard_text(subject: Subject, kind: MeetingKind) -> str:

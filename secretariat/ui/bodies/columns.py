@@ -8,7 +8,7 @@ from datetime import date
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import _, pgettext
 from secretariat.bodies.rows import MandateRow
-from secretariat.bodies.rules import ORIGIN_LABELS, Origin
+from secretariat.bodies.rules import GROUPS, ORIGIN_LABELS, Origin
 from secretariat.ui.widgets.columns import Column
 
 _SOON_DAYS = 90
@@ -49,6 +49,6 @@ def _until(row: MandateRow) -> str:
 def _origin(mandate: MandateRow) -> str:
     """Which lot an elected member belongs to; how the others came."""
     lot = "" if mandate.lot is None else _("lot {number}", number=mandate.lot)
-    if mandate.origin is Origin.ELECTED and lot:
+    if mandate.origin is Origin.ELECTED and (lot or mandate.body_kind in GROUPS):
         return lot
     return " · ".join(part for part in (_(ORIGIN_LABELS[mandate.origin]), lot) if part)

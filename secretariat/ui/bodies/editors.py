@@ -15,7 +15,6 @@ from secretariat.bodies.commands import SaveBody, SaveMandate
 from secretariat.bodies.rows import BodyRow, MandateRow, PersonChoice
 from secretariat.bodies.rules import (
     BODY_LABELS,
-    FUNCTION_LABELS,
     GROUPS,
     JOINING_LABELS,
     ORIGIN_LABELS,
@@ -25,6 +24,7 @@ from secretariat.bodies.rules import (
     Origin,
     SignaturePower,
 )
+from secretariat.bodies.rules.titles import printed_title
 from secretariat.ui.bodies.person_field import PersonField
 from secretariat.ui.drafts import Drafts
 from secretariat.ui.widgets.dates import DateEdit
@@ -32,6 +32,9 @@ from secretariat.ui.widgets.editor import Editor
 from secretariat.ui.widgets.fields import ComboField, EnumField
 from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.values import CountEdit
+
+# What a seat has and the member of a group has not, with what stands for nothing.
+_OF_SEATS = {"signature": None, "origin": Origin.ELECTED, "lot": None, "replaces_id": None}
 
 
 class MandateEditor(Editor):
@@ -41,11 +44,12 @@ class MandateEditor(Editor):
         self._mandate: MandateRow | None = None
         self._today = date.today()
         self.person = PersonField()
-        self.body = ComboField([(None, "")])
+        self._kinds: dict[int, BodyKind] = {}
+        self.body, self.function = ComboField([(None, "")]), ComboField([(each, _(each.label)) for each in Function])
         form = Form()
         form.add("body_id", _("Body"), self.body)
         form.add("person", _("Person"), self.person, required=True, check=self.person.check)
-        form.add("function", pgettext("mandate", "Function"), EnumField(Function, FUNCTION_LABELS), 6)
+        form.add("function", pgettext("mandate", "Function"), self.function, 6)
         form.add("title", _("Printed title"), QLineEdit(), 6, help=_("As printed, for example “Co-president”"))
         signatures = ComboField(
             [(None, _("Does not sign")), *((each, _(SIGNATURE_LABELS[each])) for each in SignaturePower)]
@@ -63,6 +67,7 @@ class MandateEditor(Editor):
         self.replaces = ComboField([(None, "—")])
         form.add("replaces_id", _("Takes over the seat of"), self.replaces)
         super().__init__(form, self._command, title=_("New mandate"), verb=_("Record"), drafts=drafts, parent=parent)
+        self.body.currentIndexChanged.connect(lambda _at: self._follow_body())
 
     def open_mandate(
         self,
@@ -76,6 +81,7 @@ class MandateEditor(Editor):
     ) -> None:
         """The form of a mandate, or of a new one in a body."""
         self._mandate, self._today = mandate, today
+        self._kinds = {body.id: body.kind for body in bodies}
         self.body.set_options([(body.id, body.name) for body in bodies])
         self.person.set_choices(people)
         values = dict.fromkeys(self.form.fields) | {
@@ -106,9 +112,22 @@ class MandateEditor(Editor):
         )  # fmt: skip
         name = f"mandate:{mandate.id}" if mandate else "mandate:new"
         self.begin(values, title=_("Edit the mandate") if mandate else _("New mandate"), draft_name=name)
+        self._follow_body()
+
+    @property
+    def _kind(self) -> BodyKind:
+        return self._kinds.get(self.body.value(), BodyKind.BOARD)
+
+    def _follow_body(self) -> None:
+        """One joins a club, as a « Membre »: nobody is elected to it by lots, nor signs for the association there."""
+        self.function.set_options([(each, printed_title(each, kind=self._kind)) for each in Function])
+        for key in _OF_SEATS:
+            is_recorded = self._mandate is not None and getattr(self._mandate, key) not in (None, Origin.ELECTED)
+            self.form.fields[key].setVisible(self._kind not in GROUPS or is_recorded)
 
     def _command(self, values: dict[str, Any]) -> SaveMandate:
         person: PersonChoice | None = values.pop("person")
+        values |= {key: nothing for key, nothing in _OF_SEATS.items() if self.form.fields[key].isHidden()}
         return SaveMandate(
             **values,
             person_id=person.person_id if person else None,

@@ -38,6 +38,7 @@ class DocumentsCard(Card):
     """Documents of a meeting, attached or expected; a file dropped here is attached."""
 
     add_asked = Signal()
+    announce_asked = Signal()
     attach_asked = Signal(object)
     open_asked = Signal(object)
     rename_asked = Signal(object)
@@ -57,7 +58,8 @@ class DocumentsCard(Card):
         self._documents: tuple[DocumentRow, ...] = ()
         self._is_narrow = False
         self.empty = label(_("None. Add a document, or drop a file here."), "small", wrap=True)
-        self.add(self._holder, self.empty)
+        self.announce = button(_("Announce a document to come"), "link", compact=True, on=self.announce_asked.emit)
+        self.add(self._holder, self.empty, row(self.announce, None))
 
     def show_documents(self, documents: tuple[DocumentRow, ...]) -> None:
         """Show the documents in two columns, read downwards; in one where two have no room."""

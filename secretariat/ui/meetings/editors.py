@@ -16,7 +16,7 @@ from secretariat.bodies.rules import BodyKind
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.meetings.rows import AgendaRow, DocumentRow, MeetingSheet
 from secretariat.meetings.rules import BALLOT_LABELS, Ballot
-from secretariat.meetings.rules.subjects import Subject, own_words, standard_text, subject_of
+from secretariat.meetings.rules.subjects import Subject, own_words, standard_text, subject_of, usual_ballot
 from secretariat.ui.drafts import Drafts
 from secretariat.ui.widgets.basics import boxed, button, row
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
@@ -146,7 +146,7 @@ class ItemEditor(Editor):
 
     def __init__(self, drafts: Drafts, parent: QWidget | None = None) -> None:
         self._meeting_id = 0
-        self._kind = MeetingKind.ORDINARY
+        self._kind, self._is_secret = MeetingKind.ORDINARY, False
         self._item: AgendaRow | None = None
         self._proposed = Subject.OTHER
         form, title, self._text = Form(), QLineEdit(), QPlainTextEdit()
@@ -169,6 +169,7 @@ class ItemEditor(Editor):
     def open_item(self, sheet: MeetingSheet, item: AgendaRow | None) -> None:
         """The form of an item, or an empty one."""
         self._meeting_id, self._kind, self._item, self._proposed = sheet.id, sheet.kind, item, Subject.OTHER
+        self._is_secret = sheet.statutes.elections_are_secret
         values = dict.fromkeys(self.form.fields) | {"ballot": Ballot.OPEN, "subject": Subject.OTHER}
         if item is not None:
             values = {key: getattr(item, key) for key in self.form.fields}
@@ -178,8 +179,13 @@ class ItemEditor(Editor):
 
     def _propose(self, title: str) -> None:
         if self._item is None and self._subject.value() is self._proposed:
-            self._proposed = subject_of(title)
+            before, self._proposed = self._proposed, subject_of(title)
             self._subject.set_value(self._proposed)
+            if self._ballot.value() is self._usual_ballot(before):
+                self._ballot.set_value(self._usual_ballot(self._proposed))
+
+    def _usual_ballot(self, subject: Subject) -> Ballot:
+        return usual_ballot(subject, Ballot.OPEN, elections_are_secret=self._is_secret)
 
     def _standard_text(self) -> str:
         return "" if self._ballot.value() is Ballot.NONE else standard_text(self._subject.value(), self._kind)

@@ -16,6 +16,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.leftovers import passing, passing_folder
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
+from secretariat.base.text import bare
 from secretariat.directory.places import Convening, MeetingStep
 from secretariat.documents.target import fault
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
@@ -50,15 +51,25 @@ class MeetingFiles:
             owner=self._page,
         )
 
+    def add(self) -> None:
+        """Choose the file of a new document."""
+        if (path := self._ask()) is not None:
+            self.attach_new(path)
+
     def attach(self, document: DocumentRow) -> None:
         """Choose the file of a document."""
-        path = self._context.ask_open(self._page, _("Attach a file"), [(_("All files"), "*")])
-        if path is not None:
+        if (path := self._ask()) is not None:
             self._attach(path, document.title, document)
 
+    def _ask(self) -> Path | None:
+        return self._context.ask_open(self._page, _("Attach a file"), [(_("All files"), "*")])
+
     def attach_new(self, path: Path) -> None:
-        """Attach a dropped file under its own name."""
-        self._attach(path, path.stem, None)
+        """Attach a file under its own name; to the document that was expected under that name, if there is one."""
+        sheet = self._page.view.sheet
+        expected = (each for each in sheet.documents if not each.digest) if sheet is not None else ()
+        found = next((each for each in expected if bare(each.title) == bare(path.stem.replace("_", " "))), None)
+        self._attach(path, found.title if found else path.stem, found)
 
     def _attach(self, path: Path, title: str, document: DocumentRow | None) -> None:
         sheet = self._page.view.sheet

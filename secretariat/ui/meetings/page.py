@@ -47,10 +47,11 @@ from secretariat.ui.meetings.sheet import MeetingView
 from secretariat.ui.meetings.words import is_of_today
 from secretariat.ui.page import Page
 from secretariat.ui.scans import TakesScans
-from secretariat.ui.shown_list import ShownList
+from secretariat.ui.shown_list import ShownList, list_of
 from secretariat.ui.widgets.basics import row, stacked
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.panels import EmptyState, centred
+from secretariat.ui.widgets.rows_view import RowsView
 
 _LEAST_RIGHT = 640
 
@@ -192,9 +193,10 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
             self.show_meeting()
 
     def shown_list(self) -> ShownList:
-        """The table of the part that is shown, else the meetings."""
+        """The table of the part that is shown, even an empty one; else the meetings."""
         current = self.right.currentWidget()
         shown = current.shown_list() if isinstance(current, BodiesView) else super().shown_list()
+        shown = shown or next(map(list_of, current.findChildren(RowsView)), None)
         return shown or ShownList(title=_("Meetings"), columns=list_columns(), rows=self.list.shown_rows())
 
     def export_rows(self) -> None:
@@ -376,7 +378,8 @@ def connect(page: MeetingsPage) -> None:
     view.agenda.items.removed.connect(page.actions_of.remove_item)
     view.agenda.offers_taken.connect(page.actions_of.take_offers)
     view.planning.calendar_asked.connect(page.actions_of.export_calendar)
-    view.documents.add_asked.connect(lambda: editing.edit_document(None))
+    view.documents.add_asked.connect(page.actions_of.files.add)
+    view.documents.announce_asked.connect(lambda: editing.edit_document(None))
     view.documents.rename_asked.connect(editing.edit_document)
     view.documents.attach_asked.connect(page.actions_of.files.attach)
     view.documents.open_asked.connect(page.actions_of.files.open_document)

@@ -7,12 +7,15 @@ from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.i18n import _, pgettext
+from secretariat.bodies.rows import MandateRow
+from secretariat.bodies.rules import Function
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.sitting.commands import OpenSitting
 from secretariat.ui.scans import read_codes
 from secretariat.ui.sitting import words
 from secretariat.ui.sitting.agenda import Point
 from secretariat.ui.sitting.finder import Finder
+from secretariat.ui.sitting.officer_names import half_names, whole_names
 from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.sitting.resolution import plain_text
 from secretariat.ui.sitting.result_file import ways_in_advance
@@ -37,6 +40,8 @@ class OpeningCard(Card):
         self._meeting_id = 0
         self._chair_id: int | None = None
         self._live: LiveSitting | None = None
+        self._in_office: tuple[MandateRow, ...] = ()
+        self._actor = ""
         self.title = label(_("Open the sitting"), "title")
         self.said = label("", "muted", wrap=True)
         self.chair = PersonPicker(_("Three letters, then Enter"), _("Answers"), parent=self)
@@ -52,6 +57,9 @@ class OpeningCard(Card):
         grid.addLayout(column(self.chair.said, self.chair.answers, spacing=4), 1, 0, 1, 2)
         grid.addWidget(FieldRow(_("Secretary of the sitting"), self.secretary), 2, 0)
         grid.addWidget(FieldRow(_("Tellers"), self.tellers), 2, 1)
+        self.half_named = label("", "small", tone="warn", wrap=True)
+        self.half_named.hide()
+        grid.addWidget(self.half_named, 3, 0, 1, 2)
         self.strip = ResultStrip()
         self.unsent = ResultStrip("warn", _("No sending of convocations is noted"),
                                   _("What is decided without a convocation may be annulled."))  # fmt: skip
@@ -65,10 +73,16 @@ class OpeningCard(Card):
         self.add(self.title, self.said, grid, self.strip, self.unsent, row(self.advance, None),
                  row(self.open, KeyCap(pgettext("key", "Enter")), 8, self.failed, self.keep, self.back, None))
         self.chair.picked.connect(self._choose_chair)
-        self.chair.nobody.connect(lambda _text: self.secretary.setFocus())
+        self.chair.nobody.connect(lambda _text: self._go_to_secretary())
         self.chair.field.textEdited.connect(lambda _text: self._forget_chair())
         self.secretary.returnPressed.connect(self.tellers.setFocus)
         self.tellers.returnPressed.connect(self._next)
+        for field in (self.secretary, self.tellers):
+            field.editingFinished.connect(self._complete_names)
+
+    def know(self, in_office: tuple[MandateRow, ...], actor: str) -> None:
+        """Take who holds a mandate and who works here: they are named in one word, like those who are there."""
+        self._in_office, self._actor = in_office or self._in_office, actor
 
     def show_live(self, live: LiveSitting, finder: Finder) -> None:
         """Show the quorum of this moment, and officers already known; what is typed stays."""
@@ -79,6 +93,8 @@ class OpeningCard(Card):
             self._fill(live)
         elif not live.is_open and not self.chair.field.text() and not self.chair.field.hasFocus():
             self._fill_chair(live)
+        if not (live.is_open or self.secretary.text() or self.secretary.isModified() or self.secretary.hasFocus()):
+            self.secretary.setText(self._secretary_there(live))
         quorum = live.moment.quorum
         is_open = live.is_open
         self.title.setText(_("Officers of the sitting") if is_open else _("Open the sitting"))
@@ -115,6 +131,34 @@ class OpeningCard(Card):
         self._fill_chair(live)
         self.secretary.setText(live.sheet.secretary)
         self.tellers.setText(live.sheet.tellers)
+        self.half_named.hide()
+
+    def _secretary_there(self, live: LiveSitting) -> str:
+        """The secretary of the association, once there in person."""
+        holders = {seat.person for seat in self._in_office if seat.function is Function.SECRETARY}
+        return min(holders & _there(live).keys(), default="") if holders else ""
+
+    def _complete_names(self) -> None:
+        """Write out, where it was typed, each name that was only begun; say which the minutes would print by half."""
+        there = _there(self._live) if self._live is not None else {}
+        known = {*there, *(seat.person for seat in self._in_office), self._actor}
+        fields: list[QLineEdit] = [self.secretary, self.tellers]
+        if self._chair_id is None:
+            fields.insert(0, self.chair.field)
+        for field in fields:
+            if (whole := whole_names(field.text(), known)) != field.text().strip():
+                field.setText(whole)
+                if field is self.chair.field:
+                    self._chair_id = there.get(whole)
+                    self.chair.answers.hide()
+        half = next((name for field in fields for name in half_names(field.text())), "")
+        self.half_named.setText(_("“{name}”: write first name and family name, as the minutes give them.", name=half))
+        self.half_named.setVisible(bool(half))
+
+    def _go_to_secretary(self) -> None:
+        self._complete_names()
+        self.secretary.setFocus()
+        self.secretary.selectAll()
 
     def _fill_chair(self, live: LiveSitting) -> None:
         """Who was named; else the president, once there: nobody who is away chairs because a field said so."""
@@ -128,6 +172,7 @@ class OpeningCard(Card):
 
     def command(self) -> OpenSitting:
         """What is typed."""
+        self._complete_names()
         return OpenSitting(
             meeting_id=self._meeting_id,
             chair_id=self._chair_id,
@@ -166,7 +211,18 @@ class OpeningCard(Card):
             self._chair_id = party_id
             self.chair.field.setText(_person(live, party_id))
             self.chair.answers.hide()
-        self.secretary.setFocus()
+        self._go_to_secretary()
+
+
+def _there(live: LiveSitting) -> dict[str, int | None]:
+    """The persons who are there, each with the voter for whom they came."""
+    came = {party_id: live.last_of(party_id) for party_id in live.there()}
+    return {
+        (last.person if last is not None else "") or _person(live, party_id): (
+            party_id if live.elector(party_id) is not None else None
+        )
+        for party_id, last in came.items()
+    }
 
 
 def _person(live: LiveSitting, party_id: int) -> str:

@@ -178,6 +178,7 @@ class SittingPage(Page, TakesScans):
         self.header.show_live(self.live, self.app.clock.now())
         self.presence.door.set_live(self.live, self.finder)
         self.presence.show_live(self.live)
+        self.opening.know(read.in_office, self.app.store.person)
         self.opening.show_live(self.live, self.finder)
         self.recusal.set_live(self.live, self.finder)
         self.agenda.show_points(self.points, self.current)

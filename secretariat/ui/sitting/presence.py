@@ -183,6 +183,10 @@ class DoorPanel(Panel):
 
     def set_live(self, live: LiveSitting, finder: Finder) -> None:
         """Work on another sitting, or on the same one read again."""
+        meeting = live.sheet.meeting
+        if self._live is None or self._live.sheet.meeting.id != meeting.id:
+            is_by_video = bool(meeting.video_link) and not meeting.place and live.sheet.statutes.remote_allowed
+            self.mode.choose((Mode.REMOTE if is_by_video else Mode.ROOM).value)
         self._live, self._finder = live, finder
         for picker in (self.arrival, self.leaver, self.holder):
             picker.finder = finder

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 
 from secretariat.application import Application
 from secretariat.base.errors import Refusal
+from secretariat.bodies.rows import MandateRow
+from secretariat.bodies.rules import SEATED
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow, VoterRow, VoteSheet
 from secretariat.meetings.voting.rules.elections import RoundOutcome
@@ -33,6 +35,7 @@ class Read:
     vote: VoteSheet | None
     preview: Preview | None
     round_voters: tuple[VoterRow, ...] = ()
+    in_office: tuple[MandateRow, ...] = ()  # until the opening
 
 
 def read_sitting(app: Application, meeting_id: int, wanted: str) -> Read:
@@ -53,6 +56,7 @@ def read_sitting(app: Application, meeting_id: int, wanted: str) -> Read:
     return Read(
         association=app.association.sheet().name,
         sheet=sheet,
+        in_office=() if sheet.opened_at is not None else _in_office(app, sheet),
         resolutions=resolutions,
         elections=elections,
         current=current,
@@ -60,6 +64,11 @@ def read_sitting(app: Application, meeting_id: int, wanted: str) -> Read:
         preview=_preview(app, point.election) if point is not None and point.election is not None else None,
         round_voters=_round_voters(app, point.election) if point is not None and point.election is not None else (),
     )
+
+
+def _in_office(app: Application, sheet: SittingSheet) -> tuple[MandateRow, ...]:
+    mandates = app.bodies.mandates(on=sheet.meeting.held_on)
+    return tuple(each for each in mandates if each.is_sitting and each.body_kind in SEATED)
 
 
 def _round_voters(app: Application, election: ElectionRow) -> tuple[VoterRow, ...]:

@@ -55,7 +55,7 @@ _ORDINARY: tuple[_Point, ...] = (
     (N_("Allocation of the result"), N_("Treasurer"), Ballot.OPEN, Subject.RESULT),
     (N_("Budget {year}"), N_("Treasurer"), Ballot.OPEN, Subject.BUDGET),
     (N_("Membership fees {next_year}"), N_("Treasurer"), Ballot.OPEN, Subject.DUES),
-    (N_("Election of directors"), "", Ballot.SECRET, Subject.ELECTION),
+    (N_("Election of directors"), "", Ballot.OPEN, Subject.ELECTION),
 )
 _EXTRAORDINARY: tuple[_Point, ...] = (
     (N_("Reasons for the changes of the statutes"), N_("President"), Ballot.NONE, Subject.OTHER),

@@ -24,7 +24,7 @@ from secretariat.meetings.preparing.service.second import second_meeting
 from secretariat.meetings.preparing.transfer import calendar_entries
 from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules import SERIES, Ballot, MeetingState, Part, reference_of
-from secretariat.meetings.rules.subjects import standard_text
+from secretariat.meetings.rules.subjects import standard_text, usual_ballot
 from secretariat.meetings.service.agenda import number_items, refuse_other_agenda
 from secretariat.meetings.service.base import refuse_ended
 from secretariat.store.units import ReadUnit, WriteUnit
@@ -156,6 +156,7 @@ def begin_agenda(unit: WriteUnit, meeting: Meeting) -> None:
         and not reads.has_earlier(unit.session, meeting)
     ):
         typical.insert(0, PREVIOUS_MINUTES)
+    is_secret = meeting_reads.statutes_of(unit.session, meeting).elections_are_secret
     for position, item in enumerate(typical, start=1):
         unit.add(
             AgendaItem(
@@ -164,7 +165,7 @@ def begin_agenda(unit: WriteUnit, meeting: Meeting) -> None:
                 title=_(item.title, **years),
                 presenter=_(item.presenter) if item.presenter else "",
                 details=standard_text(item.subject, meeting.kind),
-                ballot=item.ballot,
+                ballot=usual_ballot(item.subject, item.ballot, elections_are_secret=is_secret),
                 subject=item.subject,
                 part=item.part,
             )

@@ -1,0 +1,34 @@
+"""The officers of a sitting are named in one word: the rest of the name is known."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+
+from secretariat.base.text import bare, words
+
+_BETWEEN = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")
+
+
+def whole_name(typed: str, known: Collection[str]) -> str:
+    """« Camille Morel » for « morel », where that can mean nobody else; otherwise what was typed.
+
+    Two words are a name already, which only takes its capitals and accents: Paul Martin is not Jean-Paul Martin.
+    """
+    typed = typed.strip()
+    meant = {name for name in known if bare(name) == bare(typed)}
+    if not meant and len(typed.split()) == 1 and len(bare(typed)) >= 3:
+        meant = {name for name in known if any(word.startswith(bare(typed)) for word in words(name))}
+    return meant.pop() if len(meant) == 1 else typed
+
+
+def whole_names(typed: str, known: Collection[str]) -> str:
+    """The same for each name of a list; what stands between them stays."""
+    parts = _BETWEEN.split(typed.strip())
+    parts[::2] = [whole_name(name, known) for name in parts[::2]]
+    return "".join(parts)
+
+
+def half_names(typed: str) -> list[str]:
+    """The names of a list that are one word only."""
+    return [name for name in _BETWEEN.split(typed.strip())[::2] if len(name.split()) == 1]

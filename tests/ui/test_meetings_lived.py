@@ -1,0 +1,150 @@
+"""What a secretary met while she prepared a meeting: each test is one of her findings."""
+
+# ruff: noqa: F811  (fixtures are taken by name from the module beside)
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtGui import QDesktopServices
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QLabel, QScrollArea
+
+from secretariat.application import Application
+from secretariat.base.clock import FixedClock
+from secretariat.bodies.commands import SaveBody
+from secretariat.bodies.rules import BodyKind
+from secretariat.directory.places import MeetingStep
+from secretariat.meetings.commands import SaveDocument
+from secretariat.meetings.rules import Ballot, MeetingState
+from secretariat.meetings.rules.subjects import Subject
+from secretariat.members.records import Category
+from secretariat.ui.meetings.page import MeetingsPage
+from tests.services.meetings_sample import HONORARY, Sample, add_company, convoke, note_left
+from tests.ui.test_meetings import Settle, app, clock, context, page, said, sample, settle  # noqa: F401
+
+
+def test_the_roll_on_screen_follows_a_category_and_its_undoing(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    """MEETINGS-07."""
+
+    def voters() -> int:
+        settle()
+        return sum(row.entry.may_vote for row in page.shown_list().rows)
+
+    page.go(MeetingStep.ROLL)
+    before = voters()
+    with app.store.write("Category") as unit:
+        unit.get(Category, HONORARY).is_voting = False
+    assert voters() == before - 1
+    app.undo()
+    assert voters() == before
+
+
+def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
+    app: Application, sample: Sample, clock: FixedClock, tmp_path: Path
+) -> None:
+    """MEETINGS-13: two days before the assembly it was « dans les délais », because the others had been."""
+    convoke(app, sample.meeting_id, tmp_path / "letters.pdf")
+    note_left(app, sample.meeting_id)
+    assert app.meetings.sheet(sample.meeting_id).state is MeetingState.CONVENED
+    clock.instant = clock.instant.replace(day=15)
+    add_company(app, "Tardive", ("Madame", "Ève", "Tard"))
+    assert app.meetings.convocation_letters(sample.meeting_id).standing(()) == ("Trop tard de 14\u00a0jours", "warn")
+
+
+@pytest.mark.parametrize("part", ["roll", "attendance", "register", "proxies", "decisions", "seals"])
+def test_no_part_of_a_meeting_exports_the_list_of_meetings(page: MeetingsPage, settle: Settle, part: str) -> None:
+    """MEETINGS-15: also while the part has nothing to show."""
+    meetings = page.shown_list().title
+    steps = {"roll": MeetingStep.ROLL, "attendance": MeetingStep.ATTEND, "register": MeetingStep.REGISTER,
+             "proxies": MeetingStep.PROXIES, "decisions": MeetingStep.DECISIONS}  # fmt: skip
+    page.go(steps[part]) if part in steps else page.show_seals()
+    settle()
+    assert page.shown_list().title != meetings
+
+
+def test_the_subject_of_a_new_item_follows_its_title_and_brings_its_text(
+    page: MeetingsPage, app: Application, sample: Sample, settle: Settle
+) -> None:
+    """MEETINGS-16."""
+    page.editing.edit_item(None)
+    editor = page.item_editor
+    assert editor.standard.isHidden()
+    QTest.keyClicks(editor.form.fields["title"].control, "Bilan financier")
+    editor.standard.click()
+    editor.submit()
+    settle()
+    item = app.meetings.sheet(sample.meeting_id).agenda[-1]
+    assert item.subject is Subject.ACCOUNTS
+    assert item.details.startswith("L’assemblée générale approuve les comptes de l’exercice écoulé")
+
+
+def test_any_other_business_is_proposed_without_a_vote(page: MeetingsPage) -> None:
+    page.editing.edit_item(None)
+    QTest.keyClicks(page.item_editor.form.fields["title"].control, "Questions diverses")
+    assert page.item_editor.form.value("ballot") is Ballot.NONE
+    page.item_editor.give_up()
+
+
+def test_who_joins_a_club_is_a_member_and_the_page_stays_filled(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    """MEETINGS-21."""
+    app.bodies.save_body(SaveBody(name="Conseil", kind=BodyKind.BOARD))
+    club = app.bodies.save_body(SaveBody(name="Club données", kind=BodyKind.CLUB))
+    page.show_bodies()
+    settle()
+    page.bodies.new_mandate()
+    editor, fields = page.bodies.mandate_editor, page.bodies.mandate_editor.form.fields
+    assert (editor.function.currentText(), fields["signature"].isHidden()) == ("Administrateur", False)
+    editor.body.set_value(club)
+    assert (editor.function.currentText(), fields["signature"].isHidden()) == ("Membre", True)
+    fields["person"].control.setText("abeille")
+    editor.submit()
+    settle()
+    assert [each.title for each in app.bodies.mandates()] == ["Membre"]
+    assert page.bodies.board.findChild(QScrollArea).verticalScrollBar().maximum() == 0
+
+
+def test_a_refusal_has_the_width_of_the_editor_of_an_item(
+    page: MeetingsPage, app: Application, sample: Sample, settle: Settle
+) -> None:
+    """MEETINGS-22: it was squeezed into 95 pixels."""
+    page.editing.edit_item(page.view.sheet.agenda[0])
+    app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
+    page.item_editor.submit()
+    settle()
+    widest = max(each.width() for each in page.item_editor.problems.findChildren(QLabel) if each.isVisible())
+    assert widest > page.item_editor.width() * 2 // 3
+
+
+def test_adding_a_document_asks_for_its_file(
+    page: MeetingsPage, app: Application, sample: Sample, settle: Settle, tmp_path: Path
+) -> None:
+    """MEETINGS-22; a file of the name of an expected document is that document."""
+    app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport d’activité"))
+    settle()
+    for name in ("rapport_d'activite.pdf", "Budget.pdf"):
+        (tmp_path / name).write_bytes(b"%PDF " + name.encode())
+        page.context.ask_open = lambda *_asked, name=name: tmp_path / name
+        page.view.documents.add_asked.emit()
+        settle()
+    documents = app.meetings.sheet(sample.meeting_id).documents
+    assert [(each.title, bool(each.digest)) for each in documents] == [("Rapport d’activité", True), ("Budget", True)]
+
+
+@pytest.mark.parametrize("name", ["comptes.exe", "comptes.pdf.BAT", "comptes"])
+def test_an_attached_program_is_not_started(
+    page: MeetingsPage, app: Application, settle: Settle, said: list[str], monkeypatch: pytest.MonkeyPatch, name: str
+) -> None:
+    """MEETINGS-22."""
+    started: list[object] = []
+    monkeypatch.setattr(QDesktopServices, "openUrl", started.append)
+    app.meetings.save_document(SaveDocument(meeting_id=page.view.sheet.id, title="C", content=b"MZ", file_name=name))
+    settle()
+    page.actions_of.files.open_document(page.view.sheet.documents[0])
+    settle()
+    assert not started
+    assert "programme" in said[-1]

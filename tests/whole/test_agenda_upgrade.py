@@ -1,0 +1,37 @@
+"""The items of older files are recognised once, by their titles."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from secretariat.store.plain import raw_connection
+from secretariat.store.store import Store
+from tests.helpers.revisions import of_revision
+from tests.whole.test_migrations import _insert
+
+SUBJECTS = {
+    "Approbation du procès-verbal de l’assemblée du 18 juin 2026": "minutes",
+    "Comptes 2026": "accounts",
+    "Élection d’administrateurs": "election",
+    "Modification des statuts": "statutes",
+    "Questions diverses": "questions",
+    "Achat d’un local": "other",
+}
+
+
+def test_the_items_of_an_older_file_get_their_subjects(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """MEETINGS-16."""
+    file = tmp_path / "old.secretariat"
+    of_revision("0023", file, tmp_path, monkeypatch)
+    monkeypatch.undo()
+    with raw_connection(file, mode="rw") as connection:
+        _insert(connection, "body", id=1, kind="assembly")
+        _insert(connection, "meeting", id=1, kind="ordinary", state="draft", minutes_state="none")
+        for title in SUBJECTS:
+            _insert(connection, "agenda_item", title=title, ballot="open")
+        connection.commit()
+    Store.open(file).close()
+    with raw_connection(file) as connection:
+        assert dict(connection.execute("SELECT title, subject FROM agenda_item").fetchall()) == SUBJECTS
