@@ -71,7 +71,7 @@ FACTS = (
     "sur première convocation de la présidente adressée le 20 mai 2027 par courriel, par courrier et en main propre.",
     "La réunion se tient au lieu suivant : Amphi Cassin, Clermont-Ferrand.",
     "La séance est présidée par Mme Claire Aubert-Aubert. M. Basile Bonneau-Aubert assure le secrétariat de séance.",
-    "11. Questions diverses 12. Adhésion à la fédération",
+    "10. Adhésion à la fédération 11. Pouvoirs pour les formalités 12. Questions diverses",
     # attendance, pouvoirs and quorum
     "110 membres présents en salle, 10 à distance, 8 représentés, 46 absents et 6 sans droit de vote",
     "Abeille Data (M. Basile Bonneau-Aubert) détient les pouvoirs de Nacre Études (Mme Édith Aubert-Évrard) et de Nacre"
@@ -80,32 +80,36 @@ FACTS = (
     "Le quorum étant atteint, l’assemblée peut valablement délibérer.",
     # the ten resolutions, the three departures and what they changed
     "Trois clubs sont nés dans l",
-    "Première résolution : Approbation du procès-verbal de la précédente assemblée Vote à main levée ; majorité requise"
+    "Première résolution : Approbation du procès-verbal de la précédente assemblée L’assemblée générale approuve le"
+    " procès-verbal qui lui est soumis. Vote à main levée ; majorité requise"
     " : plus de la moitié des suffrages exprimés. 128 voix peuvent s’exprimer, détenues par 120 membres présents."
     " Cette résolution, mise aux voix, est adoptée à l’unanimité (128 voix).",
     "Deuxième résolution : Rapport moral Le rapport moral est approuvé.",
     "est adoptée à l’unanimité des suffrages exprimés (126 voix), moins 2 abstentions.",
     "Troisième résolution : Rapport d’activité 2026",
-    "Quatrième résolution : Comptes 2026 Kiosque Conseil (Mme Claire Évrard-Delmas) quitte la séance à 18 h 56 et n’a"
+    "Quatrième résolution : Comptes 2026 L’assemblée générale approuve les comptes de l’exercice écoulé tels qu’ils lui"
+    " ont été présentés. Kiosque Conseil (Mme Claire Évrard-Delmas) quitte la séance à 18 h 56 et n’a"
     " pas pris part au vote. Le quorum demeure atteint : 127 présents ou représentés sur 180, pour 45 requis.",
     "127 voix peuvent s’exprimer, détenues par 119 membres présents. Cette résolution, mise aux voix, est adoptée par"
     " 120 voix pour, 3 contre et 4 abstentions.",
     "Cinquième résolution : Quitus aux administrateurs",
     "par 125 voix pour, une contre et une abstention.",
-    "Sixième résolution : Affectation du résultat Kiosque Data (M. Basile Fournier-Delmas) quitte la séance à 19 h 04"
+    "Sixième résolution : Affectation du résultat",
+    "la proposition qui lui est faite. Kiosque Data (M. Basile Fournier-Delmas) quitte la séance à 19 h 04"
     " et donne pouvoir à Cobalt Conseil (Mme Claire Cordier-Aubert).",
     "127 voix peuvent s’exprimer, détenues par 118 membres présents.",
     "à l’unanimité des suffrages exprimés (126 voix), moins une abstention.",
-    "Septième résolution : Budget 2027 Abeille Formation (M. Karim Delmas-Aubert) quitte la séance à 19 h 08 et n’a pas"
+    "Septième résolution : Budget 2027 L’assemblée générale adopte le budget prévisionnel tel qu’il lui a été"
+    " présenté. Abeille Formation (M. Karim Delmas-Aubert) quitte la séance à 19 h 08 et n’a pas"
     " pris part au vote ; les pouvoirs de Nacre Média (M. Basile Évrard-Évrard) et de Nacre Réseaux (Mme Édith"
     " Fournier-Évrard) deviennent caducs. Le quorum demeure atteint : 124 présents ou représentés sur 180,",
     "124 voix peuvent s’exprimer, détenues par 117 membres présents. Cette résolution, mise aux voix, est adoptée par"
     " 76 voix pour, 40 contre et 8 abstentions.",
     "Huitième résolution : Cotisations 2028",
     "est rejetée : 32 voix pour, 90 contre et 2 abstentions.",
-    "Neuvième résolution : Pouvoirs pour les formalités",
+    "Neuvième résolution : Adhésion à la fédération",
     "est adoptée par 119 voix pour et 5 contre.",
-    "Dixième résolution : Adhésion à la fédération",
+    "Dixième résolution : Pouvoirs pour les formalités",
     "est adoptée à l’unanimité (124 voix).",
     # the election and its two rounds
     "2 sièges sont à pourvoir. Le scrutin est secret. Candidats : Mme Claire Cordier-Aubert (Cobalt Conseil), M. Basile"
