@@ -12,6 +12,7 @@ from secretariat.association.rules import TieBreak
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.fields import FieldCheck
 from secretariat.base.i18n import N_
+from secretariat.bodies.rules import BodyKind
 from secretariat.meetings.rules import Part
 from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.figures import Counted
@@ -133,11 +134,12 @@ class ImportVotes:
 class SaveElection:
     """Add an election, or change the one with ``election_id``; what is None follows the meeting's statutes.
 
-    ``mandate_ends_on`` None is the body's usual term; ``lot`` is the lot of renewal of the seats (CA-3).
+    ``mandate_ends_on`` None is the body's usual term; ``lot`` is the lot of renewal of the seats (CA-3). In the
+    place of ``body_id`` the kind of a body that is not recorded yet makes it, with mandates of ``term_months``.
     """
 
     meeting_id: int
-    body_id: int
+    body_id: int | BodyKind
     seats: int
     title: str = ""
     agenda_item_id: int | None = None
@@ -147,6 +149,7 @@ class SaveElection:
     is_secret: bool | None = None
     mandate_ends_on: date | None = None
     lot: int | None = None
+    term_months: int | None = None
     election_id: int | None = None
     version: int | None = None
 
@@ -154,6 +157,8 @@ class SaveElection:
         check = FieldCheck(self)
         if self.seats < 1:
             check.refuse("seats", N_("An election fills at least one seat."))
+        if not self.body_id:
+            check.refuse("body_id", N_("Choose the body whose seats are filled."))
         if self.rounds not in (1, 2, 3):
             check.refuse("rounds", N_("An election has one, two or three rounds."))
         check.finish()

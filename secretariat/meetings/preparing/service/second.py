@@ -11,7 +11,7 @@ from secretariat.base.i18n import _
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.voting.records import Candidate, Election, Resolution
-from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState
 from secretariat.store.base import Record
 from secretariat.store.units import WriteUnit
 
@@ -37,13 +37,7 @@ def second_meeting(unit: WriteUnit, first: Meeting, reference: str, held_on: dat
         items[item.id] = _copy(unit, item, meeting_id=made.id, is_late=False).id
     for document in meeting_reads.document_records(unit.session, first.id):
         _copy(unit, document, meeting_id=made.id)
-    for resolution in _of(unit, Resolution, first.id):
-        if resolution.state is not ResolutionState.WITHDRAWN:
-            _copy(
-                unit, resolution, meeting_id=made.id, agenda_item_id=items.get(resolution.agenda_item_id),
-                state=ResolutionState.PENDING, opened_at=None, closed_at=None, figures=None, explanation="",
-                is_late=False,
-            )  # fmt: skip
+    lists: dict[int | None, int | None] = {None: None}
     for election in _of(unit, Election, first.id):
         copied = _copy(
             unit, election, meeting_id=made.id, agenda_item_id=items.get(election.agenda_item_id), is_closed=False
@@ -51,6 +45,15 @@ def second_meeting(unit: WriteUnit, first: Meeting, reference: str, held_on: dat
         query = select(Candidate).where(Candidate.election_id == election.id, Candidate.withdrawn_at.is_(None))
         for candidate in unit.session.scalars(query.order_by(Candidate.id)):
             _copy(unit, candidate, election_id=copied.id, elected_in=None, mandate_id=None, drawn_rank=None)
+        if election.kind is ElectionKind.TOGETHER:
+            lists[election.id] = copied.id
+    for resolution in _of(unit, Resolution, first.id):
+        if resolution.state is not ResolutionState.WITHDRAWN and resolution.election_id in lists:
+            _copy(
+                unit, resolution, meeting_id=made.id, agenda_item_id=items.get(resolution.agenda_item_id),
+                state=ResolutionState.PENDING, opened_at=None, closed_at=None, figures=None, explanation="",
+                is_late=False, earlier=None, settled="", election_id=lists[resolution.election_id],
+            )  # fmt: skip
     return made
 
 

@@ -63,9 +63,14 @@ def earlier_of(resolution: Resolution) -> tuple[Figures, ...]:
 
 def stage_of(resolution: Resolution) -> Stage:
     """What a resolution puts to the vote now, or did last."""
-    question, earlier = Question.from_json(resolution.question), earlier_of(resolution)
-    ranking = earlier[-1].ranking if earlier else None
-    return Stage(question=question, letters=ranking.staying if ranking else question.letters, number=len(earlier) + 1)
+    return stages_of(resolution)[-1]
+
+
+def stages_of(resolution: Resolution) -> tuple[Stage, ...]:
+    """The same of each of its rounds."""
+    question = Question.from_json(resolution.question)
+    letters = [question.letters, *(each.ranking.staying for each in earlier_of(resolution) if each.ranking)]
+    return tuple(Stage(question=question, letters=each, number=at) for at, each in enumerate(letters, start=1))
 
 
 def resolution_of_election(session: Session, election_id: int) -> Resolution | None:

@@ -7,9 +7,11 @@ from dataclasses import replace
 from sqlalchemy import select
 
 from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_
+from secretariat.base.i18n import N_, _
 from secretariat.base.text import squeeze
+from secretariat.bodies import reads as bodies_reads
 from secretariat.bodies.records import Body
+from secretariat.bodies.rules import BodyKind
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.records import Meeting
@@ -56,7 +58,7 @@ class ElectionActions(VotingPart):
     def save_election(self, command: SaveElection) -> int:
         """Add an election, or change one before its first round; its id."""
         with self._store.write("") as unit:
-            body = unit.get(Body, command.body_id)
+            body = _body(unit, command)
             title = squeeze(command.title) or body.name
             unit.label(N_("Election “{title}” recorded"), title=title)
             if command.election_id is None:
@@ -66,8 +68,9 @@ class ElectionActions(VotingPart):
             statutes = meeting_reads.statutes_of(unit.session, meeting)
             if command.agenda_item_id is not None:
                 give_way(unit, meeting.id, command.agenda_item_id)
+            usual = ElectionKind.APPROVAL if statutes.candidates_approved else ElectionKind.SEVERAL
             election = unit.save(
-                Election, command.election_id, replace(command, kind=command.kind or ElectionKind.SEVERAL),
+                Election, command.election_id, replace(command, kind=command.kind or usual), body_id=body.id,
                 title=title, tie_break=command.tie_break or statutes.tie_break,
                 is_secret=statutes.elections_are_secret if command.is_secret is None else command.is_secret,
             )  # fmt: skip
@@ -155,6 +158,15 @@ class ElectionActions(VotingPart):
                 title=election.title,
             )
         return meeting, election
+
+
+def _body(unit: WriteUnit, command: SaveElection) -> Body:
+    """The body of an election; the first assembly of an association makes it."""
+    if not isinstance(command.body_id, BodyKind):
+        return unit.get(Body, command.body_id)
+    name = _(command.body_id.label)
+    known = bodies_reads.body_by_name(unit.session, name)
+    return known or unit.add(Body(name=name, kind=command.body_id, term_months=command.term_months))
 
 
 def _refuse_twice(unit: WriteUnit, command: SaveCandidate, name: str) -> None:

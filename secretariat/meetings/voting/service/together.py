@@ -52,7 +52,14 @@ def refuse_unfit(unit: WriteUnit, resolution: Resolution) -> None:
     if resolution.election_id is None:
         return
     election = unit.get(Election, resolution.election_id)
-    count = len(election_reads.standing(election_reads.candidate_records(unit.session, election.id)))
+    standing = [each for each in election_reads.candidate_records(unit.session, election.id) if not each.withdrawn_at]
+    count = len(standing)
+    for each in standing:
+        if each.person_id is None:
+            raise ListUnfit(
+                N_("{name} is no person of the file, and could hold no seat: choose the candidate in the list."),
+                name=each.name,
+            )
     if not count:
         raise ListUnfit(N_("Nobody stands in “{title}”: record the candidates first."), title=election.title)
     if count > election.seats:

@@ -9,17 +9,16 @@ from datetime import date
 from secretariat.association.printing import letterhead
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.formats import date_text, long_date
-from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.base.i18n import _, pgettext
 from secretariat.documents.listing import Column, Listing
 from secretariat.documents.minutes import Minutes
 from secretariat.documents.signatures import Signatory
-from secretariat.documents.voting_papers import VotingPaper
-from secretariat.meetings.phrases import OF_MEETING, capitalised, votes_text
+from secretariat.meetings.phrases import OF_MEETING, capitalised
 from secretariat.meetings.printing.minutes import minutes_document
 from secretariat.meetings.rows import MinutesDraft
 from secretariat.meetings.writing.rules.facts import MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import plain_text
-from secretariat.meetings.writing.rules.numbers import resolution_name, year_in_letters
+from secretariat.meetings.writing.rules.numbers import year_in_letters
 from secretariat.meetings.writing.rules.opening import heading
 from secretariat.meetings.writing.rules.people import Named
 from secretariat.meetings.writing.rules.plain import inline
@@ -120,53 +119,3 @@ def decisions_listing(draft: MinutesDraft, facts: MeetingFacts) -> Listing:
         rows=tuple(rows),
         notes=(f"{meeting.title} · {date_text(meeting.held_on)} · {meeting.reference}",),
     )
-
-
-def voting_papers(
-    draft: MinutesDraft, resolutions: Sequence[ResolutionFact], votes: Sequence[int]
-) -> tuple[VotingPaper, ...]:
-    """One paper a voter for each resolution; who has several votes finds their number on it, never a name."""
-    return tuple(
-        VotingPaper(
-            heading=_paper_heading(draft),
-            title=_("{resolution}: {title}", resolution=capitalised(resolution_name(each.number)), title=each.title),
-            notice=_("This paper is worth {votes}.", votes=votes_text(held)),
-            choices=(_("For"), _("Against"), _("Abstention")),
-            notes=(_("A paper without a cross is blank; one with several crosses is null."),),
-        )
-        for each in resolutions
-        for held in votes
-    )
-
-
-def ballots(
-    draft: MinutesDraft, title: str, names: Sequence[str], seats: int, votes: Sequence[int], *, most: int
-) -> tuple[VotingPaper, ...]:
-    """One ballot a voter with the names of who stands: « au plus N noms » (AG-27)."""
-    return tuple(
-        VotingPaper(
-            heading=_paper_heading(draft),
-            title=title,
-            notice=" · ".join(
-                (
-                    ngettext("One seat to fill", "{count} seats to fill", seats),
-                    ngettext("one name at most", "{count} names at most", most),
-                    votes_text(held),
-                )
-            ),
-            choices=tuple(names),
-            notes=(
-                ngettext(
-                    "A ballot with more than one name is null; one without a name is blank.",
-                    "A ballot with more than {count} names is null; one with fewer is valid.",
-                    most,
-                ),
-            ),
-        )
-        for held in votes
-    )
-
-
-def _paper_heading(draft: MinutesDraft) -> str:
-    meeting = draft.meeting
-    return f"{draft.association.name} · {meeting.title} · {date_text(meeting.held_on)}"

@@ -13,10 +13,10 @@ from sqlalchemy.orm import Session
 from secretariat.association.rules import EmptyCollege
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import _
-from secretariat.bodies.records import Body
+from secretariat.bodies.records import Body, Mandate
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.rows import SittingSheet
-from secretariat.meetings.voting.reads import late_resolutions, resolution_records
+from secretariat.meetings.voting.reads import earlier_of, late_resolutions, resolution_records, stages_of
 from secretariat.meetings.voting.records import (
     BallotMark,
     Candidate,
@@ -94,6 +94,7 @@ class Votes:
         self._late = late_resolutions(session, resolutions) if is_sent else frozenset()
         self._resolutions: dict[int, ResolutionFact] = {}
         self._tie_breaks = {each.id: each.tie_break for each in self._elections}
+        self._kinds = {each.id: each.kind for each in self._elections}
         self._rounds: dict[int, list[RoundFact]] = {}
         self._voted: set[int] = set()  # candidates who had votes, even if they withdrew afterwards
         told: list[tuple[datetime, int, Resolution | ElectionRound]] = []
@@ -138,7 +139,9 @@ class Votes:
         return tuple(self._resolutions[each.id] for each in self._by_item.get(agenda_item_id, ()))
 
     def elections_of(self, agenda_item_id: int | None) -> tuple[ElectionFact, ...]:
-        return tuple(self._election(each) for each in self._elections if each.agenda_item_id == agenda_item_id)
+        """The elections of an item, but those that a resolution tells."""
+        held = (each for each in self._elections if each.kind is not ElectionKind.TOGETHER)
+        return tuple(self._election(each) for each in held if each.agenda_item_id == agenda_item_id)
 
     def loose_title(self) -> str:
         """The heading of what was voted outside the agenda."""
@@ -147,9 +150,15 @@ class Votes:
     def _resolution(
         self, record: Resolution, at: datetime | None, movements: tuple[MovementFact, ...]
     ) -> ResolutionFact:
+        stages, last = stages_of(record), [Figures.from_json(record.figures)] if record.figures else []
+        held = zip(stages, (*earlier_of(record), *last), strict=False)
+        election = next((each for each in self._elections if each.id == record.election_id), None)
         fact = made_from(
             ResolutionFact,
             record,
+            stage=stages[-1],
+            rounds=tuple((stage, figures) for stage, figures in held if figures.ranking is not None),
+            election=None if election is None else self._election(election),
             is_remote=bool(self._meeting.video_link) and not self._sheet.meeting.place,
             fraction=fraction_of(record.fraction),
             movements=movements,
@@ -226,7 +235,8 @@ class Votes:
     def _round(self, record: ElectionRound, movements: tuple[MovementFact, ...]) -> RoundFact:
         figures: dict[str, Any] = record.figures or {}
         elected = set(figures.get("elected", ()))
-        counted = self._session.scalars(select(CandidateVotes).where(CandidateVotes.round_id == record.id))
+        counted = self._session.scalars(select(CandidateVotes).where(CandidateVotes.round_id == record.id)).all()
+        against, kind = {each.candidate_id: each.against for each in counted}, self._kinds[record.election_id]
         votes = {each.candidate_id: each.votes for each in counted}
         self._voted |= votes.keys()
         of_election = (each for each in self._all_rounds if each.election_id == record.election_id)
@@ -237,13 +247,15 @@ class Votes:
             record,
             candidates=tuple(
                 CandidateFact(
-                    who=self._candidate(each),
+                    who=Named(text=each.list_name) if kind is ElectionKind.LIST else self._candidate(each),
                     votes=votes[each.id],
+                    against=against[each.id],
                     is_elected=each.id in elected or each.elected_in == record.number,
                 )
                 for each in self._candidates
                 if each.id in votes
             ),
+            is_approved=kind is ElectionKind.APPROVAL,
             is_absolute=bool(figures.get("is_absolute")),
             needed=figures.get("needed"),
             seats=figures.get("seats"),
@@ -266,9 +278,16 @@ class Votes:
             filter(keeps_seat, candidates),
             key=lambda each: (each.elected_in or 0, each.position, each.id),
         )
+        listed = [each for each in candidates if record.kind is ElectionKind.LIST and each.withdrawn_at is None]
+        given = select(Mandate.planned_end_on).where(Mandate.id.in_([each.mandate_id or 0 for each in elected]))
         return made_from(
             ElectionFact,
             record,
+            mandate_ends_on=record.mandate_ends_on or self._session.scalar(given.order_by(Mandate.id).limit(1)),
+            lists=tuple(
+                (name, self._people(each for each in listed if each.list_name == name))
+                for name in sorted({each.list_name for each in listed})
+            ),
             body=self._session.scalar(select(Body.name).where(Body.id == record.body_id)) or "",
             candidates=self._people(
                 each

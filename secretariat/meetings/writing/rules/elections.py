@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from secretariat.base.formats import date_text
+from secretariat.base.formats import date_text, enumeration
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.meetings.phrases import capitalised
 from secretariat.meetings.voting.phrases import Computation, majority_sentence, seats_sentence, tie_sentence
 from secretariat.meetings.writing.rules.facts import CandidateFact, ElectionFact, RoundFact
 from secretariat.meetings.writing.rules.movements import movement_sentences
-from secretariat.meetings.writing.rules.numbers import ordinal
+from secretariat.meetings.writing.rules.numbers import in_letters, ordinal
 from secretariat.meetings.writing.rules.people import Named, is_all_women, listed
 
 
@@ -20,16 +20,32 @@ def election_blocks(fact: ElectionFact, level: str = "###") -> list[str]:
     seats = ngettext("One seat is to be filled.", "{count} seats are to be filled.", fact.seats)
     ballot = _("The ballot is secret.") if fact.is_secret else _("The vote is open.")
     blocks.append(f"{seats} {ballot}")
-    if fact.candidates:
-        label = _candidates(fact.candidates)
-        blocks.append(_("{label}: {names}.", label=label, names=listed(fact.candidates)))
+    if fact.lists:
+        blocks += [_("List “{name}”: {names}.", name=name, names=listed(people)) for name, people in fact.lists]
+    elif fact.candidates:
+        blocks.append(candidates_sentence(fact))
     else:
         blocks.append(_("Nobody stands."))
     for each in fact.rounds:
         blocks += round_blocks(each, of_several=len(fact.rounds) > 1, is_secret=fact.is_secret)
     if fact.rounds:
-        blocks.append(_elected(fact))
+        blocks.append(elected_sentence(fact))
     return blocks
+
+
+def candidates_sentence(fact: ElectionFact) -> str:
+    """« Candidats : … »."""
+    return _("{label}: {names}.", label=_candidates(fact.candidates), names=listed(fact.candidates))
+
+
+def together_sentence(fact: ElectionFact, counts: str) -> str:
+    """« Les quatre candidats sont **élus** ensemble par 53 voix pour, 1 contre et 2 abstentions. », of two or more."""
+    values = {"count": in_letters(len(fact.elected)), "counts": counts}
+    if is_all_women(fact.elected):
+        said = pgettext("women", "The {count} candidates are **elected** together by {counts}.", **values)
+    else:
+        said = pgettext("men", "The {count} candidates are **elected** together by {counts}.", **values)
+    return " ".join((said, *_seats(fact)))
 
 
 def round_blocks(fact: RoundFact, *, of_several: bool = True, is_secret: bool = True) -> list[str]:
@@ -57,6 +73,7 @@ def round_blocks(fact: RoundFact, *, of_several: bool = True, is_secret: bool = 
         needs_next=fact.needs_next,
         preferred=tuple(each.text for each in fact.tie_broken),
         tie_break=fact.tie_break,
+        is_approved=fact.is_approved,
     )
     blocks.append(f"{box} {majority_sentence(found)}" if fact.needed is not None else box)
     blocks.append(_votes(fact))
@@ -72,10 +89,11 @@ def _votes(fact: RoundFact) -> str:
         return _("Nobody took part in the vote.")
     if not fact.candidates:
         return _("No candidate received a vote.")
-    titles = (_("Candidate"), _("Votes"), _("Result"))
-    rows = [f"| {' | '.join(titles)} |", "|---|---:|---|"]
+    counts = (_("Yes"), _("No")) if fact.is_approved else (_("Votes"),)
+    titles = (_("Candidate"), *counts, _("Result"))
+    rows = [f"| {' | '.join(titles)} |", f"|---|{'---:|' * len(counts)}---|"]
     rows += [
-        f"| {each.who.text} | {each.votes} | {_result(each)} |"
+        f"| {each.who.text} | {each.votes} | {f'{each.against} | ' if fact.is_approved else ''}{_result(each)} |"
         for each in sorted(fact.candidates, key=lambda each: -each.votes)
     ]
     return "\n".join(rows)
@@ -112,25 +130,32 @@ def _departures(fact: RoundFact) -> list[str]:
     return found
 
 
-def _elected(fact: ElectionFact) -> str:
-    count = len(fact.elected)
-    texts = []
-    if fact.elected:
-        texts.append(
-            ngettext(
-                "{names} is **{elected}**.",
-                "{names} are **{elected}**.",
-                count,
-                names=listed(fact.elected),
-                elected=participle_elected(fact.elected),
-            )
-        )
-        if fact.mandate_ends_on is not None:
-            until = date_text(fact.mandate_ends_on)
-            texts.append(ngettext("The mandate ends on {date}.", "The mandates end on {date}.", count, date=until))
+def elected_sentence(fact: ElectionFact) -> str:
+    """Who is elected, with their yes and no where each was approved, until when, and the seats left."""
+    count, elected = len(fact.elected), participle_elected(fact.elected)
+    approved = [
+        _("{name} ({yes} yes, {no} no)", name=each.who.text, yes=each.votes, no=each.against)
+        for round_ in fact.rounds
+        for each in sorted(round_.candidates, key=lambda each: -each.votes)
+        if round_.is_approved and each.is_elected and each.who in fact.elected
+    ]
+    said = []
+    if approved:
+        said.append(ngettext("Is **{elected}**: {names}.", "Are **{elected}**: {names}.", count,
+                             elected=elected, names=enumeration(approved)))  # fmt: skip
+    elif fact.elected:
+        said.append(ngettext("{names} is **{elected}**.", "{names} are **{elected}**.", count,
+                             names=listed(fact.elected), elected=elected))  # fmt: skip
     elif not any(each.declined for each in fact.rounds):
-        texts.append(_("Nobody is elected."))
-    left = fact.seats - count
-    if left > 0:
-        texts.append(ngettext("One seat remains vacant.", "{count} seats remain vacant.", left))
-    return " ".join(texts)
+        said.append(_("Nobody is elected."))
+    return " ".join((*said, *_seats(fact)))
+
+
+def _seats(fact: ElectionFact) -> list[str]:
+    count, texts = len(fact.elected), []
+    if count and fact.mandate_ends_on is not None:
+        until = date_text(fact.mandate_ends_on)
+        texts.append(ngettext("The mandate ends on {date}.", "The mandates end on {date}.", count, date=until))
+    if fact.seats > count:
+        texts.append(ngettext("One seat remains vacant.", "{count} seats remain vacant.", fact.seats - count))
+    return texts

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime, time
 from fractions import Fraction
 
 from secretariat.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.meetings.rules import Part
+from secretariat.meetings.voting.rules.figures import Figures
 from secretariat.meetings.voting.rules.majority import Tally, Verdict
+from secretariat.meetings.voting.rules.questions import Question, Stage
 from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.meetings.writing.rules.people import Named
 from secretariat.members.rules import Channel
@@ -116,7 +118,8 @@ class ResolutionFact:
     """A text put to the vote: its rule, what the room was worth, the count and what it decided.
 
     ``fraction`` None is the simple majority. ``quorum`` is told again when ``has_new_quorum``, with its rule when that
-    is another one too. ``advance_count`` of the votes were cast before the sitting.
+    is another one too. ``advance_count`` of the votes were cast before the sitting. ``stage`` is what was voted
+    last; ``rounds`` are those between proposals, with their figures; ``election`` is that of the list it elects.
     """
 
     number: int
@@ -152,6 +155,9 @@ class ResolutionFact:
     late_reason: str = ""  # why it was put though it was not on the agenda
     explanation: str = ""
     chair: Named | None = None
+    stage: Stage = field(default_factory=lambda: Stage(question=Question(), letters=""))
+    rounds: tuple[tuple[Stage, Figures], ...] = ()
+    election: ElectionFact | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -161,6 +167,7 @@ class CandidateFact:
     who: Named
     votes: int
     is_elected: bool = False
+    against: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -184,6 +191,7 @@ class RoundFact:
     tie_break: TieBreak = TieBreak.OLDEST
     declined: tuple[Named, ...] = ()
     withdrawn: tuple[Named, ...] = ()
+    is_approved: bool = False  # by yes or no on each candidate
     movements: tuple[MovementFact, ...] = ()
 
     @property
@@ -205,6 +213,7 @@ class ElectionFact:
     id: int = 0
     instant: datetime | None = None  # of its first round
     is_ended: bool = True
+    lists: tuple[tuple[str, tuple[Named, ...]], ...] = ()  # rival ones, each with its name
     mandate_ends_on: date | None = None
 
 

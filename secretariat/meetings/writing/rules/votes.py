@@ -8,8 +8,11 @@ from secretariat.association.rules import MajorityBase
 from secretariat.base.formats import NO_BREAK, enumeration, fraction_words
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.meetings.phrases import capitalised, clauses, votes_text
+from secretariat.meetings.voting.phrases.proposals import short_outcome
 from secretariat.meetings.voting.rules.majority import Tally, Verdict
-from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
+from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod, Way
+from secretariat.meetings.writing.rules import proposals
+from secretariat.meetings.writing.rules.elections import candidates_sentence, elected_sentence, together_sentence
 from secretariat.meetings.writing.rules.facts import CollegeFact, QuorumFact, ResolutionFact
 from secretariat.meetings.writing.rules.movements import movement_sentences
 from secretariat.meetings.writing.rules.numbers import resolution_name, the_fraction
@@ -41,6 +44,9 @@ def resolution_blocks(fact: ResolutionFact, chair: Named | None = None, level: s
     title = _("{resolution}: {title}", resolution=name, title=fact.title) if fact.title else name
     blocks = [f"{level} {title}"]
     blocks += text_blocks(fact)
+    blocks += proposals.proposal_blocks(fact.stage.question)
+    if fact.election is not None and fact.election.candidates:
+        blocks.append(candidates_sentence(fact.election))
     if fact.is_late:
         added = _("This resolution was added to the agenda after the convocations had been sent.")
         blocks.append(_with(fact.late_reason, added))
@@ -51,10 +57,17 @@ def resolution_blocks(fact: ResolutionFact, chair: Named | None = None, level: s
         blocks.append(" ".join(moved))
     if fact.has_new_quorum and fact.quorum is not None:
         blocks.append(quorum_again(fact.quorum, is_another=fact.has_new_quorum_rule))
+    earlier = _earlier_rounds(fact, chair)
+    if earlier:
+        blocks += [rule_sentence(fact), *earlier]
     if fact.state in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
-        blocks.append(" ".join((rule_sentence(fact), *_voters(fact))))
+        opening = f"**{proposals.stage_title(fact.stage)}**." if earlier else rule_sentence(fact)
+        blocks.append(" ".join((opening, *_voters(fact))))
         blocks += _aside(fact)
-        blocks += [f"- {_college(each)}" for each in fact.colleges]
+        if fact.stage.boxes:
+            blocks += proposals.count_blocks(*fact.rounds[-1])
+        else:
+            blocks += [f"- {_college(each)}" for each in fact.colleges]
     blocks.append(result_sentence(fact, chair))
     return blocks
 
@@ -71,19 +84,33 @@ def text_blocks(fact: ResolutionFact) -> list[str]:
     return [_("**Text presented**:"), *literal_lines(fact.presented_text), changed, *literal_lines(fact.text)]
 
 
+def _earlier_rounds(fact: ResolutionFact, chair: Named | None) -> list[str]:
+    """The rounds between versions that another vote followed."""
+    blocks = []
+    for stage, figures in fact.rounds[: fact.stage.number - 1]:
+        votes = ngettext("One vote can be cast.", "{count} votes can be cast.", figures.votes_present)
+        blocks += [f"**{proposals.stage_title(stage)}**. {votes}", *proposals.count_blocks(stage, figures)]
+        blocks.append(_with(figures.explanation, proposals.ranking_sentence(stage, figures, of_chair(chair))))
+    return blocks
+
+
 def rule_sentence(fact: ResolutionFact) -> str:
     """« Vote à main levée ; majorité requise : plus de la moitié des suffrages exprimés (art. 14). »."""
     rule = majority_text(fact)
     article = f"{NO_BREAK}({fact.article})" if fact.article else ""
     is_from_afar = fact.is_remote and fact.method is VoteMethod.SHOW_OF_HANDS
     method = _("Vote expressed remotely") if is_from_afar else _(_METHODS[fact.method])
+    if fact.stage.way is Way.MENTIONS:
+        return clauses((method, proposals.mentions_rule(fact.stage.question)))
     return clauses((method, _("majority required: {rule}{article}.", rule=rule, article=article)))
 
 
 def majority_text(fact: ResolutionFact) -> str:
     """« deux tiers au moins des votants », « plus de voix pour que de voix contre », « l’unanimité … »."""
-    if fact.fraction is None:
+    if fact.fraction is None and not fact.rounds:
         return _("more votes for than against")
+    if fact.fraction is None:
+        return _("more votes than all other versions together")
     base = _(_BASES[fact.base])
     if fact.colleges:
         base = _("of the votes weighed by college")
@@ -181,6 +208,12 @@ def result_sentence(fact: ResolutionFact, chair: Named | None = None) -> str:
         ResolutionState.ADOPTED: _adopted,
         ResolutionState.REJECTED: _rejected,
     }.get(fact.state)
+    if said is not None and fact.stage.boxes:
+        return _with(fact.explanation, proposals.ranking_sentence(*fact.rounds[-1], of_chair(chair)))
+    if fact.election is not None and fact.state is ResolutionState.ADOPTED:
+        if fact.tally is None or fact.colleges or fact.verdict is not Verdict.REACHED or len(fact.election.elected) < 2:
+            return _with(fact.explanation, f"{_adopted(fact, chair)} {elected_sentence(fact.election)}")
+        return _with(fact.explanation, together_sentence(fact.election, counts_text(fact.tally)))
     if said is not None:
         return _with(fact.explanation, said(fact, chair))
     if fact.state is ResolutionState.WITHDRAWN:
@@ -294,6 +327,8 @@ def short_result(fact: ResolutionFact) -> str:
         return pgettext("resolution", "withdrawn")
     if fact.state not in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
         return pgettext("resolution", "not put to the vote")
+    if fact.stage.boxes:
+        return short_outcome(*fact.rounds[-1])
     is_adopted = fact.state is ResolutionState.ADOPTED
     if fact.tally is None:
         return pgettext("resolution", "adopted") if is_adopted else pgettext("resolution", "rejected")

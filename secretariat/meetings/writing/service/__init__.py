@@ -18,11 +18,13 @@ from secretariat.meetings.records import Meeting
 from secretariat.meetings.rows import MinutesDraft
 from secretariat.meetings.rules import Reason
 from secretariat.meetings.sitting import reads as sitting_reads
+from secretariat.meetings.voting.reads import resolution_of_election
 from secretariat.meetings.voting.records import Election
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.writing import reads
-from secretariat.meetings.writing.printing import ballots, decisions_listing, extract_paper, voting_papers
+from secretariat.meetings.writing.printing import decisions_listing, extract_paper
 from secretariat.meetings.writing.printing.attendance import attendance_sheet
+from secretariat.meetings.writing.printing.ballots import ballots, voting_papers
 from secretariat.meetings.writing.reads import living
 from secretariat.meetings.writing.reads.naming import Names
 from secretariat.meetings.writing.reads.timeline import Timeline
@@ -152,9 +154,13 @@ class WritingService(TextActions):
         with self._store.read() as unit:
             election = unit.get(Election, election_id)
             names, seats, most = ballot_names(unit.session, election)
-            title, meeting_id = election.title, election.meeting_id
+            title, meeting_id, kind = election.title, election.meeting_id, election.kind
+            vote = resolution_of_election(unit.session, election_id)
+            numbers = () if vote is None else (vote.number,)
+        if numbers:
+            return self.print_voting_papers(meeting_id, target, numbers, progress)
         draft, _facts = self._drawn(meeting_id)
-        papers = ballots(draft, title, names, seats, self._votes(meeting_id), most=most)
+        papers = ballots(draft, title, names, seats, self._votes(meeting_id), most=most, kind=kind)
         return write_voting_papers(target, papers, title=title, author=draft.association.name, progress=progress)
 
     def _votes(self, meeting_id: int) -> list[int]:

@@ -12,6 +12,7 @@ from secretariat.base.i18n import N_, _, ngettext
 from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.voting.rows import ElectionRow, RoundRow
 from secretariat.meetings.voting.rules.elections import tie_break_used
+from secretariat.meetings.voting.rules.words import ElectionKind
 
 TIES: Mapping[TieBreak, str] = {
     TieBreak.OLDEST: N_("the eldest"),
@@ -24,7 +25,8 @@ TIES: Mapping[TieBreak, str] = {
 class Computation:
     """What a round was decided by: ``needed`` votes when ``is_absolute``, ``filled`` of ``seats`` that were open.
 
-    ``preferred`` had as many votes as others and won by ``tie_break``.
+    Where each ``is_approved`` there is no majority to reach. ``preferred`` had as many votes as others and won
+    by ``tie_break``.
     """
 
     is_absolute: bool
@@ -34,10 +36,13 @@ class Computation:
     needs_next: bool
     preferred: tuple[str, ...] = ()
     tie_break: TieBreak = TieBreak.OLDEST
+    is_approved: bool = False
 
 
 def majority_sentence(found: Computation) -> str:
     """« Majorité absolue : 8 voix. », « Majorité relative : … »."""
+    if found.is_approved:
+        return _("Those who have more yes than no are elected, up to the number of seats.")
     if found.is_absolute:
         return _("Absolute majority: {votes}.", votes=votes_text(found.needed))
     return _("Relative majority: the most votes win.")
@@ -78,6 +83,7 @@ def round_explanation(row: RoundRow, election: ElectionRow) -> tuple[str, ...]:
         Computation,
         figures,
         filled=len(figures.elected),
+        is_approved=election.kind is ElectionKind.APPROVAL,
         preferred=tuple(each.name for each in election.candidates if each.id in figures.by_tie_break),
         tie_break=tie_break_used(election.candidates, row.votes, figures.by_tie_break, election.tie_break),
     )
