@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from secretariat.application import Application
 from secretariat.base.clock import Clock
 from secretariat.base.settings import Settings
+from secretariat.meetings.register.reads.seen import remember
 from secretariat.members.changes.states import begin_day
 from secretariat.store.backup import former_files, is_backup
 from secretariat.store.store import Store
@@ -40,6 +41,7 @@ def open_association(
         if store.was_copy or others is not None:  # one that was only moved, or is new, goes on with this seat's own
             application.outbox.doubt_waiting(but_own=not (store.was_copy or others))
         begin_day(store)
+        remember(store)
     return application
 
 

@@ -115,6 +115,7 @@ class Application:
         "meetings.service:MeetingsService",
         proxies="meetings.proxies.reads:held_proxies",
         begin_agenda="meetings.preparing.service:begin_agenda",
+        mark="meetings.register.reads:latest_mark",
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")
@@ -160,7 +161,11 @@ class Application:
             _later("members.entailed:members_entailed"),
             _later("mailing.entailed:mailings_entailed"),
         )
-        store.sequels = (_later("application.matches:follow_payments"), _later("application.matches:follow_locks"))
+        store.sequels = (
+            _later("application.matches:follow_payments"),
+            _later("application.matches:follow_locks"),
+            _later("meetings.register.entailed:follow_approvals"),
+        )
         store.checks = (_later("books.entailed:refuse_locked"), _later("dues.entailed:refuse_called_twice"))
         self.copies = Copies(
             store,

@@ -26,9 +26,10 @@ from secretariat.events.phrases import WORDINGS as EVENTS
 from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.mailing.printing import Correspondence, WrittenLetters
 from secretariat.mailing.rows import Addressee, addressee
-from secretariat.meetings.phrases.wordings import CANCELLATION, CONVOCATION, PROXY
+from secretariat.meetings.phrases.wordings import CANCELLATION, CONVOCATION, MINUTES, PROXY
 from secretariat.meetings.printing.convening import ConvocationLetters, convocation_letters
 from secretariat.meetings.printing.example import DRAFT
+from secretariat.meetings.rules import LOCKED_MINUTES
 from secretariat.members.rows import Reader
 from secretariat.members.rules import State
 
@@ -58,6 +59,9 @@ def _texts(app: Application, kind: WordingKind) -> Iterator[Correspondence]:
     if kind in (CONVOCATION, PROXY, CANCELLATION):
         held = sorted(app.meetings.meetings(), key=lambda row: row.kind not in ASSEMBLIES)[:_TRIED]
         yield from (_as(kind, app.meetings.convocation_letters(row.id)) for row in held)
+    elif kind is MINUTES:
+        signed = [row.id for row in app.meetings.meetings() if row.minutes_state in LOCKED_MINUTES]
+        yield from map(app.register.minutes_letters, signed[:_TRIED])
     elif kind in EVENTS:
         near = sorted(app.events.year_rows(app.today.year), key=lambda row: abs(row.starts_at - app.clock.now()))
         yield from (app.event_letters.about(row.id, kind.name) for row in near[:_TRIED])

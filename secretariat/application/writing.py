@@ -31,6 +31,7 @@ from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.records import Mailing
 from secretariat.mailing.rows import Addressee, DueMessage, File, MessageRow, OutgoingMessage
 from secretariat.mailing.rules import HELD_S, MessageState, Moot
+from secretariat.meetings.register.entailed import minutes_taken
 from secretariat.meetings.service.convocations import convocation_is_moot, convocations_left, convocations_taken
 from secretariat.members.rules import Channel
 from secretariat.newsletter.service import letter_is_refused, letter_taken
@@ -161,6 +162,7 @@ def write_out(
 def is_taken(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
     """Ask who made the text whether it still holds. Raises ``Refusal``."""
     convocations_taken(unit, mailing, stamp)
+    minutes_taken(unit, mailing, stamp)
     reminders_taken(unit, mailing, stamp)
     letter_taken(unit, mailing, stamp)
 

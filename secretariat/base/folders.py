@@ -61,6 +61,11 @@ def sent_notes() -> Path:
     return (_home() or Path(_dirs().user_data_dir)) / "sent.txt"
 
 
+def seen_folder() -> Path:
+    """Where this seat writes down the fingerprints of the registers that it saw, a file for each association."""
+    return (_home() or Path(_dirs().user_data_dir)) / "seen"
+
+
 def passing_notes() -> Path:
     """Where the processes of this seat write down what they will not keep."""
     home = _home()

@@ -1,4 +1,4 @@
-"""Commands on what assemblies are made of: roll, proxies, extract, register, decisions."""
+"""Commands on what assemblies are made of: roll, proxies, extract, decisions."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ from typing import Any
 from secretariat.base.dates import Tense, parse_date
 from secretariat.base.formats import date_and_time, short_date
 from secretariat.base.i18n import _, ngettext
-from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_rows, say_table
-from secretariat.cli.context import CommandContext, CommandRefused, command, document, group
+from secretariat.cli.console import ConsoleProgress, say, say_json, say_rows, say_table
+from secretariat.cli.context import CommandContext, command, document, group
 from secretariat.cli.meetings import told_elector
+from secretariat.cli.register import add_register_commands
 from secretariat.meetings.proxies.commands import RecordProxy
 
 
@@ -32,14 +33,11 @@ def add_commands(commands: Any) -> None:
 
     extract = command(commands, "extract", print_extract, _("print certified resolutions of a meeting"))
     extract.add_argument("reference", metavar="REF")
-    extract.add_argument("--resolutions", required=True, type=numbers, metavar="1,3")
+    extract.add_argument("--resolutions", default=(), type=numbers, metavar="1,3")
+    extract.add_argument("--elections", action="store_true", help=_("with the elections of the meeting"))
     extract.add_argument("target", metavar="TARGET.pdf")
 
-    register = group(commands, "register", _("the register of sealed minutes"))
-    command(register, "list", list_register, _("the lines of the register with their fingerprints"), has_json=True)
-    printing = command(register, "print", print_register, _("print the register"))
-    printing.add_argument("target", metavar="TARGET.pdf")
-    command(register, "verify", verify_register, _("check that nothing was changed since it was sealed"))
+    add_register_commands(commands)
 
     decisions = group(commands, "decisions", _("decisions to follow up"))
     in_order = _("late ones first, then by the day they are due")
@@ -155,40 +153,10 @@ def print_extract(context: CommandContext, arguments: Any) -> None:
     """``extract``."""
     target = document(arguments.target, ending=".pdf")
     meeting_id = context.app.meetings.find(arguments.reference)
-    pages = context.app.writing.print_extract(meeting_id, arguments.resolutions, target, progress=ConsoleProgress())
+    pages = context.app.register.print_extract(
+        meeting_id, arguments.resolutions, target, with_elections=arguments.elections, progress=ConsoleProgress()
+    )
     say(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
-
-
-def list_register(context: CommandContext, arguments: Any) -> None:
-    """``register list``."""
-    rows = context.app.register.entries()
-    if arguments.json:
-        say_rows(rows, "number kind reference title held_on sealed_at previous fingerprint pdf_digest")
-        return
-    say_table(
-        (_("Number"), _("Kind"), _("Reference"), _("Title"), _("Date"), _("Fingerprint")),
-        [
-            (row.number, _(row.kind.label), row.reference, row.title, short_date(row.held_on),
-             row.fingerprint[:16])
-            for row in rows
-        ],
-    )  # fmt: skip
-
-
-def print_register(context: CommandContext, arguments: Any) -> None:
-    """``register print``."""
-    target = document(arguments.target, ending=".pdf")
-    pages = context.app.register.print_register(target)
-    say(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
-
-
-def verify_register(context: CommandContext, arguments: Any) -> None:
-    """``register verify``: exit code 1 when a link is broken."""
-    count, broken = len(context.app.register.entries()), context.app.register.verify()
-    if broken is not None:
-        complain(str(broken))
-        raise CommandRefused
-    say(ngettext("{count} line of the register: it holds.", "{count} lines of the register: it holds.", count))
 
 
 def list_decisions(context: CommandContext, arguments: Any) -> None:

@@ -74,24 +74,21 @@ def _hold_boards(
     services: Any, random: Random, board: Board, place: Mapping[str, Any], today: date, zone: ZoneInfo, assembly_id: int
 ) -> None:
     """Four boards, one every seven weeks; each approves the minutes before it, the first those of the assembly too."""
-    waiting = [assembly_id]
+    earlier = assembly_id
     for rank in range(_BOARDS):
         day = thursday(today - timedelta(days=21 + 49 * (_BOARDS - 1 - rank))) - timedelta(days=2)
-        for earlier in waiting:
-            services.register.submit(earlier, day - timedelta(days=9))
+        services.register.sign(earlier, day - timedelta(days=9))
         meeting_id = services.meetings.save_meeting(_board(board, place, day))
         sitting = Sitting(services=services, meeting_id=meeting_id, held_on=day, zone=zone)
         hold_board(sitting, random, board, rank)
-        for earlier in waiting:
+        if earlier == assembly_id:  # those of a board are approved by the vote of the next one
             services.register.approve(earlier, meeting_id)
-            services.register.sign(earlier, day)
-            if rank <= _SEALED:
-                services.register.seal(earlier)
-        waiting = [meeting_id]
+        if rank <= _SEALED:
+            services.register.seal(earlier)
+        earlier = meeting_id
         if rank == 1:
             first = services.decisions.decisions(open_only=True)[-1]
             services.decisions.close(first.id, "Convention signée.", on=day)
-    services.register.submit(waiting[0], today - timedelta(days=12))
 
 
 def _assembly(board: Board, place: Mapping[str, Any], held_on: date, president: str, rank: int) -> SaveMeeting:

@@ -268,6 +268,13 @@ class Convening(Writing):
 
 
 @dataclass(frozen=True)
+class SendingMinutes(Writing):
+    """The signed minutes of a meeting, to those who were convened."""
+
+    meeting_id: int
+
+
+@dataclass(frozen=True)
 class CallingDues(Writing):
     """The call of a year's dues."""
 

@@ -72,7 +72,7 @@ class _Convocations:
 
     def __init__(self, paper: Paper, convocation: Convocation) -> None:
         self._convocation = convocation
-        self._letters = LetterPages(paper, convocation.letterhead)
+        self._letters = LetterPages(paper, convocation.letterhead, convocation.mark)
         self._proxy = ProxyPages(paper, convocation.letterhead, convocation.participation, convocation.title)
 
     def write(self, recipient: Recipient) -> int:

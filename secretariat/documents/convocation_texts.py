@@ -28,6 +28,7 @@ class Convocation:
     subtitle: str = ""
     case_line: str = ""
     notices: tuple[str, ...] = ()
+    mark: str = ""  # a line at the foot of each page, such as a fingerprint
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -146,10 +146,10 @@ class _Piece:
 
 
 class LetterPages:
-    """Writes the letters of one association on a paper."""
+    """Writes the letters of one association on a paper, with a ``mark`` at the foot of each page."""
 
-    def __init__(self, paper: Paper, head: Letterhead) -> None:
-        self._paper, self._head = paper, head
+    def __init__(self, paper: Paper, head: Letterhead, mark: str = "") -> None:
+        self._paper, self._head, self._mark = paper, head, mark
         self._pieces: dict[tuple[Callable[..., Block], tuple[Hashable, ...]], _Piece] = {}
         self._parts: dict[tuple[Callable[..., None], tuple[Hashable, ...]], Part] = {}
         self._layouts: dict[Hashable, tuple[float, list[list[Run]]]] = {}
@@ -182,7 +182,7 @@ class LetterPages:
 
     def footer(self, page: int, count: int) -> Part:
         """The foot of a page."""
-        return self._shared(draw_footer, page, count)
+        return self._shared(draw_footer, page, count, self._mark)
 
     def _pieces_of(self, letter: Letter) -> list[_Piece]:
         """The title, the parts, the signatures, and below them what is cut off and returned."""

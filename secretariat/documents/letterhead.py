@@ -124,7 +124,7 @@ def draw_fold_marks(ink: Ink) -> None:
         ink.rule(3.5, y, 8.2, y, stroke=MARK, weight=0.5)
 
 
-def draw_footer(ink: Ink, head: Letterhead, page: int, page_count: int, *, mark: str = "") -> None:
+def draw_footer(ink: Ink, head: Letterhead, page: int, page_count: int, mark: str = "") -> None:
     """The foot of a page: who writes, « Page 1 sur 2 », the demonstration mark, and a line such as a seal's."""
     with ink.aside(FOOT):
         if mark:

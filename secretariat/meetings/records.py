@@ -147,7 +147,7 @@ class Minutes(Record):
     chaired_by: Mapped[str] = mapped_column(default="")
     secretary: Mapped[str] = mapped_column(default="")
     saved_at: Mapped[datetime] = mapped_column(UtcDateTime)
-    submitted_on: Mapped[date | None] = mapped_column(default=None)
+    submitted_on: Mapped[date | None] = mapped_column(default=None)  # no longer written; former seals hold it
     approved_on: Mapped[date | None] = mapped_column(default=None)
     approved_in_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     signed_on: Mapped[date | None] = mapped_column(default=None)

@@ -297,6 +297,7 @@ class ConvocationDraft:
     stamp: str
     extraordinary: Statutes | None = None
     leaving: tuple[Addressee, ...] = ()
+    mark: str = ""  # quotes the last fingerprint of the register
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -16,7 +16,7 @@ def test_check_ends_with_one_and_names_the_broken_link(run: Run, demo: Path, tmp
     whole = run("--db", file, "check", "--json")
     assert (whole.code, json.loads(whole.out)["register"]) == (0, "ok")
     with sqlite3.connect(file) as connection:
-        connection.execute("UPDATE meeting SET minutes_state = 'sealed' WHERE minutes_state = 'signed'")
+        connection.execute("UPDATE meeting SET minutes_state = 'sealed' WHERE minutes_state = 'draft'")
     connection.close()
     broken = run("--db", file, "check", "--json")
     assert broken.code == 1

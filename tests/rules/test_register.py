@@ -1,4 +1,4 @@
-"""The steps of minutes, and the chain of seals: every change of a link is found (AG-36)."""
+"""The steps of minutes, and the chain of seals: every change of a link is found."""
 
 from __future__ import annotations
 
@@ -8,20 +8,44 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.meetings.register.rules import Link, SealKind, canonical, fingerprint_of, first_broken, may_step
+from secretariat.meetings.register.rules import Link, SealKind, canonical, fingerprint_of, first_broken, next_step
+from secretariat.meetings.register.rules.amendments import articles_in
+from secretariat.meetings.register.rules.witnesses import Borne, NoFingerprint, borne_by, own_mark, quoted_mark, typed
 from secretariat.meetings.rules import MinutesState
 
 
-def test_minutes_go_one_step_at_a_time_and_stay_once_signed() -> None:
-    assert may_step(MinutesState.DRAFT, MinutesState.SUBMITTED)
-    assert may_step(MinutesState.SUBMITTED, MinutesState.DRAFT)
-    assert may_step(MinutesState.APPROVED, MinutesState.SUBMITTED)
-    assert may_step(MinutesState.SIGNED, MinutesState.SEALED)
-    assert not may_step(MinutesState.DRAFT, MinutesState.APPROVED)
-    assert not may_step(MinutesState.SIGNED, MinutesState.APPROVED)
-    assert not may_step(MinutesState.SEALED, MinutesState.SIGNED)
-    assert not may_step(MinutesState.DRAFT, MinutesState.NONE)
-    assert not may_step(MinutesState.NONE, MinutesState.DRAFT)
+def test_minutes_are_signed_then_approved_where_the_statutes_ask_for_it_then_sealed() -> None:
+    signed, approved, sealed = MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED
+    assert [next_step(each, asks_approval=True) for each in MinutesState] == [signed, signed, approved, sealed, None]
+    assert [next_step(each, asks_approval=False) for each in MinutesState] == [signed, signed, sealed, sealed, None]
+
+
+@given(st.binary(min_size=32, max_size=32), st.sampled_from((" ", "\r\n", "\n> ", "\u00a0")))
+def test_a_fingerprint_is_found_again_however_its_lines_were_broken(digest: bytes, space: str) -> None:
+    fingerprint = digest.hex()
+    page = f"Page 1 sur 2 {own_mark('PV', fingerprint)}"
+    assert borne_by(page) == [Borne(fingerprint=fingerprint, page=page)]
+    quoted = quoted_mark("Signé le 24/06/2027", fingerprint).replace(" ", space)
+    assert borne_by(f"20270624 Bonjour, {quoted} 12345678") == [Borne(fingerprint=fingerprint)]
+    assert typed(quoted.upper()).fingerprint == fingerprint
+    assert borne_by(f"https://visio.example/{fingerprint}") == []
+
+
+@pytest.mark.parametrize("text", ["", "0123 4567 89ab cde", "0123456789abcdeg", "0" * 65])
+def test_too_few_or_other_signs_are_no_fingerprint(text: str) -> None:
+    with pytest.raises(NoFingerprint):
+        typed(text)
+
+
+@pytest.mark.parametrize(("text", "articles"), [
+    ("Modification de l’article 12 des statuts", ("12",)),
+    ("Les articles 9, 10 et 12 bis sont ainsi rédigés ; l’art. 9 entre en vigueur.", ("9", "10", "12 bis")),
+    ("Vu l’article 5 de la loi de 1901, l’article 1er et l’article 14.2 sont modifiés.", ("1", "14.2")),
+    ("L’article 3 du règlement intérieur", ()),
+    ("Une part 12 fois plus grande", ()),
+])  # fmt: skip
+def test_a_resolution_names_the_articles_of_the_statutes_that_it_changes(text: str, articles: tuple[str, ...]) -> None:
+    assert articles_in(text) == articles
 
 
 def chain(count: int) -> tuple[Link, ...]:
@@ -35,7 +59,7 @@ def chain(count: int) -> tuple[Link, ...]:
         link = Link(
             number=number, kind=SealKind.MINUTES, meeting=f"Réunion {number}", content=content, previous=previous,
             fingerprint=fingerprint_of(previous, content), pdf_digest=pdf, pdf_found=pdf, stated=stated, facts=facts,
-            is_marked_sealed=True,
+            is_marked=True,
         )  # fmt: skip
         links.append(link)
         previous, previous_pdf = link.fingerprint, pdf

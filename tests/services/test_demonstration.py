@@ -120,7 +120,7 @@ def test_minutes_go_through_every_step_to_the_register(shown: Application) -> No
     states = {row.reference: row.minutes_state for row in shown.meetings.meetings() if row.is_past}
     assert states.pop("2026-AGO-01") is MinutesState.SEALED
     assert [states[reference] for reference in sorted(states)] == [
-        MinutesState.SEALED, MinutesState.SEALED, MinutesState.SIGNED, MinutesState.SUBMITTED,
+        MinutesState.SEALED, MinutesState.SEALED, MinutesState.APPROVED, MinutesState.DRAFT,
     ]  # fmt: skip
     assert len(shown.register.entries()) == 3
     assert shown.register.verify() is None
@@ -148,7 +148,8 @@ def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, shown: A
     app.build_demonstration()
     assert app.check() == shown.check()
     # Later fingerprints hold the digest of the PDF before them, which tells the second at which it was made.
-    assert app.register.entries()[0].fingerprint == shown.register.entries()[0].fingerprint
+    first = app.register.entries()[0].meeting_id
+    assert app.register.approval(first).papers[0].fingerprint == shown.register.approval(first).papers[0].fingerprint
     for row in app.meetings.meetings():
         assert app.meetings.minutes(row.id).body == shown.meetings.minutes(row.id).body
     held = app.meetings.find("2026-AGO-01")

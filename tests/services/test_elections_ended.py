@@ -201,9 +201,8 @@ def seal(app: Application, meeting: int) -> None:
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=meeting, body=body, chaired_by="Alix Renard", secretary="Léa Guérin")
     )
-    app.register.submit(meeting)
-    app.register.approve(meeting)
     app.register.sign(meeting)
+    app.register.approve(meeting)
     app.register.seal(meeting)
 
 

@@ -63,17 +63,17 @@ def test_no_service_judges_versions_by_itself() -> None:
     assert found == ["store/units.py"]
 
 
-def test_a_step_of_the_minutes_is_no_change_by_somebody_else(app: Application) -> None:
+def test_a_step_of_the_meeting_is_no_change_by_somebody_else(app: Application) -> None:
     meeting = prepare(app).meeting_id
     typed = SaveMinutes(meeting_id=meeting, body="Texte.", chaired_by="Claire Aubert", secretary="Paul Delmas")
     version = app.meetings.save_minutes(typed)
-    app.register.submit(meeting)
+    app.meetings.convene(meeting)
     corrected = SaveMinutes(
         meeting_id=meeting, body="Texte corrigé.", chaired_by="Claire Aubert", secretary="Nadia Nasri", version=version
     )
     app.meetings.save_minutes(corrected)
     assert app.meetings.minutes(meeting).body == "Texte corrigé."
-    assert app.register.approval(meeting).submitted_on == date(2027, 6, 1)
+    assert app.meetings.sheet(meeting).convened_on == date(2027, 6, 1)
 
 
 def test_an_editor_gives_back_only_what_was_typed_in_it(app: Application) -> None:

@@ -125,9 +125,8 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
     )
     missing = [message for message, _values in app.writing.missing(room.meeting)]
     assert not [message for message in missing if "resolution" in message]
-    app.register.submit(room.meeting)
+    signed = app.register.sign(room.meeting)
     app.register.approve(room.meeting, None, at(17, 0).date())
-    app.register.sign(room.meeting)
     app.register.seal(room.meeting)
     pages = [flat(page) for page in texts(sealed_pdf(app, room.meeting))]
     whole = " ".join(pages)
@@ -137,8 +136,7 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
         assert found > reached, line
         reached = found
     assert sum("Les dispositions numéro" in page for page in pages) >= 3
-    (sealed,) = app.register.entries(room.meeting)
-    assert all(sealed.fingerprint in page.replace(" ", "") for page in pages)
+    assert all(signed.fingerprint in page.replace(" ", "") for page in pages)
     assert "est adoptée" in whole[reached:]
     # Nobody signs a page that holds the signatures alone.
     assert all("signé par la présidente" in page for page in pages if "Secrétaire de séance" in page)

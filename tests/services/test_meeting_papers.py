@@ -81,7 +81,7 @@ def test_the_extract_has_the_chosen_resolutions_and_no_other(app: Application, c
         for resolution in unit.session.query(Resolution):
             resolution.text = f"Texte entier de la résolution {resolution.number}."
     file = io.BytesIO()
-    app.writing.print_extract(meeting, (2, 4), file, name="Inès Carlier", quality="La secrétaire")
+    app.register.print_extract(meeting, (2, 4), file, name="Inès Carlier", quality="La secrétaire")
     text = flat(" ".join(texts(file.getvalue())))
     for words in (
         "Extrait du procès-verbal de la réunion du conseil d’administration",
@@ -98,9 +98,9 @@ def test_the_extract_has_the_chosen_resolutions_and_no_other(app: Application, c
     assert "Première résolution" not in text
     assert "résolution 3" not in text
     with pytest.raises(NoSuchResolution):
-        app.writing.print_extract(meeting, (9,), io.BytesIO())
+        app.register.print_extract(meeting, (9,), io.BytesIO())
     with pytest.raises(NoSuchResolution):
-        app.writing.print_extract(meeting, (), io.BytesIO())
+        app.register.print_extract(meeting, (), io.BytesIO())
 
 
 def test_voting_papers_are_one_a_voter_and_name_nobody(app: Application) -> None:

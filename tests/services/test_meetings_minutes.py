@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import io
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.base.clock import FixedClock
 from secretariat.base.errors import StaleRecord
 from secretariat.documents.attendance_sheet import write_attendance_sheet
 from secretariat.documents.minutes import write_minutes
 from secretariat.meetings.commands import RecordPresence, SaveMinutes
 from secretariat.meetings.printing.minutes import minutes_document
-from secretariat.meetings.register.service import MinutesStep
 from secretariat.meetings.rules import MinutesState, Presence
+from secretariat.meetings.service import WrongStep
 from secretariat.meetings.service.sealing import MinutesLocked
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
@@ -69,19 +71,16 @@ def test_minutes_written_elsewhere_meanwhile_are_not_overwritten(app: Applicatio
         save(app, meeting, "La mienne")
 
 
-def test_minutes_follow_their_steps_and_are_locked_once_signed(app: Application) -> None:
+def test_minutes_follow_their_steps_and_are_locked_once_signed(app: Application, clock: FixedClock) -> None:
     meeting = prepare(app).meeting_id
     version = save(app, meeting)
-
-    def step(state: MinutesState) -> None:
-        app.register.change_state(meeting, state)
-
-    with pytest.raises(MinutesStep):
-        step(MinutesState.SIGNED)
-    for state in (MinutesState.SUBMITTED, MinutesState.APPROVED, MinutesState.SIGNED):
-        assert_undoable(app, lambda wanted=state: step(wanted))
-    with pytest.raises(MinutesLocked):
-        save(app, meeting, "Trop tard", version)
+    with pytest.raises(WrongStep, match="pas encore eu lieu"):
+        app.register.sign(meeting, is_held=True)
+    clock.instant += timedelta(days=30)
+    for step in (lambda: app.register.sign(meeting, is_held=True), lambda: app.register.approve(meeting)):
+        assert_undoable(app, step)
+        with pytest.raises(MinutesLocked):
+            save(app, meeting, "Trop tard", version)
 
 
 def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: Application, tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""The register of minutes: one path to the seal, a chain that shows any change, errata instead of edits (AG-36)."""
+"""The register of minutes: one path to the seal, a chain that shows any change, errata instead of edits."""
 
 from __future__ import annotations
 
@@ -14,16 +14,17 @@ from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.meetings.commands import RecordPresence, SaveDocument, SaveMinutes
 from secretariat.meetings.proxies.records import Proxy, ProxyHanding
-from secretariat.meetings.records import Meeting
 from secretariat.meetings.register.records import Seal
 from secretariat.meetings.register.rules import SealKind, canonical, fingerprint_of
-from secretariat.meetings.register.service import MinutesStep, NothingToRead, NotSealed
+from secretariat.meetings.register.service import MinutesIncomplete, MinutesStep, NotHeld, NothingToRead
+from secretariat.meetings.register.service.afterwards import NotSigned
 from secretariat.meetings.register.service.guard import SealStays
-from secretariat.meetings.rules import MinutesState, Presence
+from secretariat.meetings.rules import MeetingState, MinutesState, Presence
 from secretariat.meetings.service.sealing import MeetingSealed, MinutesLocked
 from secretariat.store.faults import ChangedSince
 from secretariat.store.journal import journal_change
 from tests.documents.papers import flat, texts
+from tests.helpers.register import seal_as_formerly, seal_minutes, sealed_pdf
 from tests.helpers.remembered import remembered
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.board_sample import at
@@ -33,7 +34,7 @@ from tests.services.test_minutes_written import held
 
 @remembered
 def signed(app: Application, clock: FixedClock) -> int:
-    """The afternoon of the board, written up, approved in September and signed."""
+    """The afternoon of the board, written up, signed, and approved in September."""
     meeting = held(app, clock)
     app.meetings.save_minutes(
         SaveMinutes(
@@ -43,9 +44,8 @@ def signed(app: Application, clock: FixedClock) -> int:
             secretary="Inès Carlier",
         )
     )
-    app.register.submit(meeting)
+    app.register.sign(meeting)
     app.register.approve(meeting, board(app, date(2027, 9, 14)))
-    app.register.sign(meeting, date(2027, 9, 20))
     return meeting
 
 
@@ -62,70 +62,86 @@ def change(app: Application, statement: str, **values: Any) -> None:
         assert connection.execute(text(statement), values).rowcount == 1
 
 
-def test_minutes_go_from_draft_to_the_register_with_the_day_of_each_step(app: Application, clock: FixedClock) -> None:
+def test_minutes_are_signed_in_the_week_and_approved_months_later(app: Application, clock: FixedClock) -> None:
+    """MEETINGS-11."""
     meeting = held(app, clock)
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="Alix Renard", secretary="Inès Carlier")
     )
-    september = board(app, date(2027, 9, 14))
-    with pytest.raises(MinutesStep):
+    for too_early in (app.register.approve, app.register.seal):
+        with pytest.raises(NotSigned, match="brouillon"):
+            too_early(meeting)
+    assert_undoable(app, lambda: app.register.sign(meeting, date(2027, 6, 24)))
+    file = io.BytesIO()
+    app.register.print_minutes(meeting, file)
+    assert "Brouillon" not in " ".join(texts(file.getvalue()))
+    with pytest.raises(MinutesStep, match="déjà signé"):
         app.register.sign(meeting)
-    assert_undoable(app, lambda: app.register.submit(meeting))
-    assert_undoable(app, lambda: app.register.take_back(meeting))
-    app.register.submit(meeting, date(2027, 6, 30))
+    with pytest.raises(MinutesStep, match="l’aura approuvé"):
+        app.register.seal(meeting)
+    september = board(app, date(2027, 9, 14))
     assert_undoable(app, lambda: app.register.approve(meeting, september))
-    assert_undoable(app, lambda: app.register.sign(meeting, date(2027, 9, 20)))
-    with pytest.raises(MinutesStep):
-        app.register.take_back(meeting)
+    with pytest.raises(MinutesStep, match="déjà approuvé"):
+        app.register.approve(meeting)
     app.register.seal(meeting)
     steps = app.register.approval(meeting)
-    assert (steps.submitted_on, steps.approved_on, steps.approved_in_id, steps.signed_on) == (
-        date(2027, 6, 30), date(2027, 9, 14), september, date(2027, 9, 20),
-    )  # fmt: skip
-    assert app.meetings.sheet(meeting).minutes_state is MinutesState.SEALED
-    assert [seal.number for seal in steps.seals] == [1]
+    assert steps.approving is not None
+    assert (steps.signed_on, steps.approved_on, steps.approving.id) == (date(2027, 6, 24), date(2027, 9, 14), september)
+    assert (steps.state, [seal.number for seal in steps.seals]) == (MinutesState.SEALED, [1])
+    assert sealed_pdf(app, meeting) == file.getvalue(), "what is sealed is the very PDF that was signed"
 
 
-def test_minutes_are_approved_by_a_later_meeting_and_signed_by_two_names(app: Application, clock: FixedClock) -> None:
+def test_minutes_are_signed_by_two_names_and_approved_by_a_later_meeting(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
-    app.register.submit(meeting)
+    version = app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
+    with pytest.raises(MinutesIncomplete, match="il manque"):
+        app.register.sign(meeting)
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", secretary="B", version=version))
+    with pytest.raises(MinutesStep, match="après sa réunion"):
+        app.register.sign(meeting, date(2027, 6, 1))
+    app.register.sign(meeting)
     with pytest.raises(MinutesStep, match="ultérieure"):
         app.register.approve(meeting, board(app, date(2027, 5, 11)))
-    app.register.approve(meeting)
-    with pytest.raises(MinutesStep, match="présidé"):
+    with pytest.raises(MinutesStep, match="après sa réunion"):
+        app.register.approve(meeting, None, date(2027, 6, 1))
+
+
+def test_whether_a_past_meeting_took_place_is_said_with_its_signature(app: Application, clock: FixedClock) -> None:
+    """MEETINGS-12: the cure was in the menu of another page."""
+    held(app, clock)
+    meeting, off = board(app, date(2027, 5, 11)), board(app, date(2027, 4, 13))
+    for each in (meeting, off):
+        app.meetings.save_minutes(SaveMinutes(meeting_id=each, body="Texte", chaired_by="A", secretary="B"))
+    with pytest.raises(NotHeld, match="tenue"):
         app.register.sign(meeting)
+    assert_undoable(app, lambda: app.register.sign(meeting, is_held=True))
+    assert app.meetings.sheet(meeting).state is MeetingState.CLOSED
+    assert seal_minutes(app, meeting).number == 1
+    assert app.register.verify() is None
+    app.meetings.end_meeting(off, MeetingState.CANCELLED)
+    with pytest.raises(MinutesStep, match="annulée"):
+        app.register.sign(off, is_held=True)
 
 
-def test_only_signed_minutes_of_a_meeting_that_was_held_are_sealed(app: Application, clock: FixedClock) -> None:
-    meeting = held(app, clock)
-    with pytest.raises(MinutesStep):
-        app.register.seal(meeting)
-    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
-    for state in (MinutesState.SUBMITTED, MinutesState.APPROVED, MinutesState.SIGNED):
-        app.register.change_state(meeting, state)
-    with app.store.write("Never held") as unit:
-        unit.get(Meeting, meeting).state = "convened"  # type: ignore[assignment]
-    with pytest.raises(MinutesStep, match="tenue"):
-        app.register.seal(meeting)
-    assert app.register.entries() == ()
-
-
-def test_the_seal_is_numbered_chained_archived_and_printed_on_each_page(app: Application, clock: FixedClock) -> None:
-    meeting = sealed(app, clock)
-    app.register.erratum(meeting, "Page 2, lire « quinze » au lieu de « seize ».")
-    first, second = app.register.entries()
-    assert (first.number, first.kind, second.number, second.kind) == (1, SealKind.MINUTES, 2, SealKind.ERRATUM)
-    assert first.previous == ""
-    assert second.previous == first.fingerprint
+def test_signed_papers_bear_their_fingerprint_and_are_numbered_and_chained(app: Application, clock: FixedClock) -> None:
+    meeting = signed(app, clock)
+    assert_undoable(app, lambda: app.register.erratum(meeting, "Page 2, lire « quinze » au lieu de « seize »."))
+    app.register.seal(meeting)
+    app.register.erratum(meeting, "Page 3, lire « mardi ».")
+    first, second, third = app.register.entries()
+    assert [(row.number, row.kind) for row in (first, second, third)] == [
+        (1, SealKind.MINUTES), (2, SealKind.ERRATUM), (3, SealKind.ERRATUM),
+    ]  # fmt: skip
+    assert (first.previous, second.previous) == ("", first.fingerprint)
     with app.store.read() as unit:
         contents = list(unit.session.scalars(select(Seal.content).order_by(Seal.number)))
     assert fingerprint_of("", contents[0]) == first.fingerprint
     assert fingerprint_of(first.fingerprint, contents[1]) == second.fingerprint
-    for row in (first, second):
-        pages = texts(app.register.archived_pdf(row.id))
-        assert all(row.fingerprint in page.replace("\n", "") for page in pages)
-        assert all(f"Registre n° {row.number}" in page.replace("\u00a0", " ") for page in pages)
+    papers = app.register.approval(meeting).papers
+    for row, paper in zip((first, second, third), papers, strict=True):
+        assert paper.number == row.number
+        pages = map(flat, texts(app.register.archived_pdf(row.id)))
+        assert all(f"{paper.name} · SHA-256 {paper.fingerprint}" in page for page in pages)
     assert "lire « quinze »" in flat(" ".join(texts(app.register.archived_pdf(second.id)))).replace("\u00a0", " ")
     assert app.register.verify() is None
 
@@ -146,7 +162,7 @@ def test_nothing_of_a_sealed_meeting_is_edited(app: Application, clock: FixedClo
     with pytest.raises(MeetingSealed):
         app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Ajouté après coup"))
     with pytest.raises(MeetingSealed):
-        app.register.take_back(meeting)
+        app.register.approve(meeting)
     with pytest.raises(MinutesStep):
         app.register.seal(meeting)
 
@@ -172,11 +188,10 @@ def test_undo_never_takes_a_seal_back_nor_what_led_to_it(app: Application, clock
     assert app.register.verify() is None
 
 
-def test_an_erratum_needs_sealed_minutes_and_words(app: Application, clock: FixedClock) -> None:
+def test_an_erratum_needs_signed_minutes_and_words(app: Application, clock: FixedClock) -> None:
     meeting = signed(app, clock)
-    with pytest.raises(NotSealed):
-        app.register.erratum(meeting, "Erreur")
-    app.register.seal(meeting)
+    with pytest.raises(NotSigned):
+        app.register.erratum(board(app, date(2027, 5, 11)), "Erreur")
     with pytest.raises(NothingToRead):
         app.register.erratum(meeting, "  ")
 
@@ -184,7 +199,12 @@ def test_an_erratum_needs_sealed_minutes_and_words(app: Application, clock: Fixe
 @pytest.mark.parametrize(
     ("statement", "words"),
     [
-        ("UPDATE seal SET content = replace(content, 'Budget', 'Budgey') WHERE number = 1", "n'a plus son empreinte"),
+        ("UPDATE seal SET content = replace(content, '2027', '2026') WHERE number = 1", "n'a plus son empreinte"),
+        ("UPDATE signed_paper SET content = replace(content, 'Budget', 'Budgey') WHERE kind = 'minutes'",
+         "n'a plus son empreinte"),
+        ("UPDATE signed_paper SET signed_on = '2027-06-30' WHERE kind = 'minutes'", "sa date"),
+        ("DELETE FROM signed_paper WHERE kind = 'erratum'", "cite une pièce qui n'est plus dans le fichier"),
+        ("UPDATE minutes SET approved_on = '2027-10-01'", "a été enregistré"),
         ("UPDATE seal SET fingerprint = 'x' || substr(fingerprint, 2) WHERE number = 1", "n'a plus son empreinte"),
         ("UPDATE seal SET previous = 'a' WHERE number = 2", "ne suit pas celui qui le précède"),
         ("UPDATE seal SET title = 'Autre' WHERE number = 1", "son titre"),
@@ -196,11 +216,11 @@ def test_an_erratum_needs_sealed_minutes_and_words(app: Application, clock: Fixe
         ("DELETE FROM seal WHERE number = 1", "Le n° 1 du registre manque"),
         ("DELETE FROM seal WHERE number = 2", "Le n° 2 du registre manque"),
         ("UPDATE meeting SET minutes_state = 'signed' WHERE id = (SELECT meeting_id FROM seal WHERE number = 1)",
-         "n'est plus marquée comme scellée"),
+         "n'est plus marquée comme signée ou scellée"),
         ("DELETE FROM attachment WHERE digest = (SELECT pdf_digest FROM seal WHERE number = 1)",
          "PDF archivé a disparu"),
         ("UPDATE seal SET pdf_digest = (SELECT pdf_digest FROM seal WHERE number = 2) WHERE number = 1",
-         "le PDF de celui qui le précède a été échangé"),
+         "le PDF archivé a été modifié"),
     ],
 )  # fmt: skip
 def test_any_change_of_what_is_sealed_is_found_and_named(
@@ -238,12 +258,12 @@ def test_a_new_column_or_a_renamed_member_breaks_nothing(app: Application, clock
 
 
 def test_a_seal_made_before_each_handing_on_was_kept_still_holds(app: Application, clock: FixedClock) -> None:
-    meeting = signed(app, clock)
+    meeting = held(app, clock)
     with app.store.write("Handed on") as unit:
         proxy = unit.session.scalars(select(Proxy).where(Proxy.meeting_id == meeting)).one()
         for minute in (20, 10):
             unit.add(ProxyHanding(proxy_id=proxy.id, holder_id=proxy.giver_id + minute // 10, at=at(16, minute)))
-    app.register.seal(meeting)
+    seal_as_formerly(app, meeting)
     with app.store.read() as unit:
         content = json.loads(unit.session.scalars(select(Seal.content)).one())
     del content["facts"]["proxy_handing"]

@@ -1,4 +1,4 @@
-"""From the signature on, nothing that the minutes print changes: only the seal and the erratum are left (AG-36)."""
+"""From the signature on, nothing that the minutes print changes: only the seal and the erratum are left."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from secretariat.base.i18n import language, set_language
 from secretariat.meetings.commands import RecordPresence, SaveAgendaItem, SaveDocument, SaveMeeting, SaveMinutes
 from secretariat.meetings.preparing.commands import TakeOffers
 from secretariat.meetings.proxies.commands import RecordProxy
-from secretariat.meetings.records import Meeting
+from secretariat.meetings.records import Meeting, Minutes
 from secretariat.meetings.rules import MeetingState, MinutesState, Presence
 from secretariat.meetings.service.sealing import MinutesLocked
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut, CorrectRoll, OpenSitting, TakeNote
@@ -24,7 +24,7 @@ from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, SaveCa
 from secretariat.meetings.voting.rules.words import VoteMethod
 from secretariat.store.journal import journal_change
 from tests.documents.papers import flat, texts
-from tests.helpers.register import sealed_pdf
+from tests.helpers.register import seal_minutes, sealed_pdf
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services import meetings_sample
 from tests.services.board_sample import at, prepare_board, seat_everybody
@@ -43,9 +43,22 @@ def french() -> Iterator[None]:
 
 def sign(app: Application, meeting: int) -> None:
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
-    app.register.submit(meeting)
-    app.register.approve(meeting)
     app.register.sign(meeting)
+
+
+def sign_as_formerly(app: Application, meeting: int) -> None:
+    """An earlier version signed whatever had become of the meeting, and archived nothing."""
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
+    with app.store.write("Signed") as unit:
+        unit.get(Meeting, meeting).minutes_state = MinutesState.APPROVED
+        minutes = unit.session.scalars(select(Minutes).where(Minutes.meeting_id == meeting)).one()
+        minutes.approved_on = minutes.signed_on = date(2027, 6, 17)
+
+
+def close(app: Application, clock: FixedClock, meeting: int) -> None:
+    app.voting.not_put(app.voting.resolutions(meeting)[0].id, "Faute de temps")
+    clock.instant = at(17, 0)
+    app.sitting.close_sitting(meeting)
 
 
 def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
@@ -129,7 +142,7 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
 
 def test_nothing_that_signed_minutes_print_is_written(app: Application, clock: FixedClock) -> None:
     meeting, writes = every_write(app, clock)
-    sign(app, meeting)
+    sign_as_formerly(app, meeting)
     before = tables_of(app.store)
     for what, write in writes.items():
         with pytest.raises(MinutesLocked, match="signé"):
@@ -139,9 +152,7 @@ def test_nothing_that_signed_minutes_print_is_written(app: Application, clock: F
 
 def test_nothing_of_a_held_meeting_with_signed_minutes_is_written(app: Application, clock: FixedClock) -> None:
     meeting, writes = every_write(app, clock)
-    app.voting.not_put(app.voting.resolutions(meeting)[0].id, "Faute de temps")
-    clock.instant = at(17, 0)
-    app.sitting.close_sitting(meeting)
+    close(app, clock, meeting)
     sign(app, meeting)
     before = tables_of(app.store)
     for what, write in writes.items():
@@ -152,7 +163,7 @@ def test_nothing_of_a_held_meeting_with_signed_minutes_is_written(app: Applicati
 
 def test_a_signed_draft_is_neither_convened_nor_is_its_roll_frozen(app: Application) -> None:
     meeting = meetings_sample.prepare(app).meeting_id
-    sign(app, meeting)
+    sign_as_formerly(app, meeting)
     with app.store.write("Not convened") as unit:
         unit.get(Meeting, meeting).state = MeetingState.DRAFT
     for write in (app.meetings.convene, app.meetings.freeze_roll):
@@ -176,7 +187,7 @@ def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
         app.meetings.record_presence(
             RecordPresence(meeting_id=meeting, presence=Presence.PRESENT, party_id=members["Brume"])
         )
-    app.register.seal(meeting)
+    seal_minutes(app, meeting)
     printed = flat(" ".join(texts(sealed_pdf(app, meeting))))
     assert "Présents (2)" in printed
     assert "Brume" not in printed.partition("Absents")[0]
@@ -185,14 +196,15 @@ def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
 def test_a_signature_is_taken_back_and_made_again(app: Application, clock: FixedClock) -> None:
     meeting, _writes = every_write(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
-    app.register.submit(meeting)
-    app.register.approve(meeting)
+    with pytest.raises(Refusal, match="encore ouverte"):
+        app.register.sign(meeting, is_held=True)
+    close(app, clock, meeting)
     assert_undoable(app, lambda: app.register.sign(meeting))
 
 
 def test_a_meeting_is_still_recorded_as_held_after_the_signature(app: Application, clock: FixedClock) -> None:
     meeting, _writes = every_write(app, clock)
-    sign(app, meeting)
+    sign_as_formerly(app, meeting)
     assert_undoable(app, lambda: app.meetings.end_meeting(meeting, MeetingState.CLOSED))
     app.register.seal(meeting)
     assert app.meetings.sheet(meeting).minutes_state is MinutesState.SEALED
@@ -200,6 +212,7 @@ def test_a_meeting_is_still_recorded_as_held_after_the_signature(app: Applicatio
 
 def test_no_older_action_is_taken_back_under_a_signature(app: Application, clock: FixedClock) -> None:
     meeting, _writes = every_write(app, clock)
+    close(app, clock, meeting)
     sign(app, meeting)
     tables = ("attendance", "agenda_item", "meeting_document", "proxy", "sitting_note", "movement")
     with app.store.read() as unit:

@@ -71,7 +71,7 @@ def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callab
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=app.writing.draft_minutes(meeting)))
     return {
         "minutes": lambda file: app.register.print_minutes(meeting, file),
-        "extract": lambda file: app.writing.print_extract(meeting, (1,), file),
+        "extract": lambda file: app.register.print_extract(meeting, (1,), file),
     }
 
 

@@ -236,8 +236,8 @@ def play(app: Application, clock: FixedClock, network: Network, folder: Path) ->
 
 
 def approve_and_seal(app: Application, clock: FixedClock, meeting: int) -> None:
-    """The next assembly approves; then signature and seal."""
-    app.register.submit(meeting)
+    """Signed at once; the next assembly approves; then the seal."""
+    app.register.sign(meeting)
     following = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)
     )
@@ -245,7 +245,6 @@ def approve_and_seal(app: Application, clock: FixedClock, meeting: int) -> None:
     assert "17 juin 2027" in titles[0].replace("\u00a0", " ")
     clock.instant = datetime(2028, 6, 15, 19, tzinfo=ZoneInfo("Europe/Paris"))
     app.register.approve(meeting, following)
-    app.register.sign(meeting)
     app.register.seal(meeting)
     assert app.meetings.sheet(meeting).minutes_state is MinutesState.SEALED
 

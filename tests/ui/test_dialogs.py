@@ -14,6 +14,7 @@ from shiboken6 import isValid
 
 from secretariat.directory.places import DuesCall, MissingCall, Scales, WeeklyLetter
 from secretariat.meetings.preparing.rows import SecondCall
+from secretariat.meetings.register.rows import Pack
 from secretariat.members.rules import Channel
 from secretariat.ui.dialogs.bug import BugDialog
 from secretariat.ui.dialogs.question import PasswordDialog, Question
@@ -24,7 +25,8 @@ from secretariat.ui.mailing.message import open_message
 from secretariat.ui.mailing.messages import open_readers
 from secretariat.ui.mailing.returned import open_returned
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.minutes_course import ApproveDialog, ErratumDialog, SignDialog
+from secretariat.ui.meetings.minutes_dialogs import ApproveDialog, ErratumDialog, SignDialog
+from secretariat.ui.meetings.minutes_pack import PackDialog
 from secretariat.ui.meetings.second_call import SecondCallDialog
 from secretariat.ui.members.conflict import ConflictDialog
 from tests.ui.hands import Hands
@@ -139,7 +141,7 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "CandidatesDialog": on_meeting(lambda page, sheet: page.actions_of.edit_election(sheet.agenda[-1])),
     "SecondCallDialog": on_meeting(second_call),
     "ApproveDialog": on_meeting(lambda page, sheet: ApproveDialog(page.context, page, sheet, (), print).open()),
-    "SignDialog": on_meeting(lambda page, sheet: SignDialog(page.context, page, sheet, ("Léa Ursin",), print).open()),
+    "SignDialog": on_meeting(lambda page, sheet: SignDialog(page.context, page, sheet, ("Léa",), (), print).open()),
     "AccountSheet": on_mail(lambda page, _row: open_account(page, page.context)),
     "LeftDialog": on_mail(lambda page, row: open_left(page, page.context, row.id)),
     "ReturnedDialog": on_mail(lambda page, _row: open_returned(page, page.context)),
@@ -149,6 +151,9 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     ),
     "PeopleDialog": on_letter(lambda parts: parts._list_without_domains()),
     "ErratumDialog": on_meeting(lambda page, sheet: ErratumDialog(page.context, page, sheet, print).open()),
+    "PackDialog": on_meeting(
+        lambda page, sheet: PackDialog(page.context, page, sheet, Pack(name="a", files=(), lacks=("Statuts",))).open()
+    ),
 }
 
 

@@ -66,6 +66,7 @@ from tests.ui.forms import (
     sources,
 )
 from tests.ui.hands import Hands
+from tests.ui.signing import header_of
 from tests.ui.test_mail_page import SENDER, write_to
 from tests.ui.windows import settle
 
@@ -184,7 +185,7 @@ def minutes(reference: str, step: Callable[[MinutesCourse], Any]) -> Way:
         settle(window)
         page.go("minutes")
         settle(window)
-        step(page.minutes.course)
+        step(header_of(page).course)
 
     return open_it
 
@@ -293,9 +294,9 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     ],
     "meetings, election": [("meetings/candidates.py", an_election)],
     "meetings, minutes": [
-        ("meetings/minutes_course.py", minutes("CA-04", lambda course: course.go(MinutesState.APPROVED))),
-        ("meetings/minutes_course.py", minutes("CA-04", lambda course: course.go(MinutesState.SIGNED))),
-        ("meetings/minutes_course.py", minutes("CA-02", lambda course: course.add_erratum())),
+        ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.SIGNED))),
+        ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.APPROVED))),
+        ("meetings/minutes_dialogs.py", minutes("CA-02", lambda course: course.add_erratum())),
     ],
     "meetings, second": [("meetings/second_call.py", a_second_call)],
     "meetings, sitting": [("sitting/adding.py", in_a_sitting)],

@@ -211,8 +211,7 @@ def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:
 
 
 @pytest.mark.parametrize(("state", "words"), [
-    (MinutesState.NONE, "Rédiger"), (MinutesState.DRAFT, "Terminer"), (MinutesState.SUBMITTED, "Faire approuver"),
-    (MinutesState.APPROVED, "Faire signer"),
+    (MinutesState.NONE, "Rédiger"), (MinutesState.DRAFT, "Terminer"),
 ])  # fmt: skip
 def test_minutes_say_their_next_step(state: MinutesState, words: str) -> None:
     meeting = _meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=state)

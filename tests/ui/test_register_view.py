@@ -3,6 +3,9 @@
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
 
+from collections.abc import Callable
+from pathlib import Path
+
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
@@ -11,10 +14,15 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.printing import PrintPreview
+from tests.helpers.register import forge, seal_minutes
 from tests.services.test_register import change
-from tests.ui.held_board import Settle, app, asked, clock, context, meeting, page, said, settle  # noqa: F401
+from tests.ui.held_board import Settle, app, asked, clock, context, meeting, page, said, settle, write_up  # noqa: F401
 from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.test_minutes_states import sealed
+
+
+def sealed(app: Application, meeting: int) -> None:
+    write_up(app, meeting)
+    seal_minutes(app, meeting)
 
 
 def preview() -> PrintPreview:
@@ -25,12 +33,12 @@ def test_an_empty_register_says_how_it_fills(page: MeetingsPage, settle: Settle)
     page.list.seals.click()
     settle()
     assert page.seals.isVisible()
-    assert not page.seals.check.isEnabled()
+    assert not page.seals.print_button.isEnabled()
     assert_accessible(page.seals)
     assert_no_cut_text(page.seals, allow_elided=True)
 
 
-def test_the_register_lists_what_is_sealed_and_says_that_it_is_intact(
+def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle
 ) -> None:
     sealed(app, meeting)
@@ -41,7 +49,8 @@ def test_the_register_lists_what_is_sealed_and_says_that_it_is_intact(
     assert [line.number for line in view.model.shown_rows()] == [1, 2]
     view.verify()
     settle()
-    assert view.result.text.text() == "Le registre est intact\u00a0: 2 pièces vérifiées."
+    assert view.result.text.text() == "Le registre est conforme à ce fichier\u00a0: 2 pièces signées vérifiées."
+    assert "a pu le réécrire" in view.result.detail.text()
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
 
@@ -61,6 +70,36 @@ def test_a_changed_text_is_said_in_one_sentence_and_its_line_is_chosen(
     line = page.seals.table.current_row()
     assert line is not None
     assert line.number == 1
+
+
+def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_request(
+    page: MeetingsPage, app: Application, meeting: int, settle: Settle, tmp_path: Path
+) -> None:
+    """MEETINGS-14."""
+    sealed(app, meeting)
+    app.register.print_minutes(meeting, paper := tmp_path / "PV.pdf")
+    page.context.ask_open = lambda *_asked: paper
+    page.show_seals()
+    settle()
+    view = page.seals
+
+    def answer(ask: Callable[[], object]) -> str:
+        ask()
+        settle()
+        return view.result.text.text()
+
+    assert "concorde avec ce fichier" in answer(view.compare.click)
+    view.typed.setText("abc")
+    assert "16 premiers signes" in answer(lambda: QTest.keyClick(view.typed, Qt.Key.Key_Return))
+    view.typed.setText(app.register.entries()[0].fingerprint[:16])
+    assert "concorde" in answer(lambda: QTest.keyClick(view.typed, Qt.Key.Key_Return))
+    forge(app, meeting)
+    settle()
+    assert "que ce fichier ne connaît pas" in answer(view.compare.click)
+    assert "Cet ordinateur a vu" in answer(view.check.click)
+    assert_no_cut_text(view, allow_elided=True)
+    assert "conforme à ce fichier" in answer(view.forget.click)
+    assert not view.forget.isVisible()
 
 
 def test_the_archived_pdf_and_the_printed_register_open_in_the_program(

@@ -35,13 +35,13 @@ from secretariat.ui.mailing import desk_sending
 from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.candidates import CandidatesDialog
-from secretariat.ui.meetings.minutes_course import ApproveDialog, SignDialog
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.printing import PrintPreview
 from secretariat.ui.sitting.page import SittingPage
 from tests.helpers.register import sealed_pdf
 from tests.services.assembly_sample import Network, found
 from tests.services.test_whole_assembly import words_of
+from tests.ui.signing import have_signed, record_as_approved, seal
 from tests.ui.windows import home, settle
 
 __all__ = ["home"]
@@ -361,16 +361,6 @@ class Secretary:
         self.fill(minutes.secretary, secretary)
         self.click(minutes.save_button)
 
-    def take_step(self, state: MinutesState, dialog: type[ApproveDialog | SignDialog] | None = None) -> None:
-        """A step of the minutes, and its question."""
-        self.page.minutes.course.go(state)
-        self.settle()
-        if dialog is not None:
-            found = self.dialog(dialog)
-            assert isinstance(found, ApproveDialog | SignDialog)
-            self.click(found.verb)
-        assert self.app.meetings.sheet(self.meeting).minutes_state is state
-
     def vote(self, against: int, abstentions: int) -> None:
         """P opens; C and its number, A and its number; P and R take the rest; Enter proclaims and goes on."""
         self.key(Qt.Key.Key_P)
@@ -480,17 +470,16 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     assert app.meetings.sheet(who.meeting).state is MeetingState.CLOSED
     who.write_minutes("Claire Aubert-Aubert", "Basile Bonneau-Aubert")
     assert "## " in app.meetings.minutes(who.meeting).body
-    who.take_step(MinutesState.SUBMITTED)
+    have_signed(who.page, who.settle)
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)
     )
     who.at(19, 0, date(2028, 6, 15))
-    who.take_step(MinutesState.APPROVED, ApproveDialog)
-    who.take_step(MinutesState.SIGNED, SignDialog)
-    who.window.context.ask = lambda *_args, **_more: True
-    who.take_step(MinutesState.SEALED)
+    record_as_approved(who.page, who.settle)
+    seal(who.page, who.settle)
+    assert app.meetings.sheet(who.meeting).minutes_state is MinutesState.SEALED
     assert app.register.verify() is None
-    (sealed,) = app.register.entries(who.meeting)
+    (sealed,) = app.register.approval(who.meeting).papers
     pdf = sealed_pdf(app, who.meeting)
     document = pypdfium2.PdfDocument(pdf)
     for page in document:

@@ -127,8 +127,6 @@ def _minutes_lines(facts: Facts) -> Iterable[TodayLine]:
     steps = {
         MinutesState.NONE: (_("Write the minutes: {title}"), _("Nothing has been written yet"), _("Write")),
         MinutesState.DRAFT: (_("Finish the minutes: {title}"), _("A draft waits"), _("Go on")),
-        MinutesState.SUBMITTED: (_("Have the minutes approved: {title}"), _("They have been submitted"), _("Open")),
-        MinutesState.APPROVED: (_("Have the minutes signed: {title}"), _("They have been approved"), _("Open")),
     }
     oldest = facts.today - timedelta(days=365)
     for meeting in facts.meetings:

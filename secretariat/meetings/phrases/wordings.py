@@ -119,12 +119,19 @@ PROXY = WordingKind(
     ),
     parts=("giver", "scope", "return"),
 )
+_ANNOUNCED = with_common(
+    {name: MERGE_FIELDS[name] for name in ("to_meeting", "meeting", "title", "reference", "day", "hour", "place")}
+)
 CANCELLATION = WordingKind(
     name="cancellation",
     label=N_("Cancellation of the meeting"),
-    fields=with_common(
-        {name: MERGE_FIELDS[name] for name in ("to_meeting", "meeting", "title", "reference", "day", "hour", "place")}
-    ),
+    fields=_ANNOUNCED,
     must_say=(("day",),),
 )
-WORDINGS = (CONVOCATION, PROXY, CANCELLATION)
+MINUTES = WordingKind(
+    name="minutes",
+    label=N_("Letter with the minutes"),
+    fields=_ANNOUNCED,
+    places=(Place(mark="[empreinte]", label=N_("Fingerprint"), origin=N_("taken from the signed minutes")),),
+)
+WORDINGS = (CONVOCATION, PROXY, CANCELLATION, MINUTES)

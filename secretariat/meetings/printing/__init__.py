@@ -111,6 +111,7 @@ class Letters:
                 if each.is_default
             ),
             participation=self._participation(neutral),
+            mark=draft.mark,
         )
 
     def letter(self, row: RecipientRow, *notes: str) -> Recipient:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from secretariat.association.printing import letterhead, seat_line
 from secretariat.base.dates import next_hour
 from secretariat.base.formats import date_text, time_text
-from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.documents.attendance_sheet import AttendanceSheet
 from secretariat.documents.minutes import Attendee, Minutes, Mode
 from secretariat.documents.signatures import Signatory
 from secretariat.meetings.phrases import OF_MEETING, capitalised, clauses, quorum_share, when_text
 from secretariat.meetings.rows import AttendanceRow, MeetingSheet, MinutesDraft
-from secretariat.meetings.rules import MinutesState, Presence, QuorumFigures
+from secretariat.meetings.rules import LOCKED_MINUTES, Presence, QuorumFigures
 
 _MODES = {
     Presence.PRESENT: Mode.PRESENT,
@@ -20,26 +20,17 @@ _MODES = {
     Presence.EXCUSED: Mode.EXCUSED,
     Presence.ABSENT: Mode.ABSENT,
 }
-_STATES = {
-    MinutesState.NONE: N_("Draft"),
-    MinutesState.DRAFT: N_("Draft"),
-    MinutesState.SUBMITTED: N_("Submitted for approval"),
-    MinutesState.APPROVED: N_("Approved"),
-    MinutesState.SIGNED: "",
-    MinutesState.SEALED: "",
-}
 _SPARE_LINES = 4
 
 
 def minutes_document(draft: MinutesDraft) -> Minutes:
     """The minutes with what AG-34 asks for: facts, agenda, attendance, text and signatures."""
     meeting = draft.meeting
-    state = _STATES[meeting.minutes_state]
     return Minutes(
         letterhead=letterhead(draft.association, draft.logo),
         title=_("Minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
         subtitle=f"{capitalised(when_text(meeting.held_on, meeting.starts))} · {meeting.reference}",
-        state=_(state) if state else "",
+        state="" if meeting.minutes_state in LOCKED_MINUTES else _("Draft"),
         facts=_facts(draft),
         agenda=tuple(item.title for item in meeting.agenda),
         attendees=tuple(

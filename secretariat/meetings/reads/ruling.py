@@ -27,6 +27,13 @@ def next_vote_on(session: Session, on: date) -> date | None:
     return next((each.held_on for each in coming if reads.statutes_of(session, each).requires_up_to_date), None)
 
 
+def asks_approval(session: Session, meeting: Meeting, on: date) -> bool:
+    """Whether a later meeting approves its minutes, by the rules of a day; nobody approves that there was no quorum."""
+    if meeting.state is MeetingState.QUORUM_FAILED:
+        return False
+    return association_reads.statutes_on(session, meeting.kind, max(on, meeting.held_on)).minutes_approved
+
+
 def rules_to_keep(session: Session, meeting: Meeting) -> dict[str, Any]:
     """The copy that a meeting keeps from its convocation on, so that no later correction rewrites it."""
     kept = reads.statutes_of(session, meeting).to_json()

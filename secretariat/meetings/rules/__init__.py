@@ -35,9 +35,8 @@ class MeetingState(Labelled):
 class MinutesState(Labelled):
     NONE = "none", N_("none")
     DRAFT = "draft", N_("draft")
-    SUBMITTED = "submitted", N_("submitted for approval")
-    APPROVED = "approved", N_("approved")
     SIGNED = "signed", N_("signed")
+    APPROVED = "approved", N_("approved")
     SEALED = "sealed", N_("sealed")
 
 
@@ -70,7 +69,8 @@ class DocumentState(enum.StrEnum):
 
 
 ENDINGS = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED})
-LOCKED_MINUTES = frozenset({MinutesState.SIGNED, MinutesState.SEALED})
+HELD = ENDINGS - {MeetingState.CANCELLED}
+LOCKED_MINUTES = frozenset({MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED})
 SERIES = {
     MeetingKind.ORDINARY: "AGO",
     MeetingKind.EXTRAORDINARY: "AGE",

@@ -154,21 +154,26 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
         with self._store.write("") as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
-            if state not in ENDINGS:
-                raise WrongStep(N_("A meeting ends as held, without a quorum, or cancelled."))
-            refuse_over(meeting)
-            if state is not MeetingState.CANCELLED and meeting.held_on > self._today(unit):
-                raise WrongStep(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)
-            if meeting.statutes is None and state is not MeetingState.CANCELLED:
-                meeting.statutes = reads.statutes_of(unit.session, meeting).to_json()
-            meeting.state = state
-            if state is MeetingState.CANCELLED:
-                hold_convocations(unit, meeting, STILL_HERE)
+            end(unit, meeting, state, self._today(unit))
 
     def _body_id(self, unit: WriteUnit, kind: MeetingKind) -> int:
         body_kind = BodyKind.ASSEMBLY if kind in ASSEMBLIES else _BODY_OF[kind]
         body = reads.body_of_kind(unit.session, body_kind)
         return body.id if body else unit.add(Body(kind=body_kind, name=_(body_kind.label))).id
+
+
+def end(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:
+    """Give a meeting one of its ``ENDINGS``. Raises :class:`WrongStep` and ``MeetingEnded``."""
+    if state not in ENDINGS:
+        raise WrongStep(N_("A meeting ends as held, without a quorum, or cancelled."))
+    refuse_over(meeting)
+    if state is not MeetingState.CANCELLED and meeting.held_on > today:
+        raise WrongStep(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)
+    if meeting.statutes is None and state is not MeetingState.CANCELLED:
+        meeting.statutes = reads.statutes_of(unit.session, meeting).to_json()
+    meeting.state = state
+    if state is MeetingState.CANCELLED:
+        hold_convocations(unit, meeting, STILL_HERE)
 
 
 _ENDING_LABELS = {

@@ -27,8 +27,8 @@ class MeetingsPart(Actions):
     """Holds the store for one part of the service.
 
     ``proxies`` reads who gave a proxy to whom at a meeting (giver → holder), ``begin_agenda`` gives a new meeting its
-    usual agenda, ``drop_votes`` removes those prepared for an item, or for all: the rooms that know stand above this
-    one.
+    usual agenda, ``drop_votes`` removes those prepared for an item, or for all, ``mark`` quotes the last fingerprint
+    of the register: the rooms that know stand above this one.
     """
 
     def __init__(
@@ -38,9 +38,10 @@ class MeetingsPart(Actions):
         proxies: Callable[[Session, int], Mapping[int, int]] = lambda _session, _meeting: {},
         begin_agenda: Callable[[WriteUnit, Meeting], None] = lambda _unit, _meeting: None,
         drop_votes: Callable[[WriteUnit, int, int | None], None] = lambda _unit, _meeting, _item: None,
+        mark: Callable[[Session], str] = lambda _session: "",
     ) -> None:
         super().__init__(store)
-        self._proxies = proxies
+        self._proxies, self._mark = proxies, mark
         self._begin_agenda, self._drop_votes = begin_agenda, drop_votes
 
     def _sheet(self, unit: ReadUnit, meeting_id: int) -> MeetingSheet:

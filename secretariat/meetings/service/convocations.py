@@ -104,6 +104,7 @@ class ConvocationActions(MeetingsPart, WritingActions):
                 issued_on=sheet.today,
                 actor=self._store.person,
                 stamp=reads.stamp_of(sheet),
+                mark=self._mark(unit.session),
             )
 
     def convocation_letters(

@@ -1,11 +1,11 @@
-"""What is signed is no longer edited, what is sealed never: the guards that every action on a meeting calls (AG-36)."""
+"""What is signed is no longer edited, what is sealed never: the guards that every action on a meeting calls."""
 
 from __future__ import annotations
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.meetings.records import Meeting
-from secretariat.meetings.rules import MinutesState
+from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
 
 
 class MinutesLocked(Refusal):
@@ -19,9 +19,9 @@ class MeetingSealed(MinutesLocked):
 def refuse_signed(meeting: Meeting) -> None:
     """Raise :class:`MinutesLocked` from the signature on: what the minutes print stays as it was signed."""
     refuse_sealed(meeting)
-    if meeting.minutes_state is MinutesState.SIGNED:
+    if meeting.minutes_state in LOCKED_MINUTES:
         raise MinutesLocked(
-            N_("The minutes of “{title}” are signed: seal them, then correct them by an erratum."),
+            N_("The minutes of “{title}” are signed: correct them by an erratum."),
             title=meeting.title,
         )
 

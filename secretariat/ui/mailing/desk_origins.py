@@ -25,6 +25,7 @@ from secretariat.directory.places import (
     Place,
     Reminding,
     Rewording,
+    SendingMinutes,
     TellingCorrections,
     Writing,
     WritingToGuests,
@@ -47,6 +48,8 @@ def reading(place: Writing) -> Read:
             return lambda app, _added: specimen(app, name, is_copy=is_copy)
         case Convening(meeting_id, is_erratum):
             return lambda app, _added: app.meetings.convocation_letters(meeting_id, is_erratum=is_erratum)
+        case SendingMinutes(meeting_id):
+            return lambda app, _added: app.register.minutes_letters(meeting_id)
         case CallingDues(year):
             return lambda app, _added: app.dues_letters.calls(year)
         case AskingHeadcounts():

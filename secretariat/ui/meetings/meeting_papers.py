@@ -10,6 +10,7 @@ from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QWidget
 
 from secretariat.association.rows import SignatoryRow
+from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.meetings.rows import MeetingSheet
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
@@ -24,6 +25,7 @@ from secretariat.ui.widgets.panels import Panel, ScrollColumn
 from secretariat.ui.widgets.plain import PlainMenu
 
 _SIZE = QSize(640, 560)
+_ELECTIONS = 0  # among the numbers of the resolutions
 
 
 class MeetingPapers:
@@ -61,7 +63,8 @@ class MeetingPapers:
         app = self._app
 
         def read(_progress: object) -> Any:
-            return app.voting.resolutions(sheet.id), app.association.signatories()
+            held = [each.title for each in app.voting.elections(sheet.id) if each.round_rows]
+            return app.voting.resolutions(sheet.id), app.association.signatories(), held
 
         act(self._context, read, on_done=partial(self._open_extract, sheet), owner=self._owner)
 
@@ -74,20 +77,22 @@ class MeetingPapers:
         )  # fmt: skip
 
     def _open_extract(self, sheet: MeetingSheet, found: Any) -> None:
-        resolutions, signatories = found
-        if not resolutions:
+        resolutions, signatories, elections = found
+        if not resolutions and not elections:
             self._context.notify(_("This meeting has no resolution: there is nothing to extract."), kind="refused")
             return
-        dialog = ExtractDialog(self._owner, sheet, resolutions, signatories)
+        dialog = ExtractDialog(self._owner, sheet, resolutions, signatories, elections)
         dialog.chosen.connect(partial(self._print_extract, sheet))
         dialog.open()
 
-    def _print_extract(self, sheet: MeetingSheet, numbers: tuple[int, ...], name: str, quality: str) -> None:
+    def _print_extract(
+        self, sheet: MeetingSheet, numbers: tuple[int, ...], with_elections: bool, name: str, quality: str
+    ) -> None:
         app = self._app
         self._preview(
             sheet, _("Certified extract"),
-            lambda target, progress: app.writing.print_extract(
-                sheet.id, numbers, target, name=name, quality=quality, progress=progress
+            lambda target, progress: app.register.print_extract(
+                sheet.id, numbers, target, with_elections=with_elections, name=name, quality=quality, progress=progress
             ),
         )  # fmt: skip
 
@@ -120,20 +125,25 @@ class MeetingPapers:
 
 
 class ExtractDialog(SheetDialog):
-    """``chosen`` gives the numbers of the resolutions, the name and the quality of who certifies."""
+    """``chosen`` gives the numbers of the resolutions, whether elections go with them, who certifies, as what."""
 
-    chosen = Signal(tuple, str, str)
+    chosen = Signal(tuple, bool, str, str)
 
     def __init__(
         self, parent: QWidget, sheet: MeetingSheet, resolutions: Sequence[ResolutionRow],
-        signatories: Sequence[SignatoryRow],
+        signatories: Sequence[SignatoryRow], elections: Sequence[str] = (),
     ) -> None:  # fmt: skip
         super().__init__(parent, _("Certified extract"), sheet.title, size=_SIZE)
         self._qualities = {each.name: each.title for each in signatories}
         kept_by = sheet.minutes.secretary
         if kept_by:
             self._qualities.setdefault(kept_by, _("Secretary of the meeting"))
-        self.boxes = {each.number: _box(each) for each in resolutions}
+        self.boxes = {
+            each.number: _box(_("No. {number}: {title}", number=each.number, title=each.title), each.text or each.title)
+            for each in resolutions
+        }
+        if elections:
+            self.boxes[_ELECTIONS] = _box(enumeration(elections), _("Candidates, votes, and who is elected"))
         holder = Panel("card", margins=(12, 8, 12, 8), spacing=6)
         holder.add(*self.boxes.values(), None)
         self.all = button(pgettext("resolutions", "All"), "link", compact=True)
@@ -166,13 +176,14 @@ class ExtractDialog(SheetDialog):
 
     def numbers(self) -> tuple[int, ...]:
         """The resolutions that are ticked."""
-        return tuple(number for number, box in self.boxes.items() if box.isChecked())
+        return tuple(number for number, box in self.boxes.items() if box.isChecked() and number != _ELECTIONS)
 
     def submit(self) -> None:
         """Hand over what was chosen."""
-        if self.form.validate_all() and self.numbers():
+        if self.form.validate_all() and self.verb.isEnabled():
             self.accept()
-            self.chosen.emit(self.numbers(), self.name.text().strip(), self.quality.text().strip())
+            with_elections = _ELECTIONS in self.boxes and self.boxes[_ELECTIONS].isChecked()
+            self.chosen.emit(self.numbers(), with_elections, self.name.text().strip(), self.quality.text().strip())
 
     def _tick(self, *, is_ticked: bool) -> None:
         for box in self.boxes.values():
@@ -184,15 +195,14 @@ class ExtractDialog(SheetDialog):
             self.quality.setText(found)
 
     def _say_count(self) -> None:
-        count = len(self.numbers())
+        count = sum(box.isChecked() for box in self.boxes.values())
         self.count.setText(ngettext("{count} chosen", "{count} chosen", count))
         self.verb.setEnabled(count > 0)
 
 
-def _box(resolution: ResolutionRow) -> QCheckBox:
-    text = _("No. {number}: {title}", number=resolution.number, title=resolution.title)
+def _box(text: str, tip: str) -> QCheckBox:
     shown = text if len(text) <= 72 else f"{text[:71].rstrip()}…"
     made = QCheckBox(shown.replace("&", "&&"))
-    made.setToolTip(resolution.text or resolution.title)
+    made.setToolTip(tip)
     made.setAccessibleName(text)
     return made

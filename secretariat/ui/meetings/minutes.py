@@ -24,15 +24,13 @@ from secretariat.meetings.writing.rules.numbers import resolution_name
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
-from secretariat.ui.meetings import words
-from secretariat.ui.meetings.minutes_course import MinutesCourse
-from secretariat.ui.meetings.minutes_standing import Goal, MinutesStanding
+from secretariat.ui.meetings.minutes_signed import SignedPanel
+from secretariat.ui.meetings.minutes_standing import Goal, MinutesHeader, MinutesStanding
 from secretariat.ui.meetings.minutes_writing import MinutesWriter
 from secretariat.ui.meetings.part import MeetingPart
 from secretariat.ui.meetings.rich_text import RichText, RichTextBar
-from secretariat.ui.meetings.seals import open_archived
 from secretariat.ui.pause import pause
-from secretariat.ui.widgets.basics import Pill, button, column, fill, label, line, row
+from secretariat.ui.widgets.basics import button, column, fill, label, line, row
 from secretariat.ui.widgets.form import BEFORE
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.written import pdf_kinds, say_written
@@ -48,9 +46,8 @@ def _texts(found: MinutesRow | SaveMinutes) -> dict[str, str]:
 
 
 def _read_standing(app: Application, meeting_id: int) -> Any:
-    """The days of the steps, and what is missing."""
-    approval = app.register.approval(meeting_id)
-    return approval, () if approval.seals else app.writing.missing(meeting_id)
+    """What is missing."""
+    return app.writing.missing(meeting_id)
 
 
 class MinutesView(MeetingPart):
@@ -69,15 +66,17 @@ class MinutesView(MeetingPart):
         self._has_typed = False
         self._is_saving = False
         self._sent: dict[str, str] = {}
-        self.course, self.writer = MinutesCourse(context, self), MinutesWriter(context, self)
-        self.state = button(_("Next step"), icon="check", on=lambda: self.course.open_menu(self.state))
+        self.writer = MinutesWriter(context, self)
         self.save_button = button(_("Save"), on=self.keep, tip=_("Ctrl+S"))
-        self.pdf = button(_("Export as PDF"), "primary", icon="download", on=self.export)
-        super().__init__(_("Minutes"), self.state, self.save_button, self.pdf, parent=parent)
+        super().__init__(_("Minutes"), parent=parent)
+        self.top, self.signed = MinutesHeader(context, self), SignedPanel(context, self)
+        self.course = self.top.course
+        self.top.left.connect(self.left)
+        self.top.tools.addWidget(self.save_button)
+        self.head.hide()
+        self.layout().replaceWidget(self.head, self.top)  # type: ignore[union-attr]
         self._live_text, self._live_standing = Live(self, context), Live(self, context)
         self._is_opened = False  # the text of this meeting is shown
-        self.pill = Pill()
-        self.header.beside.insertWidget(1, self.pill)
         self.text = RichText()
         self.chair, self.secretary = QLineEdit(), QLineEdit()
         for field, name in ((self.chair, _("Chair of the meeting")), (self.secretary, _("Secretary of the meeting"))):
@@ -100,14 +99,13 @@ class MinutesView(MeetingPart):
             people.addLayout(column(title, field, spacing=4), 1)
         people.addWidget(self.points, 0, Qt.AlignmentFlag.AlignBottom)
         self.body.addLayout(people)
-        fill(self.body, (row((card, 1), self.standing, spacing=16), 1), row(self.write, self.plan, None, self.saved))
+        fill(self.body, (row((card, 1), self.standing, self.signed, spacing=16), 1))
+        fill(self.body, row(self.write, self.plan, None, self.saved))
         self._clock = pause(self, AUTOSAVE_MS, self.keep)
         self._pause = pause(self, DRAFT_PAUSE_MS, self.keep_draft)
         self.text.edited.connect(self._typed)
         QShortcut(QKeySequence.StandardKey.Save, self).activated.connect(self.keep)
         self.standing.goal_asked.connect(self._go_to)
-        self.standing.pdf_asked.connect(lambda seal: open_archived(self._context, self, seal))
-        self.standing.erratum_asked.connect(self.course.add_erratum)
 
     def open_meeting(self, sheet: MeetingSheet) -> None:
         """Show the minutes of a meeting; what was typed for another one is kept first."""
@@ -116,7 +114,6 @@ class MinutesView(MeetingPart):
             return
         self.keep()
         self._sheet = sheet
-        self.header.set_texts(_("Minutes"), f"{sheet.title} · {sheet.reference}")
         self.show_state(sheet.minutes_state)
         self._is_opened = False
         self._live_text.ask(lambda app: app.meetings.minutes(sheet.id), self._follow_text)
@@ -280,32 +277,23 @@ class MinutesView(MeetingPart):
 
     def show_state(self, state: MinutesState) -> None:
         """Show what may be done in a state."""
-        tone, sign = {
-            MinutesState.NONE: ("neutral", "wait"),
-            MinutesState.DRAFT: ("neutral", "part"),
-            MinutesState.SUBMITTED: ("warn", "wait"),
-            MinutesState.APPROVED: ("warn", "act"),
-            MinutesState.SIGNED: ("ok", "done"),
-            MinutesState.SEALED: ("ok", "done"),
-        }[state]
-        self.pill.set_state(words.minutes_line(state), tone, sign)
         is_locked = state in LOCKED_MINUTES
         self.text.setReadOnly(is_locked)
         self.chair.setReadOnly(is_locked)
         self.secretary.setReadOnly(is_locked)
-        self.state.setVisible(state not in (MinutesState.NONE, MinutesState.SEALED))
+        if self._sheet is not None:
+            self.top.open_meeting(self._sheet)
+            self.signed.open_meeting(self._sheet)
         self.plan.setVisible(not is_locked)
         self.write.setVisible(not is_locked)
         self.minutes_state = state
         self._lay_out()
 
-    def _show_standing(self, found: Any) -> None:
-        approval, missing = found
-        state = MinutesState.SEALED if approval.seals else self.minutes_state
-        self.standing.show_standing(state, approval, missing)
+    def _show_standing(self, missing: Any) -> None:
+        self.standing.show_standing(missing)
         count = len(missing)
         said = ngettext("{count} missing point", "{count} missing points", count) if count else _("Checks")
-        self.points.setText(_("Register") if approval.seals else said)
+        self.points.setText(said)
         self._lay_out()
 
     def _go_to(self, goal: Goal | MeetingStep, reason: Reason) -> None:
@@ -332,10 +320,13 @@ class MinutesView(MeetingPart):
     def _lay_out(self) -> None:
         """The checks stand beside the text, or in its place where there is no room for both."""
         is_wide = self.width() >= _WIDE
-        self.standing.setVisible(is_wide or self._is_turned)
+        is_beside, is_locked = is_wide or self._is_turned, self.minutes_state in LOCKED_MINUTES
+        self.standing.setVisible(is_beside and not is_locked)
+        self.signed.setVisible(is_beside and is_locked)
+        self.signed.setMinimumWidth(_STANDING_WIDTH)
         self._card.setVisible(is_wide or not self._is_turned)
         self.points.setVisible(not is_wide)
-        self.header.title.setVisible(is_wide)  # the pill beside it names the minutes too
+        self.top.set_narrow(self.width() < _WIDE + _STANDING_WIDTH)
         # What is typed is kept by itself, and by Ctrl+S: the button goes where there is no room for it.
         self.save_button.setVisible(is_wide and self.minutes_state not in LOCKED_MINUTES)
         self.standing.setMinimumWidth(_STANDING_WIDTH if is_wide else 0)

@@ -1,4 +1,4 @@
-"""The register of minutes: what was sealed, in order, whether it still holds, and the archived papers (AG-36)."""
+"""The register of minutes: what was sealed, in order, whether it still holds, and the archived papers."""
 
 from __future__ import annotations
 
@@ -11,19 +11,21 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QGuiApplication, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
+from secretariat.base.errors import Refusal
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.progress import Progress
 from secretariat.base.text import search_key
 from secretariat.directory.places import OneMeeting
-from secretariat.meetings.register.rows import SealRow
-from secretariat.meetings.register.rules import KIND_LABELS, BrokenLink, SealKind, grouped
+from secretariat.meetings.register.rows import SealRow, Verification
+from secretariat.meetings.register.rules import KIND_LABELS, SealKind, grouped
+from secretariat.meetings.register.rules.witnesses import SHORTEST
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.meetings.part import MeetingPart
 from secretariat.ui.printing import preview_print, show_pdf, window_over
-from secretariat.ui.widgets.basics import button, fill, row, stacked
+from secretariat.ui.widgets.basics import button, fill, named_line, row, stacked
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.notices import ResultStrip
@@ -45,8 +47,8 @@ def _columns(zone: Callable[[], ZoneInfo]) -> tuple[Column, ...]:
                stretch=2, second=_held),
         Column(key="kind", title=lambda: pgettext("register", "Kind"), text=lambda row: _(KIND_LABELS[row.kind]),
                kind="pill", width=128, tone=lambda row: "warn" if row.kind is SealKind.ERRATUM else "info"),
-        Column(key="fingerprint", title=lambda: _("Fingerprint"), text=lambda row: row.fingerprint[:12],
-               width=124, kind="muted", tip=lambda row: grouped(row.fingerprint), is_sortable=False),
+        Column(key="fingerprint", title=lambda: _("Fingerprint"), text=lambda row: grouped(row.fingerprint[:SHORTEST]),
+               width=156, kind="muted", tip=lambda row: grouped(row.fingerprint), is_sortable=False),
     )  # fmt: skip
 
 
@@ -65,7 +67,7 @@ def open_archived(context: UiContext, owner: QWidget, seal: SealRow) -> None:
 
 
 class SealsView(MeetingPart):
-    """One line for everything sealed; « Vérifier » says whether all of it still is as it was."""
+    """One line for everything sealed; the file is compared with itself, and with papers that left it."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened
@@ -74,29 +76,42 @@ class SealsView(MeetingPart):
         super().__init__(_("Register of minutes"), self.print_button, self.check, parent=parent)
         self._live = Live(self, context, lambda app: (app.register.entries(), app.zone), self._show)
         self.result = ResultStrip()
+        self.forget = button(_("Forget it…"), "link", compact=True, on=self._forget)
+        self.result.add_action(self.forget)
+        self.forget.hide()
+        self.compare = button(_("Compare with a paper…"), icon="upload", on=self.choose_paper)
+        self.typed = named_line(_("or type its fingerprint, then Enter"), most=280)
+        self.typed.returnPressed.connect(lambda: self.verify(self.typed.text()))
         self.search = SearchField(_("Meeting, number, fingerprint…"), widths=(248, 280))
         self.model = RowsModel(
             _columns(lambda: self._zone),
-            search=lambda seal: search_key(str(seal.number), seal.title, seal.reference, seal.fingerprint),
+            search=lambda seal: search_key(str(seal.number), seal.title, seal.reference, grouped(seal.fingerprint),
+                                           seal.fingerprint),
         )
         self.table = RowsView(self.model, row_height=46, name=_("Register of minutes"))
         nothing = EmptyState("lock", _("Nothing is sealed yet"), _("Signed minutes are entered here when sealed."))
         self._stack = stacked(self.table, centred(nothing))
         card = framed(self._stack)
         self.open_button = button(_("Open the archived PDF"), icon="file", on=self.open_pdf)
-        fill(self.body, self.result, row(self.search, None), (card, 1), row(self.open_button, None))
+        below = row(self.compare, (self.typed, 9), None)
+        fill(self.body, self.result, row(self.search, None, self.open_button), (card, 1), below)
         self.search.serve(self.table)
         self.table.activated_row.connect(lambda _line: self.open_pdf())
         self.table.current_changed.connect(lambda line: self.open_button.setEnabled(line is not None))
         self.table.menu_asked.connect(self._menu)
 
-    def verify(self) -> None:
-        """Compare everything sealed with what is stored now."""
-        self.check.setEnabled(False)
+    def verify(self, *papers: Path | str) -> None:
+        """Compare the file with itself, with what this computer saw of it, and with ``papers``."""
         act(
-            self._context, lambda _p: self._app.register.verify(), on_done=self._verified, owner=self,
-            title=_("Verifying the register"),
+            self._context, lambda progress: self._app.register.compare(papers, progress), on_done=self._verified,
+            on_refused=self._refused, owner=self, title=_("Verifying the register"),
         )  # fmt: skip
+
+    def choose_paper(self) -> None:
+        """Ask for a paper that left, and compare with it."""
+        kinds = ((_("Minutes, convocation, extract or e-mail"), "*.pdf *.eml *.tsr"),)
+        if (paper := self._context.ask_open(self, _("Compare with a paper"), kinds)) is not None:
+            self.verify(paper)
 
     def print_register(self) -> None:
         """Show the list of all that is sealed, to print or to keep."""
@@ -124,27 +139,37 @@ class SealsView(MeetingPart):
         if rows and self.table.current_row() is None:
             self.table.select_id(rows[-1].id)
         self._stack.setCurrentIndex(0 if rows else 1)
-        for each in (self.print_button, self.check):
-            each.setEnabled(bool(rows))
+        self.print_button.setEnabled(bool(rows))
         self.open_button.setEnabled(self.table.current_row() is not None)
         self.header.set_texts(
             _("Register of minutes"), ngettext("{count} paper sealed", "{count} papers sealed", len(rows))
         )
 
-    def _verified(self, broken: BrokenLink | None) -> None:
-        self.check.setEnabled(True)
-        count = len(self.model.rows)
-        if broken is None:
-            said = ngettext("The register is intact: {count} paper verified.",
-                            "The register is intact: {count} papers verified.", count)  # fmt: skip
-            detail = _("Every text, every figure and every archived PDF is as it was sealed.")
-            self.result.set_result("ok", said, detail)
-            return
-        detail = _("Keep this file and its backups as they are, and compare with the printed register.")
-        self.result.set_result("bad", str(broken), detail)
-        line = next((each for each in self.model.rows if each.number == broken.number), None)
+    def _verified(self, found: Verification) -> None:
+        agreeing = [each.text for each in found.testimonies if each.agrees]
+        if found.faults:
+            self.result.set_result("bad", found.verdict, " ".join((*found.faults[1:], found.meaning)))
+        elif found.has_paper:
+            self.result.set_result("ok", agreeing[0], " ".join((found.verdict, *agreeing[1:], found.meaning)))
+        else:
+            self.result.set_result("info", found.verdict, " ".join((*agreeing, found.meaning)))
+        self.forget.setVisible(any(each.is_seat and not each.agrees for each in found.testimonies))
+        line = next((each for each in self.model.rows if found.broken and each.number == found.broken.number), None)
         if line is not None:
             self.table.select_id(line.id)
+
+    def _refused(self, refusal: Refusal) -> None:
+        self.forget.hide()
+        self.result.set_result("warn", str(refusal))
+
+    def _forget(self) -> None:
+        said = _(
+            "Only if you know why, for example because a backup was put back on purpose. This computer will no longer "
+            "tell of it; the papers that left still will."
+        )
+        if self._context.ask(self, _("Forget what this computer saw?"), said, verb=_("Forget it")):
+            register = self._app.register
+            act(self._context, lambda _p: register.forget_seen(), on_done=lambda _done: self.verify(), owner=self)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

@@ -11,7 +11,7 @@ from secretariat.base.i18n import _, ngettext
 from secretariat.directory.places import MeetingStep
 from secretariat.meetings.preparing.rows import AgendaOffer, MeetingPlan
 from secretariat.meetings.rows import MeetingSheet, RollSheet
-from secretariat.meetings.rules import MeetingState, MinutesState
+from secretariat.meetings.rules import LOCKED_MINUTES, MeetingState
 from secretariat.ui.meetings import words
 from secretariat.ui.meetings.agenda import AgendaCard
 from secretariat.ui.meetings.cards import DocumentsCard, PlanningCard, QuorumCard, RulesCard
@@ -118,7 +118,7 @@ class MeetingView(QFrame):
             return
         is_held = sheet.held_on < sheet.today or sheet.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED)
         if is_held:
-            is_written = sheet.minutes_state in (MinutesState.SIGNED, MinutesState.SEALED)
+            is_written = sheet.minutes_state in LOCKED_MINUTES
             self._main, text = MeetingStep.MINUTES, _("Read the minutes") if is_written else _("Write the minutes")
         elif sheet.held_on == sheet.today:
             self._main, text = MeetingStep.SITTING, _("Open the sitting")

@@ -11,7 +11,7 @@ from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import MeetingStep
 from secretariat.meetings.phrases import SHORT_MEETING, reasons_text, votes_text
 from secretariat.meetings.rows import Leaving, MeetingRow, MeetingSheet, RecipientRow
-from secretariat.meetings.rules import MINUTES_LABELS, Ballot, MeetingState, MinutesState, RollEntry
+from secretariat.meetings.rules import LOCKED_MINUTES, MINUTES_LABELS, Ballot, MeetingState, MinutesState, RollEntry
 from secretariat.members.rules import Channel
 from secretariat.ui.draw import PillSpec
 from secretariat.ui.widgets.steps import Step, StepState
@@ -40,9 +40,8 @@ def minutes_line(state: MinutesState) -> str:
     return {
         MinutesState.NONE: _("Minutes to write"),
         MinutesState.DRAFT: _("Minutes being written"),
-        MinutesState.SUBMITTED: _("Minutes to be approved"),
-        MinutesState.APPROVED: _("Minutes to be signed"),
         MinutesState.SIGNED: _("Minutes signed"),
+        MinutesState.APPROVED: _("Minutes approved"),
         MinutesState.SEALED: _("Minutes sealed"),
     }[state]
 
@@ -67,8 +66,7 @@ def list_pill(row: MeetingRow, today: date) -> PillSpec | None:
     short = {
         MinutesState.NONE: _("To write"),
         MinutesState.DRAFT: _("To finish"),
-        MinutesState.SUBMITTED: _("To approve"),
-        MinutesState.APPROVED: _("To sign"),
+        MinutesState.APPROVED: _("To seal"),
     }.get(row.minutes_state)
     return PillSpec(text=short, tone="warn") if short else None
 
@@ -155,7 +153,7 @@ def steps_of(sheet: MeetingSheet) -> tuple[Step, ...]:
     is_jumped = is_begun and sheet.convened_on is None
     is_ready = bool(sheet.agenda) and not sheet.gaps
     voted = sum(item.ballot is not Ballot.NONE for item in sheet.agenda)
-    is_written = sheet.minutes_state in (MinutesState.APPROVED, MinutesState.SIGNED, MinutesState.SEALED)
+    is_written = sheet.minutes_state in LOCKED_MINUTES
     items = ngettext("{count} item", "{count} items", len(sheet.agenda)) if is_ready else _("to complete")
     due_on = _("until {date}", date=day_month(sheet.proxies_due_on)) if sheet.proxies_due_on else ""
     written = _(MINUTES_LABELS[sheet.minutes_state]) if is_held else _("afterwards")

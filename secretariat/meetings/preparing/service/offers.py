@@ -20,7 +20,8 @@ from secretariat.meetings.decisions.service import line_of
 from secretariat.meetings.phrases import OF_MEETING
 from secretariat.meetings.preparing.rows import AgendaOffer
 from secretariat.meetings.preparing.rules.templates import PREVIOUS_MINUTES, OfferKind
-from secretariat.meetings.records import AgendaItem, Meeting
+from secretariat.meetings.reads.ruling import asks_approval
+from secretariat.meetings.records import AgendaItem, Meeting, Minutes
 from secretariat.meetings.rules import Ballot, MeetingState, MinutesState, Part
 from secretariat.meetings.rules.subjects import Subject, standard_text
 from secretariat.meetings.voting.records import Election, Resolution
@@ -28,7 +29,7 @@ from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.voting.service.ending import end_voted
 from secretariat.store.units import WriteUnit
 
-_WRITTEN = (MinutesState.DRAFT, MinutesState.SUBMITTED)
+_WRITTEN = (MinutesState.DRAFT, MinutesState.SIGNED)
 _UNDECIDED = frozenset({ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT})
 _LOOKED_BACK = timedelta(days=3 * 366)
 
@@ -69,7 +70,9 @@ def _approvals(session: Session, meeting: Meeting) -> list[AgendaOffer]:
     waiting = [
         each
         for rank, each in enumerate(held)
-        if each.minutes_state in _WRITTEN or (rank == 0 and each.minutes_state is MinutesState.NONE)
+        if (each.minutes_state in _WRITTEN or (rank == 0 and each.minutes_state is MinutesState.NONE))
+        and asks_approval(session, each, meeting.held_on)
+        and session.scalar(select(Minutes.approved_on).where(Minutes.meeting_id == each.id)) is None
     ]
     return [
         AgendaOffer(

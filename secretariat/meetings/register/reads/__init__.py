@@ -1,31 +1,28 @@
-"""The register as rows, and its links as they are found today."""
+"""The register and the signed papers as rows, and the fingerprints that other papers quote."""
 
 from __future__ import annotations
 
-import hashlib
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session
+from sqlalchemy.orm import Session, defer
 
-from secretariat.association import reads as association_reads
 from secretariat.base.fields import made_from
-from secretariat.meetings import reads as meeting_reads
-from secretariat.meetings.records import Meeting
-from secretariat.meetings.register.reads.facts import facts_of
-from secretariat.meetings.register.records import Seal
-from secretariat.meetings.register.rows import ApprovalRow, SealRow
-from secretariat.meetings.register.rules import Link, SealKind
-from secretariat.meetings.rules import MinutesState
-from secretariat.store.attachments import attachment
+from secretariat.meetings.records import Meeting, Minutes
+from secretariat.meetings.register.records import Seal, SignedPaper
+from secretariat.meetings.register.rows import PaperRow, SealRow
+from secretariat.meetings.register.rules import SealKind
+from secretariat.meetings.register.rules.witnesses import Borne, quoted_mark, sealed_name, signed_name
 from secretariat.store.journal import counter
 
 SERIES = "register"
+# A content holds all that was recorded of a meeting: it is read only to be verified.
+_SEALS, _SIGNED = select(Seal).options(defer(Seal.content)), select(SignedPaper).options(defer(SignedPaper.content))
 
 
 def seal_rows(session: Session, meeting_id: int | None = None) -> tuple[SealRow, ...]:
     """The register in the order of numbers."""
-    query = select(Seal, Meeting.reference, Meeting.held_on).join(Meeting, Meeting.id == Seal.meeting_id)
+    query = _SEALS.add_columns(Meeting.reference, Meeting.held_on).join(Meeting, Meeting.id == Seal.meeting_id)
     if meeting_id is not None:
         query = query.where(Seal.meeting_id == meeting_id)
     return tuple(
@@ -35,12 +32,16 @@ def seal_rows(session: Session, meeting_id: int | None = None) -> tuple[SealRow,
 
 
 def last_seal(session: Session) -> Seal | None:
-    return session.scalar(select(Seal).order_by(Seal.number.desc()).limit(1))
+    return session.scalar(_SEALS.order_by(Seal.number.desc()).limit(1))
 
 
-def seal_of(session: Session, meeting_id: int) -> Seal | None:
-    """The seal of a meeting's minutes."""
-    return session.scalar(select(Seal).where(Seal.meeting_id == meeting_id, Seal.kind == SealKind.MINUTES).limit(1))
+def last_signed(session: Session) -> SignedPaper | None:
+    return session.scalar(_SIGNED.order_by(SignedPaper.id.desc()).limit(1))
+
+
+def signed_records(session: Session, meeting_id: int) -> list[SignedPaper]:
+    """The signed minutes of a meeting, then their errata."""
+    return list(session.scalars(_SIGNED.where(SignedPaper.meeting_id == meeting_id).order_by(SignedPaper.id)))
 
 
 def handed_out(session: Session) -> int:
@@ -49,52 +50,39 @@ def handed_out(session: Session) -> int:
     return 0 if following is None else int(following) - 1
 
 
-def links(session: Session) -> tuple[Link, ...]:
-    """Every seal with what is found today beside it."""
-    zone = ZoneInfo(association_reads.time_zone(session))
-    found = []
-    for seal in session.scalars(select(Seal).order_by(Seal.number)):
-        meeting = session.get(Meeting, seal.meeting_id)
-        assert meeting is not None
-        content = session.scalar(select(attachment.c.content).where(attachment.c.digest == seal.pdf_digest))
-        found.append(
-            made_from(
-                Link,
-                seal,
-                meeting=f"{meeting.title}, {meeting.reference}",
-                pdf_found="" if content is None else hashlib.sha256(bytes(content)).hexdigest(),
-                stated={
-                    "number": seal.number,
-                    "kind": seal.kind.value,
-                    "title": seal.title,
-                    "meeting_id": seal.meeting_id,
-                    "sealed_on": seal.sealed_at.astimezone(zone).date().isoformat(),
-                },
-                facts=facts_of(session, meeting) if seal.kind is SealKind.MINUTES else None,
-                is_marked_sealed=meeting.minutes_state is MinutesState.SEALED,
-            )
+def paper_rows(session: Session, meeting: Meeting) -> tuple[PaperRow, ...]:
+    """The archived minutes of a meeting, then their errata; what was sealed in the former order bears its seal."""
+    seals = {each.pdf_digest: each for each in seal_rows(session, meeting.id)}
+    signed = [
+        made_from(
+            PaperRow, each, reference=meeting.reference, name=signed_name(each.kind, meeting.reference, each.signed_on),
+            number=seals.pop(each.pdf_digest).number if each.pdf_digest in seals else None,
         )
-    return tuple(found)
+        for each in signed_records(session, meeting.id)
+    ]  # fmt: skip
+    signed_on = session.scalar(select(Minutes.signed_on).where(Minutes.meeting_id == meeting.id))
+    former = [
+        made_from(
+            PaperRow, each, name=sealed_name(each.number),
+            signed_on=signed_on
+            if signed_on and each.kind is SealKind.MINUTES
+            else each.sealed_at.astimezone(ZoneInfo(meeting.time_zone)).date(),
+        )
+        for each in seals.values()
+    ]  # fmt: skip
+    return (*former, *signed)
 
 
-def unregistered(session: Session) -> str | None:
-    """The title of a meeting that is marked as sealed and is not in the register."""
-    sealed = select(Seal.meeting_id).where(Seal.kind == SealKind.MINUTES)
-    query = select(Meeting.title).where(Meeting.minutes_state == MinutesState.SEALED, Meeting.id.not_in(sealed))
-    return session.scalar(query.limit(1))
+def latest(session: Session) -> Borne | None:
+    """What was signed or sealed last: its fingerprint answers for all that came before."""
+    seal, signed = last_seal(session), last_signed(session)
+    if signed is not None and signed.after_seal == (seal.number if seal else 0):
+        reference = session.scalar(select(Meeting.reference).where(Meeting.id == signed.meeting_id)) or ""
+        return made_from(Borne, signed, about=signed_name(signed.kind, reference, signed.signed_on))
+    return made_from(Borne, seal, about=sealed_name(seal.number)) if seal is not None else None
 
 
-def approval_row(session: Session, meeting: Meeting) -> ApprovalRow:
-    """The days of each step of the minutes of a meeting."""
-    minutes = meeting_reads.minutes_record(session, meeting.id)
-    approved_in_id = minutes.approved_in_id if minutes else None
-    approved_in = session.get(Meeting, approved_in_id) if approved_in_id is not None else None
-    return ApprovalRow(
-        meeting_id=meeting.id,
-        submitted_on=minutes.submitted_on if minutes else None,
-        approved_on=minutes.approved_on if minutes else None,
-        approved_in_id=approved_in_id,
-        approved_in=approved_in.title if approved_in else "",
-        signed_on=minutes.signed_on if minutes else None,
-        seals=seal_rows(session, meeting.id),
-    )
+def latest_mark(session: Session) -> str:
+    """The line with which a paper that leaves today bears witness to all of it; empty while nothing is signed."""
+    found = latest(session)
+    return quoted_mark(found.about, found.fingerprint) if found else ""

@@ -55,6 +55,8 @@ OF_MEETING: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
 )
 # What goes on moving after the meeting: versions, and the mandates that an election leads to.
 _MOVING = frozenset({"version", "mandate_id"})
+APPROVAL = ("approved_on", "approved_in_id")
+"""What is recorded of minutes after their signature: the seal holds it."""
 
 
 def facts_of(session: Session, meeting: Meeting) -> dict[str, Any]:

@@ -5,21 +5,31 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.errors import Refusal
+from secretariat.base.i18n import N_
+from secretariat.mailing.records import Mailing, Message
+from secretariat.mailing.rules import MessageState
+from secretariat.meetings.phrases.wordings import MINUTES
 from secretariat.meetings.records import Meeting, MeetingDocument, Minutes
+from secretariat.meetings.register.reads import last_seal, last_signed
 from secretariat.meetings.register.reads.facts import OF_MEETING
+from secretariat.meetings.register.records import SignedPaper
 from secretariat.meetings.service.sealing import MeetingSealed, refuse_sealed, refuse_signed
 from secretariat.meetings.voting.records import BallotMark, CandidateVotes, ElectionRound, Resolution
 from secretariat.store.base import Base
-from secretariat.store.journal import Image
+from secretariat.store.journal import Image, made_at
 from secretariat.store.units import WriteUnit
 
 
 class SealStays(Refusal):
     """A seal, and what was sealed, is never taken back."""
+
+
+class SignatureStays(Refusal):
+    """A signature is undone while it is the last one and has not been sent, never afterwards."""
 
 
 _OF_SIGNATURE = frozenset({Meeting.__tablename__, Minutes.__tablename__})
@@ -49,6 +59,9 @@ def refuse_replaying(unit: WriteUnit, images: Sequence[Image]) -> None:
 
     The signature itself is taken back: it stands in the rows of the meeting and of its minutes.
     """
+    for image in images:
+        if image.table == SignedPaper.__tablename__:
+            _refuse_signature(unit.session, image)
     for meeting_id, tables in _touched(unit.session, images).items():
         meeting = unit.session.get(Meeting, meeting_id)
         if meeting is None:
@@ -59,6 +72,21 @@ def refuse_replaying(unit: WriteUnit, images: Sequence[Image]) -> None:
             raise SealStays(refusal.message, **refusal.values) from None
         if not tables & _OF_SIGNATURE:
             refuse_signed(meeting)
+
+
+def _refuse_signature(session: Session, image: Image) -> None:
+    """Only the end of the chain is taken off, or put back."""
+    values, last, seal = image.after or image.before, last_signed(session), last_seal(session)
+    is_there = last is not None and last.id == image.first_id
+    is_next = values["previous"] == (last.fingerprint if last else "")
+    if not (is_there or is_next) or values["after_seal"] != (seal.number if seal else 0):
+        raise SignatureStays(N_("This signature stays as it is: other minutes were signed or sealed since."))
+    about = (Mailing.kind == MINUTES.name, Mailing.about_id == values["meeting_id"])
+    sent = select(func.max(Mailing.created_at)).join(Message).where(*about, Message.state != MessageState.WITHDRAWN)
+    if is_there and (sent_at := session.scalar(sent)) is not None:
+        signed_at = made_at(session, image.table, [image.first_id]).get(image.first_id, sent_at)
+        if sent_at >= signed_at:
+            raise SignatureStays(N_("This signature stays: the minutes were sent since. Add an erratum instead."))
 
 
 def _touched(session: Session, images: Sequence[Image]) -> dict[int, set[str]]:

@@ -16,7 +16,8 @@ from secretariat.documents.signatures import Signatory
 from secretariat.meetings.phrases import OF_MEETING, capitalised
 from secretariat.meetings.printing.minutes import minutes_document
 from secretariat.meetings.rows import MinutesDraft
-from secretariat.meetings.writing.rules.facts import MeetingFacts, ResolutionFact
+from secretariat.meetings.writing.rules.elections import election_blocks
+from secretariat.meetings.writing.rules.facts import ElectionFact, MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import plain_text
 from secretariat.meetings.writing.rules.numbers import year_in_letters
 from secretariat.meetings.writing.rules.opening import heading
@@ -61,11 +62,14 @@ def extract_paper(
     facts: MeetingFacts,
     resolutions: Sequence[ResolutionFact],
     *,
+    elections: Sequence[ElectionFact] = (),
+    notes: Sequence[str] = (),
     signed_on: date,
     name: str,
     quality: str,
 ) -> Minutes:
-    """The certified extract: the chosen resolutions in full, place, day, name and quality of who certifies (AG-35)."""
+    """The certified extract: the chosen resolutions and elections in full, ``notes`` on their source, then place, day,
+    name and quality of who certifies (AG-35)."""
     meeting, association = draft.meeting, draft.association
     blocks = [
         _(
@@ -78,7 +82,11 @@ def extract_paper(
     for each in resolutions:
         fact = as_typed(replace(each, movements=(), has_new_quorum=False))
         blocks += resolution_blocks(fact, fact.chair or facts.chair, level="##")
+    for election in elections:
+        rounds = tuple(replace(each, movements=()) for each in election.rounds)
+        blocks += election_blocks(as_typed(replace(election, rounds=rounds)), level="##")
     blocks += [
+        *map(inline, notes),
         "**{}**".format(_("Certified true extract")),
         _("Done in {city}, on {date}.", city=inline(association.city), date=date_text(signed_on))
         if association.city

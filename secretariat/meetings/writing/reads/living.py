@@ -56,7 +56,7 @@ def checks(session: Session, meeting: Meeting, *, now: datetime, today: date) ->
 
 def _known(session: Session, meeting: Meeting) -> checker.Known:
     held = select(Election.id, Body).join(Body, Body.id == Election.body_id).where(Election.meeting_id == meeting.id)
-    bodies = dict(session.execute(held).tuples().all())
+    bodies = dict(session.execute(held).all())
     undeclared: dict[int, tuple[tuple[int, str], ...]] = {}
     elected = (
         select(Candidate.election_id, Party)

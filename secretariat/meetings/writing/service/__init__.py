@@ -10,7 +10,6 @@ from secretariat.base.progress import Progress
 from secretariat.base.text import text_key
 from secretariat.documents.attendance_sheet import AttendanceSheet, write_attendance_sheet
 from secretariat.documents.listing import write_listing
-from secretariat.documents.minutes import write_minutes
 from secretariat.documents.target import Target
 from secretariat.documents.voting_papers import write_voting_papers
 from secretariat.meetings.reads.minutes_drafts import minutes_draft
@@ -22,7 +21,7 @@ from secretariat.meetings.voting.reads import resolution_of_election
 from secretariat.meetings.voting.records import Election
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.writing import reads
-from secretariat.meetings.writing.printing import decisions_listing, extract_paper
+from secretariat.meetings.writing.printing import decisions_listing
 from secretariat.meetings.writing.printing.attendance import attendance_sheet
 from secretariat.meetings.writing.printing.ballots import ballots, voting_papers
 from secretariat.meetings.writing.reads import living
@@ -108,42 +107,12 @@ class WritingService(TextActions):
         draft, facts = self._drawn(meeting_id)
         return write_listing(target, decisions_listing(draft, facts), progress=progress)
 
-    def print_extract(
-        self,
-        meeting_id: int,
-        numbers: Sequence[int],
-        target: Target,
-        *,
-        name: str = "",
-        quality: str = "",
-        progress: Progress | None = None,
-    ) -> int:
-        """Print the chosen resolutions in full, certified true (AG-35); the number of pages.
-
-        Without a name the default signatory certifies, or who kept the minutes. Raises :class:`NoSuchResolution`.
-        """
-        draft, facts = self._drawn(meeting_id)
-        chosen = _chosen(facts, numbers)
-        if not chosen:
-            raise NoSuchResolution(N_("Choose at least one resolution for the extract."))
-        secretary = facts.signing_secretary
-        signatory = next((each for each in draft.signatories if each.is_default), None)
-        paper = extract_paper(
-            draft,
-            facts,
-            chosen,
-            signed_on=draft.meeting.today,
-            name=name or (signatory.name if signatory else secretary.text if secretary else ""),
-            quality=quality or (signatory.title if signatory else _("Secretary of the meeting")),
-        )
-        return write_minutes(target, paper, progress=progress)
-
     def print_voting_papers(
         self, meeting_id: int, target: Target, numbers: Sequence[int] = (), progress: Progress | None = None
     ) -> int:
         """Print one paper a voter for the chosen resolutions (all still to vote by default); the number of pages."""
         draft, facts = self._drawn(meeting_id)
-        chosen = _chosen(facts, numbers) if numbers else [each for each in _all(facts) if each.state in _TO_VOTE]
+        chosen = chosen_resolutions(facts, numbers) or [each for each in _all(facts) if each.state in _TO_VOTE]
         papers = voting_papers(draft, chosen, self._votes(meeting_id))
         return write_voting_papers(
             target, papers, title=_("Voting papers"), author=draft.association.name, progress=progress
@@ -183,7 +152,8 @@ def _all(facts: MeetingFacts) -> list[ResolutionFact]:
     return sorted((each for item in facts.all_items for each in item.resolutions), key=lambda each: each.number)
 
 
-def _chosen(facts: MeetingFacts, numbers: Sequence[int]) -> list[ResolutionFact]:
+def chosen_resolutions(facts: MeetingFacts, numbers: Sequence[int]) -> list[ResolutionFact]:
+    """The resolutions of these numbers, in their order. Raises :class:`NoSuchResolution`."""
     found = {each.number: each for each in _all(facts)}
     for number in numbers:
         if number not in found:

@@ -123,6 +123,12 @@ def _register() -> None:
         sqlite_autoincrement=True,
     )
     op.create_index(op.f("ix_signed_paper_meeting_id"), "signed_paper", ["meeting_id"])
+    # Minutes were submitted, approved, then signed. What could be edited is a draft, and keeps its day of approval;
+    # what was signed was approved too. Undoing one of those steps would lead to a state that is gone.
+    op.execute("UPDATE meeting SET minutes_state = 'draft' WHERE minutes_state IN ('submitted', 'approved')")
+    op.execute("UPDATE meeting SET minutes_state = 'approved' WHERE minutes_state = 'signed'")
+    entries = sa.table("journal_entry", sa.column("message"), sa.column("is_undoable", sa.Boolean()))
+    op.execute(entries.update().where(entries.c.message == "Minutes of “{title}”: {state}").values(is_undoable=False))
 
 
 def _agenda() -> None:

@@ -1,9 +1,8 @@
-"""The papers of the register: sealed minutes, errata and the register itself."""
+"""The papers of the register: errata, the sources of an extract, and the register itself."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from zoneinfo import ZoneInfo
 
 from secretariat.association.printing import letterhead
@@ -13,41 +12,40 @@ from secretariat.base.i18n import _
 from secretariat.documents.listing import Column, Listing
 from secretariat.documents.minutes import Minutes
 from secretariat.meetings.phrases import OF_MEETING
-from secretariat.meetings.register.rows import SealRow
+from secretariat.meetings.register.rows import PaperRow, SealRow
 from secretariat.meetings.register.rules import grouped
 from secretariat.meetings.rows import MinutesDraft
-from secretariat.meetings.writing.printing import minutes_paper
+from secretariat.meetings.rules import LOCKED_MINUTES
+from secretariat.meetings.writing.printing import signatories
 from secretariat.meetings.writing.rules.facts import MeetingFacts
+from secretariat.meetings.writing.rules.plain import literal_lines
 
 
-def seal_mark(number: int, fingerprint: str) -> str:
-    """What each page of a sealed paper says at its foot."""
-    return _("Register no. {number} · SHA-256 {fingerprint}", number=number, fingerprint=fingerprint)
-
-
-def sealed_paper(draft: MinutesDraft, facts: MeetingFacts, number: int, fingerprint: str) -> Minutes:
-    """The minutes as they are archived, with their number and fingerprint on each page."""
-    paper = minutes_paper(draft, facts)
-    return replace(paper, mark=seal_mark(number, fingerprint))
-
-
-def erratum_paper(draft: MinutesDraft, text: str, number: int, fingerprint: str, *, corrected: int) -> Minutes:
-    """A correction of sealed minutes, as it is archived beside them."""
+def erratum_paper(draft: MinutesDraft, facts: MeetingFacts, text: str, corrected: PaperRow) -> Minutes:
+    """A correction of signed minutes, signed by the same two and archived beside them."""
     meeting = draft.meeting
     return Minutes(
         letterhead=letterhead(draft.association, draft.logo),
         title=_("Erratum to the minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
         subtitle=f"{date_text(meeting.held_on)} · {meeting.reference}",
-        facts=((_("Corrects"), _("no. {number} of the register of minutes", number=corrected)),),
-        body=text,
-        mark=seal_mark(number, fingerprint),
+        facts=((_("Corrects"), corrected.mark),),
+        body="\n\n".join(literal_lines(text)),
+        signatories=signatories(facts),
     )
 
 
+def source_notes(draft: MinutesDraft, papers: Sequence[PaperRow]) -> tuple[str, ...]:
+    """What an extract says of the minutes that it is taken from, and of their errata."""
+    if draft.meeting.minutes_state not in LOCKED_MINUTES:
+        return (_("The minutes from which this is taken are not signed yet."),)
+    marks = tuple(each.mark for each in papers)
+    return (*marks, _("These minutes were corrected: read their errata too.")) if len(papers) > 1 else marks
+
+
 def register_listing(
-    association: AssociationSheet, logo: bytes | None, rows: Sequence[SealRow], zone: ZoneInfo
+    association: AssociationSheet, logo: bytes | None, rows: Sequence[SealRow], zone: ZoneInfo, latest: str
 ) -> Listing:
-    """The register as a list: number, day, meeting, fingerprint."""
+    """The register as a list: number, day, meeting, fingerprint; ``latest`` quotes what was signed or sealed last."""
     return Listing(
         letterhead=letterhead(association, logo),
         title=_("Register of minutes"),
@@ -68,5 +66,8 @@ def register_listing(
             )
             for row in rows
         ),
-        notes=(_("Each fingerprint is that of the content and of the fingerprint before it."),),
+        notes=(
+            _("Each fingerprint is that of the content and of the fingerprint before it. Keep this page apart."),
+            *filter(None, (latest,)),
+        ),
     )
