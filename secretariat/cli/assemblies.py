@@ -20,6 +20,7 @@ def add_commands(commands: Any) -> None:
     roll = command(commands, "roll", show_roll, _("who votes at a meeting, and why not"), has_json=True)
     roll.add_argument("reference", metavar="REF")
     roll.add_argument("--freeze", action="store_true", help=_("freeze the roll as it is now"))
+    roll.add_argument("--complete", action="store_true", help=_("add who joined since the roll was frozen"))
 
     proxies = commands.add_parser("proxies", help=_("the proxies of a meeting"))
     proxies.add_argument("reference", metavar="REF")
@@ -62,6 +63,8 @@ def show_roll(context: CommandContext, arguments: Any) -> None:
     meeting_id = meetings.find(arguments.reference)
     if arguments.freeze:
         meetings.freeze_roll(meeting_id)
+    if arguments.complete:
+        context.app.sitting.add_newcomers(meeting_id)
     roll = meetings.roll(meeting_id)
     if arguments.json:
         say_json(

@@ -14,6 +14,7 @@ from secretariat.directory.places import Sitting
 from secretariat.meetings.sitting.rules import Mode
 from secretariat.ui.sitting.officer_names import whole_names
 from tests.services.meetings_sample import assembly
+from tests.services.test_newcomers import join
 from tests.ui.test_sitting_keyboard import ENTER, Typist, home, typist, window  # noqa: F401
 from tests.ui.windows import settle
 
@@ -69,3 +70,16 @@ def test_people_arrive_by_video_at_a_meeting_that_has_no_room(typist: Typist) ->
     typist.main.go_to(Sitting(typist.app.meetings.save_meeting(assembly(room="", street="", postcode="", city=""))))
     settle(typist.main)
     assert typist.page.presence.door.chosen_mode is Mode.REMOTE
+
+
+def test_who_joined_that_evening_is_put_on_the_roll_at_the_door(typist: Typist) -> None:
+    door = typist.page.presence.door
+    typist.enter("abei")
+    late = join(typist.app, "Tardive", date(2027, 6, 17))
+    assert door.newcomers.isHidden()
+    typist.enter("tardi")
+    assert door.newcomers.isVisible()
+    door.newcomers.click()
+    settle(typist.main)
+    typist.enter("tardi")
+    assert late in typist.app.sitting.moment(typist.sample.meeting_id).present

@@ -34,13 +34,8 @@ def roll_sheet(session: Session, meeting: Meeting, statutes: Statutes, today: da
         reference_on = meeting.held_on
         entries = _seats(session, meeting)
     elif frozen is None:
-        entries = electoral_roll(
-            voters(session, reference_on, statutes.requires_up_to_date, held_on=meeting.held_on),
-            reference_on=reference_on,
-            requires_up_to_date=statutes.requires_up_to_date,
-            seniority_months=statutes.voting_seniority_months,
-            admissions_by_board=statutes.admissions_by_board,
-        )
+        found = voters(session, reference_on, statutes.requires_up_to_date, held_on=meeting.held_on)
+        entries = _entries(found, reference_on, statutes)
     else:
         reference_on = frozen.reference_on
         entries = frozen_entries(session, frozen.id)
@@ -50,6 +45,31 @@ def roll_sheet(session: Session, meeting: Meeting, statutes: Statutes, today: da
         frozen_at=None if frozen is None else frozen.frozen_at,
         entries=entries,
         quorum=quorum_figures(entries, statutes),
+    )
+
+
+def newcomers(session: Session, meeting: Meeting, statutes: Statutes, today: date) -> tuple[RollEntry, ...]:
+    """The members of today whom the frozen roll of an assembly lacks, judged like the others on its reference day."""
+    frozen = reads.roll_record(session, meeting.id)
+    if frozen is None or meeting.kind not in ASSEMBLIES:
+        return ()
+    known = set(session.scalars(select(RollLine.party_id).where(RollLine.roll_id == frozen.id)))
+    found = {
+        voter.party_id: voter
+        for day in (today, frozen.reference_on)
+        for voter in voters(session, day, statutes.requires_up_to_date, held_on=meeting.held_on)
+        if voter.party_id not in known
+    }
+    return _entries(list(found.values()), frozen.reference_on, statutes)
+
+
+def _entries(found: Sequence[Voter], reference_on: date, statutes: Statutes) -> tuple[RollEntry, ...]:
+    return electoral_roll(
+        found,
+        reference_on=reference_on,
+        requires_up_to_date=statutes.requires_up_to_date,
+        seniority_months=statutes.voting_seniority_months,
+        admissions_by_board=statutes.admissions_by_board,
     )
 
 

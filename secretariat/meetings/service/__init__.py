@@ -154,6 +154,8 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
         with self._store.write("") as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
+            if meeting.state is MeetingState.OPEN:  # its votes, elections and attendance end with its closing
+                raise WrongStep(N_("The sitting of “{title}” is open: resume it, and close it."), title=meeting.title)
             end(unit, meeting, state, self._today(unit))
 
     def _body_id(self, unit: WriteUnit, kind: MeetingKind) -> int:

@@ -13,6 +13,7 @@ from secretariat.meetings.reads import attendances
 from secretariat.meetings.reads.electors import college_weights, plain_reasons
 from secretariat.meetings.records import Attendance, Meeting, Roll, RollLine
 from secretariat.meetings.rows import AttendanceRow, RollSheet
+from secretariat.meetings.rules import RollEntry
 from secretariat.meetings.service.base import MeetingsPart
 from secretariat.meetings.service.sealing import refuse_signed
 from secretariat.members.records import Party
@@ -138,15 +139,21 @@ def keep_roll(unit: WriteUnit, meeting: Meeting, sheet: RollSheet) -> None:
             college_weights=college_weights(unit.session),
         )
     )
+    keep_lines(unit, roll.id, sheet.entries)
+
+
+def keep_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry], correction: str = "") -> None:
+    """Store lines of a roll; ``correction`` says why they come after it was frozen."""
     unit.insert_rows(
         RollLine,
         [
             {
                 **RollLine.told_by(entry),
-                "roll_id": roll.id,
+                "roll_id": roll_id,
+                "correction": correction,
                 "membership_id": entry.membership_id or None,
                 "reasons": plain_reasons(entry.reasons),
             }
-            for entry in sheet.entries
+            for entry in entries
         ],
     )

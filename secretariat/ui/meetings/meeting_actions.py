@@ -222,7 +222,7 @@ class MeetingActions:
             menu.addAction(_("Record as convened"), self.record_convened)
         elif sheet.state is MeetingState.CONVENED and sheet.issued_count:
             menu.addAction(_("Send everybody a corrected convocation…"), self.correct_all)
-        if not is_over:
+        if not is_over and sheet.state is not MeetingState.OPEN:
             held = menu.addAction(_("Record as held"), lambda: self.end(MeetingState.CLOSED))
             failed = menu.addAction(_("Record that the quorum failed"), lambda: self.end(MeetingState.QUORUM_FAILED))
             for action in (held, failed):

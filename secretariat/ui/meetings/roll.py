@@ -13,7 +13,7 @@ from secretariat.base.i18n import _, pgettext
 from secretariat.base.text import search_key
 from secretariat.meetings.phrases import no_vote_text, quorum_sentence, reasons_text
 from secretariat.meetings.rows import MeetingSheet, RollSheet
-from secretariat.meetings.rules import RollEntry
+from secretariat.meetings.rules import ENDINGS, RollEntry
 from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -82,8 +82,10 @@ class RollView(MeetingPart):
         self._sheet: MeetingSheet | None = None
         self._is_narrow = False
         self.freeze = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)
+        self.newcomers = button(_("New members"), icon="plus", on=self._add_newcomers,
+                                tip=_("Add who joined since the roll was frozen"))  # fmt: skip
         self.export_button = button(_("Export"), icon="download", on=self.export)
-        super().__init__(_("Electoral roll"), self.export_button, self.freeze, parent=parent)
+        super().__init__(_("Electoral roll"), self.export_button, self.newcomers, self.freeze, parent=parent)
         self.pill = Pill()
         self.header.beside.insertWidget(1, self.pill)
         self.search = SearchField(_("Member, number, reason…"), widths=(120, 248))
@@ -121,6 +123,8 @@ class RollView(MeetingPart):
             said = _("{title} · as it would be on {day}", title=sheet.title, day=day)
         self.header.set_texts(_("Electoral roll"), said)
         self.freeze.setVisible(roll.frozen_at is None and sheet.kind in ASSEMBLIES)
+        is_coming = sheet.kind in ASSEMBLIES and sheet.state not in ENDINGS
+        self.newcomers.setVisible(roll.frozen_at is not None and is_coming)
         voting = sum(entry.may_vote for entry in roll.entries)
         self.chips.set_counts({"all": len(roll.entries), "voting": voting, "silent": len(roll.entries) - voting})
         self.model.replace([_line(entry) for entry in roll.entries])
@@ -134,6 +138,11 @@ class RollView(MeetingPart):
         sheet = self._sheet
         if sheet is not None:
             act(self._context, lambda _p: self._app.meetings.freeze_roll(sheet.id), owner=self)
+
+    def _add_newcomers(self) -> None:
+        sheet = self._sheet
+        if sheet is not None:
+            act(self._context, lambda _p: self._app.sitting.add_newcomers(sheet.id), owner=self)
 
     def _filter(self, key: str) -> None:
         wanted = {"voting": True, "silent": False}.get(key)

@@ -16,6 +16,7 @@ from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.majority import MajorityRule
 from secretariat.store.operations import present_operation
 from secretariat.ui.act import act
+from secretariat.ui.meetings.words import some_names
 from secretariat.ui.sitting import words
 from secretariat.ui.sitting.vote_actions import VoteActions
 
@@ -81,6 +82,17 @@ class SittingActions(VoteActions):
             door.say("ok", name, _("{votes}; {reason}", votes=votes_text(votes), reason=reason), undoes=page.heard)
 
         act(self._context, work, on_done=done, on_refused=lambda refusal: door.say("warn", str(refusal)), owner=page)
+
+    def add_newcomers(self) -> None:
+        """Put on the roll who joined since it was frozen; they are then checked in like anybody."""
+        page, door = self._page, self._page.presence.door
+
+        def done(names: tuple[str, ...]) -> None:
+            door.begin_arrival()
+            door.say("ok", some_names(names), _("added to the roll"), undoes=page.heard)
+
+        act(self._context, lambda _progress: self._app.sitting.add_newcomers(page.meeting_id), on_done=done,
+            on_refused=lambda refusal: door.say("warn", str(refusal)), owner=page)  # fmt: skip
 
     def check_out(self, party_id: int, holder_id: int | None) -> None:
         page = self._page

@@ -3,81 +3,25 @@
 from __future__ import annotations
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
+from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.phrases import no_vote_text
 from secretariat.meetings.sitting.rules import Elector, Mode
 from secretariat.ui.sitting import words
-from secretariat.ui.sitting.digits import CountField
+from secretariat.ui.sitting.correction import CorrectionPanel
 from secretariat.ui.sitting.finder import Finder
 from secretariat.ui.sitting.people import PeopleList, PersonLine
 from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.sitting.state import LiveSitting
-from secretariat.ui.widgets.basics import KeyCap, Pill, boxed, button, column, label, line, row
+from secretariat.ui.widgets.basics import KeyCap, Pill, button, column, label, line, row
 from secretariat.ui.widgets.charts import Gauge, Legend
 from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Panel
-
-
-class CorrectionPanel(QWidget):
-    """Offers « Corriger la liste… » below somebody without a vote, then asks for the reason and the votes."""
-
-    given = Signal(int, str, int)
-    begun = Signal()
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self._elector: Elector | None = None
-        self.why = label("", "small", wrap=True)
-        self.offer = button(_("Correct the roll…"), "link", icon="edit", compact=True, on=self.begin)
-        self.reason = QLineEdit()
-        self.reason.setAccessibleName(_("Why the roll is corrected"))
-        self.votes = CountField(_("Votes held"))
-        self.record = button(_("Give a vote"), "primary", on=self._give)
-        self._asked = boxed(column(label(_("Why the roll is corrected"), "small"), self.reason,
-                                   row(label(_("Votes held")), self.votes, None, self.record), spacing=6))
-        self.setLayout(column(self.why, row(self.offer, None), self._asked, spacing=4))
-        self.reason.textChanged.connect(lambda _text: self._allow())
-        self.votes.textChanged.connect(lambda _text: self._allow())
-        self.reason.returnPressed.connect(self._give)
-        self.votes.moved.connect(lambda _field, by: self._give() if by > 0 else self.reason.setFocus())
-        self.offer_for(None)
-
-    @property
-    def is_asking(self) -> bool:
-        return not self._asked.isHidden()
-
-    def offer_for(self, elector: Elector | None) -> None:
-        """Offer it for somebody who has no vote; nothing for others."""
-        self._elector = elector if elector is not None and not elector.may_vote else None
-        self._asked.hide()
-        self.offer.show()
-        self.setVisible(self._elector is not None)
-        if self._elector is not None:
-            text = no_vote_text(self._elector.reasons)
-            self.why.setText(_("{name}: {reason}", name=self._elector.name, reason=text))
-
-    def begin(self) -> None:
-        """Ask for the reason."""
-        self.offer.hide()
-        self._asked.show()
-        self.reason.setText(_("Dues paid at the door"))
-        self.votes.setText("1")
-        self.begun.emit()
-        self.reason.setFocus()
-        self.reason.selectAll()
-
-    def _allow(self) -> None:
-        self.record.setEnabled(bool(self.reason.text().strip()) and self.votes.number > 0)
-
-    def _give(self) -> None:
-        if self._elector is not None and self.record.isEnabled():
-            self.given.emit(self._elector.party_id, self.reason.text().strip(), self.votes.number)
-
 
 WIDTH = 336
 GAUGE, SMALL_GAUGE = 226, 140
@@ -138,6 +82,7 @@ class DoorPanel(Panel):
     arrives = Signal(int, object, str)  # with the number of the card
     leaves = Signal(int, object)
     undo_asked = Signal(int)
+    newcomers_asked = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("surface", margins=(16, 10, 16, 8), spacing=8, parent=parent)
@@ -158,18 +103,21 @@ class DoorPanel(Panel):
         self.said = ResultStrip()
         self.undo = button(_("Undo"), "link", compact=True, on=lambda: self.undo_asked.emit(self._undoes))
         self.said.add_action(self.undo)
+        self.newcomers = button(_("A new member?"), "link", compact=True, on=self.newcomers_asked.emit,
+                                tip=_("Add who joined since the roll was frozen"))  # fmt: skip
         self._key = KeyCap("F2")
         self.back = button(_("Back"), "link", compact=True, on=self.end_departure)
         self._head = row(self.title, None, self.mode, self._key, self.back)
         self.add(self._head, self.who, self.arrival, self.leaver, self.holder, self.correction,
-                 row(self.said, None, self.departure))
+                 row(self.said, None, self.departure), row(self.newcomers, None))
         self._connect()
         self.end_departure()
-        self.said.set_result("ok", "")
+        self.say("ok", "")
 
     def _connect(self) -> None:
         self.arrival.picked.connect(self._arrive)
         self.arrival.nobody.connect(self._say_nobody)
+        self.arrival.nobody.connect(self._offer_newcomers)
         self.arrival.nobody.connect(self.give_back)
         self.arrival.field.textEdited.connect(self._begin_looking)
         self.arrival.answers.selectionModel().currentChanged.connect(lambda *_places: self._offer_correction())
@@ -260,12 +208,20 @@ class DoorPanel(Panel):
         """Say in place what was done or refused; « Annuler » takes back the entry that it ``undoes``."""
         self._undoes = undoes
         self.undo.setVisible(bool(undoes))
+        self.newcomers.hide()
         self.said.set_result(tone, text, detail)
         self.said.setAccessibleName(f"{text}. {detail}" if detail else text)
 
     def _begin_looking(self, _text: str) -> None:
         self.said.hide()
+        self.newcomers.hide()
         self._offer_correction()
+
+    def _offer_newcomers(self) -> None:
+        """Who is not found at an assembly may have joined that evening."""
+        live = self._live
+        is_frozen = live is not None and live.sheet.version is not None
+        self.newcomers.setVisible(live is not None and is_frozen and live.sheet.meeting.kind in ASSEMBLIES)
 
     def _offer_correction(self) -> None:
         """Below the answers, for the current one when it has no vote."""

@@ -16,8 +16,10 @@ from secretariat.base.i18n import N_, _
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.proxies.records import Proxy
 from secretariat.meetings.proxies.rules import ProxyStanding
+from secretariat.meetings.reads.electors import newcomers
 from secretariat.meetings.records import Meeting, Roll, RollLine
 from secretariat.meetings.service.base import refuse_ended
+from secretariat.meetings.service.roll import keep_lines
 from secretariat.meetings.sitting import reads
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut, CorrectRoll
 from secretariat.meetings.sitting.records import Movement
@@ -136,11 +138,35 @@ class DoorActions(SittingPart):
             self._prepared(unit, meeting)
             line = _line(unit, meeting, command.party_id)
             unit.label(N_("Roll corrected for {name}: {reason}"), name=line.name, reason=command.reason.strip())
-            if self._votes(unit.session, meeting.id).decided_at is not None:
-                raise VoteDecided(N_("A vote was decided on this roll: it no longer changes."))
+            self._refuse_decided(unit, meeting)
             line.may_vote, line.votes = command.may_vote, command.votes if command.may_vote else 0
             line.reasons = [] if command.may_vote else [[command.reason.strip(), {}]]
             line.correction = command.reason.strip()
+
+    def add_newcomers(self, meeting_id: int) -> tuple[str, ...]:
+        """Add to the frozen roll of an assembly the members whom it lacks, each line marked so; their names (AG-14).
+
+        Raises :class:`NotExpected` when it lacks nobody, :class:`VoteDecided` once a vote was decided on it.
+        """
+        with self._store.write("") as unit:
+            meeting = locked(unit, meeting_id)
+            refuse_ended(meeting)
+            self._refuse_decided(unit, meeting)
+            statutes = meeting_reads.statutes_of(unit.session, meeting)
+            roll = meeting_reads.roll_record(unit.session, meeting_id)
+            found = newcomers(unit.session, meeting, statutes, self._today(unit))
+            if roll is None or not found:
+                raise NotExpected(N_("Every member is on the roll. Record a new one under “Members” first."))
+            unit.label(
+                N_("{name} added to the roll") if len(found) == 1 else N_("{count} members added to the roll"),
+                name=found[0].name, count=len(found),
+            )  # fmt: skip
+            keep_lines(unit, roll.id, found, _("Added after the roll was frozen"))
+            return tuple(each.name for each in found)
+
+    def _refuse_decided(self, unit: WriteUnit, meeting: Meeting) -> None:
+        if self._votes(unit.session, meeting.id).decided_at is not None:
+            raise VoteDecided(N_("A vote was decided on this roll: it no longer changes."))
 
     def _arrive(self, unit: WriteUnit, meeting: Meeting, command: CheckIn) -> CheckedIn:
         line = _line(unit, meeting, command.party_id)
