@@ -85,6 +85,14 @@ MINUTES_LABELS = labels(MinutesState)
 BALLOT_LABELS = labels(Ballot)
 
 
+def awaits_closing(state: MeetingState, minutes: MinutesState) -> bool:
+    """Whether a meeting ends by the closing of its sitting only, which ends its votes and draws its attendance.
+
+    Earlier programs let minutes be signed over an open sitting: that one is no longer closed, only recorded as held.
+    """
+    return state is MeetingState.OPEN and minutes not in LOCKED_MINUTES
+
+
 def reference_of(kind: MeetingKind, year: int, number: int) -> str:
     """``2027-AGO-01`` (AG-33)."""
     return f"{year:04d}-{SERIES[kind]}-{number:02d}"

@@ -19,7 +19,7 @@ from secretariat.meetings.reads.conveners import convener
 from secretariat.meetings.reads.electors import joined_days
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rows import AbsenceRow, MeetingRow, MeetingSheet, RollSheet
-from secretariat.meetings.rules import ENDINGS, SERIES, MeetingState, Reason, reference_of
+from secretariat.meetings.rules import ENDINGS, SERIES, MeetingState, Reason, awaits_closing, reference_of
 from secretariat.meetings.rules.watching import watch
 from secretariat.meetings.service.agenda import AgendaActions
 from secretariat.meetings.service.base import refuse_ended, refuse_over
@@ -154,7 +154,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
         with self._store.write("") as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
-            if meeting.state is MeetingState.OPEN:  # its votes, elections and attendance end with its closing
+            if awaits_closing(meeting.state, meeting.minutes_state):
                 raise WrongStep(N_("The sitting of “{title}” is open: resume it, and close it."), title=meeting.title)
             end(unit, meeting, state, self._today(unit))
 

@@ -22,7 +22,7 @@ from secretariat.documents.target import fault
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.preparing.commands import TakeOffers
 from secretariat.meetings.rows import AgendaRow, DocumentRow, MeetingSheet
-from secretariat.meetings.rules import MeetingState, Part
+from secretariat.meetings.rules import MeetingState, Part, awaits_closing
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.store.attachments import LARGEST
@@ -222,7 +222,7 @@ class MeetingActions:
             menu.addAction(_("Record as convened"), self.record_convened)
         elif sheet.state is MeetingState.CONVENED and sheet.issued_count:
             menu.addAction(_("Send everybody a corrected convocation…"), self.correct_all)
-        if not is_over and sheet.state is not MeetingState.OPEN:
+        if not is_over and not awaits_closing(sheet.state, sheet.minutes_state):
             held = menu.addAction(_("Record as held"), lambda: self.end(MeetingState.CLOSED))
             failed = menu.addAction(_("Record that the quorum failed"), lambda: self.end(MeetingState.QUORUM_FAILED))
             for action in (held, failed):
