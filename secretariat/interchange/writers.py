@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import csv
+import io
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime
 from decimal import Decimal
 from itertools import chain, islice
 from pathlib import Path
+from typing import TextIO
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
@@ -18,7 +20,7 @@ from secretariat.interchange.delimited import TAKEN_OTHERWISE
 from secretariat.interchange.spreadsheets import write_ods, write_xlsx
 from secretariat.interchange.workbooks import yes_no
 
-__all__ = ["EXTENSIONS", "UnknownExtension", "Value", "protect", "write_table"]
+__all__ = ["EXTENSIONS", "UnknownExtension", "Value", "csv_bytes", "protect", "write_table"]
 
 EXTENSIONS = (".csv", ".xlsx", ".ods")
 
@@ -83,12 +85,23 @@ def _clean(text: str) -> str:
     return text.replace("\r\n", "\n").replace("\r", "\n") if "\r" in text else text
 
 
+def csv_bytes(headers: Sequence[str], rows: Iterable[Sequence[Value]]) -> bytes:
+    """What :func:`write_table` writes into a ``.csv`` file."""
+    text = io.StringIO(newline="")
+    _put_csv(text, headers, _reported(rows, None))
+    return text.getvalue().encode("utf-8-sig")
+
+
 def _write_csv(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[Value]], title: str) -> None:
     del title  # a line above the headers would be a preamble to whoever reads the file
     with partial.open("w", encoding="utf-8-sig", newline="") as file:
-        writer = csv.writer(file, delimiter=";", lineterminator="\r\n")
-        writer.writerow([protect(header) for header in headers])
-        writer.writerows([_csv_text(value) for value in row] for row in rows)
+        _put_csv(file, headers, rows)
+
+
+def _put_csv(file: TextIO, headers: Sequence[str], rows: Iterable[Sequence[Value]]) -> None:
+    writer = csv.writer(file, delimiter=";", lineterminator="\r\n")
+    writer.writerow([protect(header) for header in headers])
+    writer.writerows([_csv_text(value) for value in row] for row in rows)
 
 
 def _csv_text(value: Value) -> str:

@@ -16,6 +16,7 @@ from secretariat.documents.signatures import Signatory
 from secretariat.meetings.phrases import OF_MEETING, capitalised
 from secretariat.meetings.printing.minutes import minutes_document
 from secretariat.meetings.rows import MinutesDraft
+from secretariat.meetings.writing.printing.statement import statement_of_votes
 from secretariat.meetings.writing.rules.elections import election_blocks
 from secretariat.meetings.writing.rules.facts import ElectionFact, MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import plain_text
@@ -38,7 +39,13 @@ def minutes_paper(draft: MinutesDraft, facts: MeetingFacts) -> Minutes:
         paper = replace(paper, agenda=())
     if draft.meeting.kind not in ASSEMBLIES and heading(_("Attendance and quorum")) in body:
         paper = replace(paper, attendees=())
-    return replace(paper, signatories=signatories(facts))
+    votes = statement_of_votes(
+        draft.meeting.reference,
+        facts.held_on,
+        sorted((each for item in facts.all_items for each in item.resolutions), key=lambda each: each.number),
+        [each for item in facts.all_items for each in item.elections],
+    )
+    return replace(paper, signatories=signatories(facts), votes=votes)
 
 
 def signatories(facts: MeetingFacts) -> tuple[Signatory, ...]:
@@ -98,6 +105,7 @@ def extract_paper(
         subtitle=f"{capitalised(long_date(meeting.held_on))} · {meeting.reference}",
         body="\n\n".join(blocks),
         signatories=(Signatory(role=quality, name=name),),
+        votes=statement_of_votes(meeting.reference, facts.held_on, resolutions, elections),
     )
 
 
