@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, Any
 from zoneinfo import ZoneInfo
 
-from secretariat.association.rules import PARAMETERS, MeetingKind, ParameterType, Territory, YearKind
+from secretariat.association.rules import PARAMETER_OF, MeetingKind, Parameter, ParameterType, Territory, YearKind
 from secretariat.base.errors import Refusal
 from secretariat.base.fields import KEPT, FieldCheck, Kept, changing
 from secretariat.base.geography import check_postcode
@@ -116,6 +116,7 @@ class SetStatute:
     """Record a rule of the statutes from a day on, with its article.
 
     ``value`` is what the parameter holds: an int, a bool, a word, ``"1/4"`` or a ``Fraction``, None where it may be.
+    ``is_silent`` records instead that the statutes do not speak of it.
     """
 
     meeting_kind: MeetingKind
@@ -123,19 +124,18 @@ class SetStatute:
     value: Any
     effective_on: date
     article: str = ""
+    is_silent: bool = False
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
         check.squeeze("article")
         check.word("meeting_kind", MeetingKind)
-        parameter = next((each for each in PARAMETERS if each.name == self.name), None)
+        parameter = PARAMETER_OF.get(self.name)
         if parameter is None or self.meeting_kind not in parameter.kinds:
             check.refuse("name", N_("The statutes have no such rule for this kind of meeting."))
-        else:
+        elif not self.is_silent:
             try:
-                object.__setattr__(self, "value", _plain(parameter.type, self.value))
-                if parameter.type is ParameterType.WORD and self.value not in list(parameter.words):
-                    raise Refusal(N_("Choose one of the listed values."))
+                object.__setattr__(self, "value", plain_value(parameter, self.value))
             except Refusal as refusal:
                 check.refuse("value", refusal.message, **refusal.values)
         check.finish()
@@ -182,7 +182,9 @@ def _zone(name: str) -> str:
         raise Refusal(N_("The time zone “{name}” does not exist: choose one of the list."), name=name) from None
 
 
-def _plain(kind: ParameterType, value: Any) -> Any:
+def plain_value(parameter: Parameter, value: Any) -> Any:
+    """The value of a rule as it is stored. Raises ``Refusal``."""
+    kind = parameter.type
     if kind is ParameterType.YES_NO:
         if not isinstance(value, bool):
             raise Refusal(N_("Answer with yes or no."))
@@ -190,11 +192,13 @@ def _plain(kind: ParameterType, value: Any) -> Any:
     if kind in (ParameterType.COUNT, ParameterType.LIMIT):
         if value is None and kind is ParameterType.LIMIT:
             return None
-        if not isinstance(value, int) or isinstance(value, bool) or not 0 <= value <= 365:
-            raise Refusal(N_("Type a number between {low} and {high}."), low=0, high=365)
+        if not isinstance(value, int) or isinstance(value, bool) or not 0 <= value <= parameter.most:
+            raise Refusal(N_("Type a number between {low} and {high}."), low=0, high=parameter.most)
         return value
-    if kind is ParameterType.WORD:
-        return str(value)
+    if kind is ParameterType.WORD and value not in list(parameter.words):
+        raise Refusal(N_("Choose one of the listed values."))
+    if kind in (ParameterType.WORD, ParameterType.TEXT):
+        return " ".join(str(value).split())
     if value is None or value == "":
         return None
     try:

@@ -15,9 +15,10 @@ from sqlalchemy.orm import Session
 from secretariat.association import reads
 from secretariat.association.actions import Actions, reading
 from secretariat.association.commands import CreateAssociation, SaveSignatory, SetStatute, SetWording, UpdateAssociation
+from secretariat.association.entailed import record_rules
 from secretariat.association.phrases import delivered_subject, delivered_wording
 from secretariat.association.records import Association, Signatory, StatuteParameter, Wording
-from secretariat.association.rules import PARAMETERS, Period, membership_period
+from secretariat.association.rules import PARAMETER_OF, Period, membership_period
 from secretariat.base.apart import Perished
 from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.fields import KEPT, made_from
@@ -25,8 +26,6 @@ from secretariat.base.i18n import N_, _
 from secretariat.documents.pictures import clean_picture
 from secretariat.store.attachments import keep
 from secretariat.store.store import Store
-
-_PARAMETER_LABELS = {parameter.name: parameter.label for parameter in PARAMETERS}
 
 
 class AssociationExists(Refusal):
@@ -101,24 +100,13 @@ class AssociationService(Actions):
         day = on or self._store.clock.today(sheet.time_zone)
         return membership_period(sheet.year_kind, sheet.year_start_month, day)
 
-    def set_statute(self, command: SetStatute) -> None:
-        """Record a rule from a day on; the same rule of the same day is corrected."""
-        label = _PARAMETER_LABELS[command.name]
-        with self._store.write(N_("Statutes changed: {rule}"), rule=_(label)) as unit:
-            row = unit.session.scalar(
-                select(StatuteParameter).where(
-                    StatuteParameter.meeting_kind == command.meeting_kind,
-                    StatuteParameter.name == command.name,
-                    StatuteParameter.effective_on == command.effective_on,
-                )
-            )
-            if row is None:
-                unit.add(made_from(StatuteParameter, command))
-            else:
-                row.value, row.article = command.value, command.article
+    def set_statute(self, command: SetStatute, *others: SetStatute) -> None:
+        """Record a rule from a day on, or several at once; the same rule of the same day is corrected."""
+        with self._store.write(N_("Statutes changed: {rule}"), rule=_(PARAMETER_OF[command.name].label)) as unit:
+            record_rules(unit, (command, *others))
 
     def remove_statute(self, statute_id: int) -> None:
-        """Take a recorded rule away; the one before it, or the default, holds again."""
+        """Take a recorded rule away; the one before it, or the law, holds again."""
         with self._store.write(N_("Rule of the statutes removed")) as unit:
             unit.delete(unit.load(StatuteParameter, statute_id))
 

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
-from fractions import Fraction
 from pathlib import Path
 from random import Random
 from typing import Any
 
-from secretariat.association.commands import CreateAssociation, SaveSignatory, SetStatute
-from secretariat.association.rules import MeetingKind, Territory
+from secretariat.association.commands import CreateAssociation, SaveSignatory
+from secretariat.association.rules import Territory
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
@@ -21,6 +20,7 @@ from secretariat.demo.figures import PROFILES, Profile
 from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
+from secretariat.demo.statutes import demo_statutes
 from secretariat.members.commands import SaveCategory, SaveCollege
 from secretariat.store.backup import forget_backups
 from secretariat.store.engine import check_file, refuse_open_file
@@ -149,28 +149,7 @@ def _found(services: Any, figures: Profile, today: date) -> None:
             is_demonstration=True,
         )
     )
-    since = date(today.year - 6, 1, 1)
-    rules: tuple[tuple[MeetingKind, str, Any, str], ...] = (
-        (MeetingKind.ORDINARY, "notice_days", 15, "art. 11"),
-        (MeetingKind.ORDINARY, "requires_up_to_date", True, "art. 7"),
-        (MeetingKind.ORDINARY, "quorum", Fraction(1, 4), "art. 12"),
-        (MeetingKind.ORDINARY, "max_proxies", 2, "art. 13"),
-        (MeetingKind.ORDINARY, "proxies_days", 2, "art. 13"),
-        (MeetingKind.ORDINARY, "blank_proxies", "to_president", "art. 13"),
-        (MeetingKind.ORDINARY, "candidacies_days", 1, "art. 16"),
-        (MeetingKind.ORDINARY, "elections_are_secret", True, "art. 16"),
-        (MeetingKind.EXTRAORDINARY, "quorum", Fraction(1, 3), "art. 18"),
-        (MeetingKind.EXTRAORDINARY, "majority", Fraction(2, 3), "art. 18"),
-        (MeetingKind.BOARD, "quorum", Fraction(1, 2), "art. 14"),
-        (MeetingKind.BOARD, "casting_vote", True, "art. 14"),
-        (MeetingKind.BOARD, "max_proxies", 1, "art. 14"),
-        (MeetingKind.BOARD, "max_successive_mandates", 3, "art. 10"),
-        (MeetingKind.BOARD, "seats_per_organisation", 1, "art. 10"),
-    )
-    for kind, name, value, article in rules:
-        services.association.set_statute(
-            SetStatute(meeting_kind=kind, name=name, value=value, article=article, effective_on=since)
-        )
+    services.association.set_statute(*demo_statutes(date(today.year - 6, 1, 1)))
 
 
 def _groups(services: Any) -> tuple[Mapping[str, int], Mapping[str, int]]:

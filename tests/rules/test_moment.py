@@ -20,6 +20,7 @@ from secretariat.association.rules import QuorumBase, Statutes
 from secretariat.meetings.proxies.rules import Pouvoir
 from secretariat.meetings.rules import RollEntry, quorum_figures
 from secretariat.meetings.sitting.rules import Elector, Mode, Moment, MovementKind, Step, moment_at
+from tests.helpers.statutes import usual
 
 OPENING = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
 EARLIER = OPENING - timedelta(hours=5)
@@ -78,13 +79,13 @@ HOLDERS = (10, 10, 11, 20, 21, 22, 23, 24, 25)
 def test_an_assembly_of_184_reaches_its_quorum_then_loses_it() -> None:
     """TV-AG-05: base 178, quorum 45; 31 + 12 + 9 = 52 reached; 43 present only: not; ten leave: 39, lost."""
     entries = roll(184, without_vote=6)
-    statutes = Statutes(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE)
+    statutes = usual(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE)
     steps = [arrival(party) for party in ROOM] + [arrival(party, Mode.REMOTE) for party in REMOTE]
     pouvoirs = [given_to(id_, giver, holder) for id_, (giver, holder) in enumerate(zip(GIVERS, HOLDERS, strict=True))]
     now = moment(entries, statutes, steps, pouvoirs).quorum
     assert (now.base, now.threshold) == (178, 45)
     assert (now.room, now.remote, now.represented, now.counted, now.is_reached) == (31, 12, 9, 52, True)
-    present_only = Statutes(
+    present_only = usual(
         quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, quorum_counts_represented=False
     )
     alone = moment(entries, present_only, steps, pouvoirs).quorum
@@ -96,7 +97,7 @@ def test_an_assembly_of_184_reaches_its_quorum_then_loses_it() -> None:
 
 def test_those_at_a_distance_count_only_where_the_statutes_say_so() -> None:
     entries = roll(10)
-    statutes = Statutes(quorum=Fraction(1, 2), quorum_counts_remote=False)
+    statutes = usual(quorum=Fraction(1, 2), quorum_counts_remote=False)
     steps = [arrival(party) for party in range(1, 5)] + [arrival(party, Mode.REMOTE) for party in range(5, 8)]
     now = moment(entries, statutes, steps, [])
     assert (now.quorum.counted, now.quorum.is_reached, now.votes) == (4, False, 7)
@@ -104,14 +105,14 @@ def test_those_at_a_distance_count_only_where_the_statutes_say_so() -> None:
 
 def test_a_quorum_exactly_reached_is_reached() -> None:
     assert (
-        moment(roll(10), Statutes(quorum=Fraction(1, 2)), [arrival(party) for party in range(1, 6)], []).quorum.margin
+        moment(roll(10), usual(quorum=Fraction(1, 2)), [arrival(party) for party in range(1, 6)], []).quorum.margin
         == 0
     )
 
 
 def test_votes_weigh_in_the_quorum_where_they_are_its_base() -> None:
     now = moment(
-        roll(4, votes=3), Statutes(quorum=Fraction(1, 2), quorum_base=QuorumBase.VOTES), [arrival(1), arrival(2)], []
+        roll(4, votes=3), usual(quorum=Fraction(1, 2), quorum_base=QuorumBase.VOTES), [arrival(1), arrival(2)], []
     )
     assert (now.quorum.base, now.quorum.threshold, now.quorum.counted) == (12, 6, 6)
 
@@ -137,7 +138,7 @@ def test_votes_never_exceed_the_roll_and_nobody_is_counted_twice(
     ]
     pouvoirs = [given_to(id_, giver, holder) for id_, (giver, holder) in enumerate(papers) if giver != holder]
     at = OPENING + timedelta(minutes=minute)
-    now = moment(roll(12, without_vote=3), Statutes(quorum=quorum), steps, pouvoirs, at)
+    now = moment(roll(12, without_vote=3), usual(quorum=quorum), steps, pouvoirs, at)
     assert not set(now.present) & set(now.represented)
     assert set(now.represented.values()) <= set(now.present)
     assert now.votes <= 9
@@ -145,7 +146,7 @@ def test_votes_never_exceed_the_roll_and_nobody_is_counted_twice(
     assert now.votes == now.votes_by(Mode.ROOM) + now.votes_by(Mode.REMOTE) + now.represented_votes
     # What comes later never changes what was true before.
     later = Step(party_id=4, kind=MovementKind.ARRIVED, mode=Mode.ROOM, at=at + timedelta(minutes=1))
-    assert moment(roll(12, without_vote=3), Statutes(quorum=quorum), [*steps, later], pouvoirs, at) == now
+    assert moment(roll(12, without_vote=3), usual(quorum=quorum), [*steps, later], pouvoirs, at) == now
 
 
 def _files() -> list[Path]:
@@ -183,7 +184,7 @@ def test_who_voted_in_advance_counts_once_and_only_where_the_statutes_say_so(
 ) -> None:
     """One to three are there; one of them voted before, as did 4, whom 1 represents, 5, and 9 without a vote."""
     entries = (*roll(8), *roll(9, without_vote=9)[8:])
-    statutes = replace(Statutes(quorum=Fraction(1, 2), proxies_allowed=True), **rules)
+    statutes = replace(usual(quorum=Fraction(1, 2), proxies_allowed=True), **rules)
     electors = [
         Elector(
             party_id=entry.party_id, number=entry.number, name=entry.name, sort_key=entry.sort_key,

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.association.rules import MeetingKind, NoticeMode, Statutes, Territory
+from secretariat.association.rules import MeetingKind, NoticeMode, Territory
 from secretariat.base.i18n import set_language
 from secretariat.meetings.phrases import article_text
 from secretariat.meetings.preparing.phrases import how_text, late_sentence, standing_text
@@ -24,6 +24,7 @@ from secretariat.meetings.preparing.rules import (
 from secretariat.meetings.preparing.rules.templates import TEMPLATES
 from secretariat.meetings.rules import Part
 from secretariat.meetings.rules.subjects import Subject, subject_of
+from tests.helpers.statutes import usual
 
 HELD_ON = date(2027, 6, 17)
 
@@ -42,7 +43,7 @@ def plan(**changes: Any) -> dict[Step, Deadline]:
     values: dict[str, Any] = {
         "kind": MeetingKind.ORDINARY,
         "held_on": HELD_ON,
-        "statutes": Statutes(),
+        "statutes": usual(),
         "territory": Territory.METROPOLE,
         "today": date(2027, 5, 1),
         "has_election": True,
@@ -66,7 +67,7 @@ def test_each_day_of_an_ordinary_assembly_is_counted_from_its_date() -> None:
 def test_the_days_stand_in_their_order() -> None:
     found = retro_planning(
         Preparation(
-            kind=MeetingKind.ORDINARY, held_on=HELD_ON, statutes=Statutes(), territory=Territory.METROPOLE,
+            kind=MeetingKind.ORDINARY, held_on=HELD_ON, statutes=usual(), territory=Territory.METROPOLE,
             today=date(2027, 5, 1), has_election=True, agenda=(Subject.ACCOUNTS,),
         )
     )  # fmt: skip
@@ -75,7 +76,7 @@ def test_the_days_stand_in_their_order() -> None:
 
 
 def test_a_board_has_neither_candidacies_nor_accounts_nor_documents_to_wait_for() -> None:
-    assert set(plan(kind=MeetingKind.BOARD, statutes=Statutes(proxies_days=0))) == {Step.SENDING, Step.MEETING}
+    assert set(plan(kind=MeetingKind.BOARD, statutes=usual(proxies_days=0))) == {Step.SENDING, Step.MEETING}
 
 
 def test_without_an_election_no_candidacies_close() -> None:
@@ -83,7 +84,7 @@ def test_without_an_election_no_candidacies_close() -> None:
 
 
 def test_a_late_convocation_says_what_the_notice_would_be_and_what_the_article_asks() -> None:
-    statutes = Statutes(articles={"notice_days": "art. 9"})
+    statutes = usual(articles={"notice_days": "art. 9"})
     sending = plan(today=date(2027, 6, 3), statutes=statutes)[Step.SENDING]
     assert sending.standing is Standing.LATE
     assert standing_text(sending) == "2\u00a0jours de retard"
@@ -121,7 +122,7 @@ def test_a_day_chosen_for_the_meeting_holds_and_is_compared_with_the_rule() -> N
 
 
 def test_the_computation_says_when_a_day_moved_back_to_a_worked_one() -> None:
-    sending = plan(statutes=Statutes(notice_days=30))[Step.SENDING]
+    sending = plan(statutes=usual(notice_days=30))[Step.SENDING]
     assert sending.on == date(2027, 5, 14)
     said = plain(how_text(sending, HELD_ON))
     assert said == "30 jours francs avant le 17 juin 2027, ramené du 17 mai, jour non ouvré"
@@ -136,7 +137,7 @@ def test_the_accounts_given_to_an_auditor_never_raise_an_alarm() -> None:
     ("mode", "earliest"), [(NoticeMode.CALENDAR, date(2027, 7, 2)), (NoticeMode.CLEAR, date(2027, 7, 3))]
 )
 def test_a_second_meeting_waits_as_the_statutes_say(mode: NoticeMode, earliest: date) -> None:
-    assert earliest_second(HELD_ON, Statutes(notice_mode=mode)) == earliest
+    assert earliest_second(HELD_ON, usual(notice_mode=mode)) == earliest
 
 
 @pytest.mark.parametrize(
@@ -174,7 +175,7 @@ def test_every_kind_of_meeting_has_a_usual_agenda() -> None:
 def test_no_day_lies_after_the_meeting_and_the_days_left_tell_where_it_stands(
     held_on: date, today_back: int, days: int, mode: NoticeMode
 ) -> None:
-    statutes = Statutes(notice_days=days, documents_days=days, notice_mode=mode)
+    statutes = usual(notice_days=days, documents_days=days, notice_mode=mode)
     today = held_on - timedelta(days=today_back)
     for deadline in plan(held_on=held_on, statutes=statutes, today=today).values():
         assert deadline.on <= held_on

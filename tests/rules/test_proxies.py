@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 
 from secretariat.association.rules import BlankProxies, HolderLeaves, Statutes
 from secretariat.meetings.proxies.rules import Desk, Handing, Pouvoir, ProxyStanding, Stay, judge
+from tests.helpers.statutes import usual
 
 NOON = datetime(2027, 6, 17, 12, tzinfo=UTC)
 OPENING = datetime(2027, 6, 17, 16, tzinfo=UTC)
@@ -31,7 +32,7 @@ def pouvoir(
 def desk(statutes: Statutes | None = None, present: tuple[int, ...] = (PRESIDENT, A, B, C), **more: object) -> Desk:
     stays = {party: [Stay(arrived_at=OPENING - timedelta(minutes=30))] for party in present}
     values: dict[str, object] = {"opened_at": OPENING, "president_id": PRESIDENT, "stays": stays, **more}
-    return Desk(statutes=statutes or Statutes(), voter_ids=VOTERS, **values)  # type: ignore[arg-type]
+    return Desk(statutes=statutes or usual(), voter_ids=VOTERS, **values)  # type: ignore[arg-type]
 
 
 def standings(pouvoirs: list[Pouvoir], against: Desk, at: datetime = OPENING) -> dict[int, ProxyStanding]:
@@ -44,20 +45,20 @@ BLANK = [pouvoir(7, None), pouvoir(8, None), pouvoir(9, None)]
 
 def test_blank_ones_go_to_the_president_up_to_the_limit() -> None:
     """TV-AG-03, first half: 7 valid, one of A's and one blank not used."""
-    found = standings(HANDS + BLANK, desk(Statutes(blank_proxies=BlankProxies.TO_PRESIDENT)))
+    found = standings(HANDS + BLANK, desk(usual(blank_proxies=BlankProxies.TO_PRESIDENT)))
     assert sum(standing is ProxyStanding.COUNTS for standing in found.values()) == 7
     assert [id_ for id_, standing in found.items() if standing is ProxyStanding.UNUSED] == [3, 9]
 
 
 def test_blank_ones_are_void_by_default() -> None:
     """TV-AG-03, second half: 5 valid."""
-    found = standings(HANDS + BLANK, desk(Statutes(blank_proxies=BlankProxies.VOID)))
+    found = standings(HANDS + BLANK, desk(usual(blank_proxies=BlankProxies.VOID)))
     assert sum(standing is ProxyStanding.COUNTS for standing in found.values()) == 5
     assert [found[id_] for id_ in (7, 8, 9)] == [ProxyStanding.BLANK_VOID] * 3
 
 
 def test_the_president_may_be_without_limit() -> None:
-    rules = Statutes(blank_proxies=BlankProxies.TO_PRESIDENT, president_is_capped=False)
+    rules = usual(blank_proxies=BlankProxies.TO_PRESIDENT, president_is_capped=False)
     assert sum(standing is ProxyStanding.COUNTS for standing in standings(HANDS + BLANK, desk(rules)).values()) == 8
 
 
@@ -105,13 +106,13 @@ def test_the_same_paper_typed_twice_keeps_its_vote() -> None:
 @pytest.mark.parametrize(
     ("one", "rules", "expected"),
     [
-        (pouvoir(1, A, giver=99), Statutes(), ProxyStanding.GIVER_REFUSED),
-        (pouvoir(1, 99), Statutes(), ProxyStanding.HOLDER_REFUSED),
-        (pouvoir(1, 99), Statutes(proxies_members_only=False), ProxyStanding.EXPECTED),
-        (pouvoir(1, A), Statutes(proxies_allowed=False), ProxyStanding.FORBIDDEN),
-        (pouvoir(1, 20), Statutes(), ProxyStanding.EXPECTED),
-        (pouvoir(1, None), Statutes(blank_proxies=BlankProxies.SHARED), ProxyStanding.IN_POT),
-        (pouvoir(1, A, withdrawn_at=NOON + timedelta(minutes=2)), Statutes(), ProxyStanding.WITHDRAWN),
+        (pouvoir(1, A, giver=99), usual(), ProxyStanding.GIVER_REFUSED),
+        (pouvoir(1, 99), usual(), ProxyStanding.HOLDER_REFUSED),
+        (pouvoir(1, 99), usual(proxies_members_only=False), ProxyStanding.EXPECTED),
+        (pouvoir(1, A), usual(proxies_allowed=False), ProxyStanding.FORBIDDEN),
+        (pouvoir(1, 20), usual(), ProxyStanding.EXPECTED),
+        (pouvoir(1, None), usual(blank_proxies=BlankProxies.SHARED), ProxyStanding.IN_POT),
+        (pouvoir(1, A, withdrawn_at=NOON + timedelta(minutes=2)), usual(), ProxyStanding.WITHDRAWN),
     ],
 )
 def test_each_control_gives_its_reason(one: Pouvoir, rules: Statutes, expected: ProxyStanding) -> None:
@@ -135,7 +136,7 @@ def test_the_statutes_say_what_a_departing_holder_leaves(
 ) -> None:
     gone, returned = OPENING + timedelta(minutes=10), OPENING + timedelta(minutes=20)
     stays = {A: [Stay(arrived_at=OPENING, left_at=gone), Stay(arrived_at=returned)]}
-    against = desk(Statutes(holder_leaves=leaves), stays=stays)
+    against = desk(usual(holder_leaves=leaves), stays=stays)
     assert standings([pouvoir(1, A)], against, gone)[1] is away
     assert standings([pouvoir(1, A)], against, returned)[1] is back
 
@@ -145,7 +146,7 @@ def test_one_handed_on_in_the_sitting_comes_after_what_the_new_holder_has_alread
     own = Pouvoir(id=7, giver_id=16, holder_id=B, received_at=given, dated_on=given.date(), is_given_in_session=True)
     passed = replace(pouvoir(1, A), handings=(Handing(holder_id=B, at=handed),))
     stays = desk().stays | {A: [Stay(arrived_at=OPENING, left_at=left)]}
-    against = desk(Statutes(holder_leaves=HolderLeaves.PASS_ON, max_proxies=1), stays=stays)
+    against = desk(usual(holder_leaves=HolderLeaves.PASS_ON, max_proxies=1), stays=stays)
     assert standings([passed, own], against, left)[1] is ProxyStanding.TO_REASSIGN
     assert standings([passed, own], against, handed) == {1: ProxyStanding.UNUSED, 7: ProxyStanding.COUNTS}
 
@@ -185,7 +186,7 @@ def test_a_pouvoir_never_counts_twice_nor_beyond_the_limit(
         party: [Stay(arrived_at=OPENING + timedelta(minutes=come), left_at=OPENING + timedelta(minutes=come + stay))]
         for party, (come, stay) in visits.items()
     }
-    against = desk(Statutes(blank_proxies=blank, max_proxies=limit), stays=desk().stays | stays)
+    against = desk(usual(blank_proxies=blank, max_proxies=limit), stays=desk().stays | stays)
     at = OPENING + timedelta(minutes=minute)
     counting = [each for each in judge(pouvoirs, against, at) if each.counts]
     assert len({each.giver_id for each in counting}) == len(counting)

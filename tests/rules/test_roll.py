@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.association.rules import MeetingKind, NoticeMode, QuorumBase, ReferenceDay, Statutes, Territory
+from secretariat.association.rules import MeetingKind, NoticeMode, QuorumBase, ReferenceDay, Territory
 from secretariat.meetings.phrases import (
     no_vote_text,
     quorum_sentence,
@@ -32,6 +32,7 @@ from secretariat.meetings.rules import (
     reference_of,
     sending_limit,
 )
+from tests.helpers.statutes import usual
 
 DAY = date(2027, 6, 17)
 UNPAID: Reason = ("{year} dues unpaid", {"year": "2026"})
@@ -99,14 +100,14 @@ def test_dues_are_looked_at_on_the_day_of_the_statutes(
     day: ReferenceDay, convened_on: date | None, fixed_on: date | None, expected: date
 ) -> None:
     found = reference_day(
-        Statutes(reference_day=day), held_on=DAY, convened_on=convened_on, fixed_on=fixed_on, today=date(2027, 5, 20)
+        usual(reference_day=day), held_on=DAY, convened_on=convened_on, fixed_on=fixed_on, today=date(2027, 5, 20)
     )
     assert found == expected
 
 
 def test_184_members_of_whom_6_may_not_vote_need_45() -> None:
     voters = [voter(rank, unpaid=UNPAID if rank <= 6 else None) for rank in range(1, 185)]
-    statutes = Statutes(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, articles={"quorum": "art. 12"})
+    statutes = usual(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, articles={"quorum": "art. 12"})
     figures = quorum_figures(electoral_roll(voters, reference_on=DAY, requires_up_to_date=True), statutes)
     assert (figures.base, figures.threshold) == (178, 45)
     sentence = quorum_sentence(figures)
@@ -122,7 +123,7 @@ def test_the_base_of_the_quorum_follows_the_statutes(paid: int, unpaid: int, vot
     voters += [voter(100 + rank, votes=votes, unpaid=UNPAID) for rank in range(unpaid)]
     entries = electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
     bases = {
-        base: quorum_figures(entries, Statutes(quorum=Fraction(1, 3), quorum_base=base)).base for base in QuorumBase
+        base: quorum_figures(entries, usual(quorum=Fraction(1, 3), quorum_base=base)).base for base in QuorumBase
     }
     assert bases == {
         QuorumBase.ROLL: paid + unpaid,
@@ -137,8 +138,8 @@ def test_members_without_a_right_to_vote_are_in_no_quorum() -> None:
         voter(5, joined_on=date(2027, 6, 18)),
     ]  # fmt: skip
     entries = electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
-    assert quorum_figures(entries, Statutes(quorum=Fraction(1, 2))).base == 2
-    assert quorum_figures(entries, Statutes(quorum=Fraction(1, 2))).member_count == 5
+    assert quorum_figures(entries, usual(quorum=Fraction(1, 2))).base == 2
+    assert quorum_figures(entries, usual(quorum=Fraction(1, 2))).member_count == 5
 
 
 def present(votes: int, presence: Presence = Presence.PRESENT) -> AttendanceRow:
@@ -150,19 +151,19 @@ def present(votes: int, presence: Presence = Presence.PRESENT) -> AttendanceRow:
 
 def test_a_quorum_of_votes_is_reached_with_votes() -> None:
     entries = electoral_roll([voter(1, votes=6), voter(2, votes=1)], reference_on=DAY, requires_up_to_date=True)
-    figures = quorum_figures(entries, Statutes(quorum=Fraction(1, 2), quorum_base=QuorumBase.VOTES))
+    figures = quorum_figures(entries, usual(quorum=Fraction(1, 2), quorum_base=QuorumBase.VOTES))
     assert quorum_text(figures, (present(6),)).startswith("6 sur 7, pour 4 requis")
     assert "non atteint" in quorum_text(figures, (present(1), present(6, Presence.EXCUSED)))
 
 
 def test_without_a_quorum_in_the_statutes_none_is_invented() -> None:
-    figures = quorum_figures(electoral_roll([voter()], reference_on=DAY, requires_up_to_date=True), Statutes())
+    figures = quorum_figures(electoral_roll([voter()], reference_on=DAY, requires_up_to_date=True), usual())
     assert figures.threshold is None
     assert "quorum" in quorum_sentence(figures)
 
 
 def limit(today: date, days: int = 15, mode: NoticeMode = NoticeMode.CLEAR):  # type: ignore[no-untyped-def]
-    return sending_limit(DAY, Statutes(notice_days=days, notice_mode=mode), Territory.METROPOLE, today)
+    return sending_limit(DAY, usual(notice_days=days, notice_mode=mode), Territory.METROPOLE, today)
 
 
 def test_the_last_sending_day_is_explained_in_words() -> None:
@@ -224,7 +225,7 @@ def test_a_member_votes_after_the_months_of_the_statutes_to_the_day() -> None:
     assert no_vote_text(entries[1].reasons) == (
         "ne vote pas\u00a0: adhérent depuis moins des 6 mois que demandent les statuts"
     )
-    assert quorum_figures(entries, Statutes(quorum=Fraction(1, 2))).base == 2
+    assert quorum_figures(entries, usual(quorum=Fraction(1, 2))).base == 2
 
 
 def test_a_member_the_board_has_not_admitted_votes_unless_the_statutes_ask_for_it() -> None:

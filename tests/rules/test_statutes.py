@@ -38,6 +38,7 @@ class Rule:
     effective_on: date
     meeting_kind: MeetingKind = MeetingKind.ORDINARY
     article: str = ""
+    is_silent: bool = False
 
 
 @pytest.mark.parametrize(
@@ -130,8 +131,8 @@ def test_kinds_of_meetings_have_their_own_rules_and_defaults() -> None:
     rules = [Rule("max_proxies", 5, date(2020, 1, 1), MeetingKind.EXTRAORDINARY)]
     assert resolve(rules, MeetingKind.EXTRAORDINARY, date(2027, 1, 1)).max_proxies == 5
     ordinary = resolve(rules, MeetingKind.ORDINARY, date(2027, 1, 1))
-    assert (ordinary.max_proxies, ordinary.notice_days, ordinary.notice_mode) == (2, 15, NoticeMode.CLEAR)
-    assert (ordinary.blank_proxies, ordinary.requires_up_to_date) == (BlankProxies.VOID, True)
+    assert (ordinary.max_proxies, ordinary.notice_days, ordinary.notice_mode) == (None, 15, NoticeMode.CLEAR)
+    assert (ordinary.blank_proxies, ordinary.requires_up_to_date) == (BlankProxies.VOID, False)
     board = resolve(rules, MeetingKind.BOARD, date(2027, 1, 1))
     assert (board.notice_days, board.requires_up_to_date) == (8, False)
 
@@ -167,8 +168,8 @@ def test_rules_copied_into_a_meeting_come_back_unchanged(statutes: Statutes) -> 
 
 def test_every_rule_of_the_statutes_is_declared_once() -> None:
     names = [parameter.name for parameter in PARAMETERS]
-    assert sorted(names) == sorted(set(Statutes.__dataclass_fields__) - {"articles"})
-    assert resolve([], MeetingKind.ORDINARY, date(2027, 1, 1)) == Statutes()
+    assert sorted(names) == sorted(set(Statutes.__dataclass_fields__) - {"articles", "unsaid"})
+    assert resolve([], MeetingKind.ORDINARY, date(2027, 1, 1)) == Statutes(unsaid=frozenset(names))
 
 
 @pytest.mark.parametrize(

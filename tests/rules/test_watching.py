@@ -8,9 +8,9 @@ from fractions import Fraction
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.association.rules import Statutes
 from secretariat.meetings.rules import Reason, electoral_roll
 from secretariat.meetings.rules.watching import watch
+from tests.helpers.statutes import usual
 from tests.rules.test_roll import DAY, voter
 
 LONG_AGO = date(2020, 1, 1)
@@ -18,7 +18,7 @@ LONG_AGO = date(2020, 1, 1)
 
 def watched(count: int, recent: int = 0, proxies: dict[int, int] | None = None, **rules: object) -> list[Reason]:
     voters = [voter(rank) for rank in range(1, count + 1)]
-    statutes = Statutes(**rules)  # type: ignore[arg-type]
+    statutes = usual(**rules)  # type: ignore[arg-type]
     roll = electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
     joined = {rank: date(2027, 5, 1) if rank <= recent else LONG_AGO for rank in range(1, count + 1)}
     return list(watch(roll, statutes, held_on=DAY, joined=joined, proxies=proxies or {}))
@@ -51,7 +51,7 @@ def test_members_awaiting_the_board_are_counted() -> None:
         reference_on=DAY, requires_up_to_date=True, admissions_by_board=True,
     )  # fmt: skip
     assert [entry.may_vote for entry in roll] == [True, False]
-    ((message, values),) = watch(roll, Statutes(), held_on=DAY, joined={}, proxies={})
+    ((message, values),) = watch(roll, usual(), held_on=DAY, joined={}, proxies={})
     assert message.startswith("Members whom the board")
     assert values == {"count": 1}
 

@@ -16,6 +16,7 @@ from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.commands import NewContact, NewMember, SaveCategory
 from secretariat.members.rules import Channel, Role
 from tests.helpers.remembered import remembered
+from tests.helpers.statutes import record_usual
 
 MEMBERS, LATE = 180, 6
 _HEADS = ("Abeille", "Brume", "Cobalt", "Dune", "Écume", "Fanal", "Genêt", "Horizon", "Iris", "Jonquille", "Kiosque",
@@ -46,6 +47,7 @@ def found(app: Application) -> Network:
             email="secretariat@arvenne.example.org",
         )
     )
+    record_usual(app)
     app.association.save_signatory(SaveSignatory(name="Claire Aubert", title="La présidente"))
     for name, value, article in (("quorum", "1/4", "art. 12"), ("max_proxies", 2, "art. 13")):
         app.association.set_statute(

@@ -16,6 +16,7 @@ from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.members.records import Party
 from secretariat.members.rules import PartyKind
 from tests.helpers.remembered import remembered
+from tests.helpers.statutes import record_usual
 
 PARIS = ZoneInfo("Europe/Paris")
 NAMES = (
@@ -40,6 +41,7 @@ def prepare_board(app: Application) -> tuple[int, dict[str, int]]:
             name="Arvenne Numérique", street="8, place des Ateliers", postcode="63000", city="Clermont-Ferrand"
         )
     )
+    record_usual(app)
     for name, value in (("quorum", "1/2"), ("max_proxies", 1)):
         app.association.set_statute(
             SetStatute(

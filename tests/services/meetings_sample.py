@@ -18,6 +18,7 @@ from secretariat.members.commands import AddMember, NewContact
 from secretariat.members.records import Category
 from secretariat.members.rules import Channel, Role, State
 from tests.helpers.remembered import remembered
+from tests.helpers.statutes import record_usual
 
 COMPANIES, HONORARY, FRIENDS = 1, 2, 3
 HELD_ON = date(2027, 6, 17)
@@ -43,6 +44,7 @@ def prepare(app: Application) -> Sample:
             email="secretariat@arvenne.example.org",
         )
     )
+    record_usual(app)
     app.association.save_signatory(SaveSignatory(name="Hélène Fournier", title="La présidente"))
     app.association.set_statute(
         SetStatute(

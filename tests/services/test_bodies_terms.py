@@ -22,6 +22,7 @@ from secretariat.events.commands import CreateEvent
 from secretariat.events.service import EventInUse
 from secretariat.members.records import Party
 from secretariat.members.rules import PartyKind
+from tests.helpers.statutes import record_usual
 from tests.helpers.tables import assert_undoable
 
 TODAY = date(2027, 6, 1)
@@ -31,6 +32,7 @@ ASSEMBLY = date(2027, 6, 17)
 def found(app: Application) -> int:
     """An association with a board of seven seats renewed by thirds for three years; the board's id."""
     app.association.create_association(CreateAssociation(name="Arvenne", city="Clermont-Ferrand"))
+    record_usual(app)
     return app.bodies.save_body(
         SaveBody(name="Conseil", kind=BodyKind.BOARD, seats=7, min_seats=3, term_months=36, lots=3)
     )

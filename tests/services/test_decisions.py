@@ -15,12 +15,14 @@ from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.decisions.rules import DecisionState, Horizon
 from secretariat.meetings.decisions.service import CarriedOverAlready, DecisionStep, NothingCarriedOver
 from tests.helpers.seats import elsewhere
+from tests.helpers.statutes import record_usual
 from tests.helpers.tables import assert_undoable
 
 
 @pytest.fixture(autouse=True)
 def association(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+    record_usual(app)
 
 
 def board(app: Application, held_on: date) -> int:

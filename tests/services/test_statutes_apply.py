@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute
-from secretariat.association.rules import BlankProxies, HolderLeaves, MeetingKind, Statutes
+from secretariat.association.rules import BlankProxies, HolderLeaves, MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.i18n import _
 from secretariat.bodies.commands import SaveBody
@@ -27,6 +27,7 @@ from secretariat.meetings.sitting.service.door import NotInRoom
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.rules.words import VoteMethod
 from secretariat.meetings.voting.service.base import NotInStatutes
+from tests.helpers.statutes import usual
 from tests.services.board_sample import at, prepare_board
 from tests.services.meetings_sample import prepare
 from tests.services.voting_sample import add_resolution, set_rule
@@ -152,7 +153,7 @@ def test_who_goes_out_before_the_opening_keeps_the_pouvoirs(leaves: HolderLeaves
         Stay(arrived_at=opening - timedelta(minutes=5)),
     ]
     desk = Desk(
-        statutes=Statutes(holder_leaves=leaves, blank_proxies=BlankProxies.VOID),
+        statutes=usual(holder_leaves=leaves, blank_proxies=BlankProxies.VOID),
         voter_ids={2, 10},
         stays={2: stays},
         opened_at=opening,

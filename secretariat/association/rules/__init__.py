@@ -6,8 +6,9 @@ from secretariat.association.rules.days import (
     last_sending_date,
     membership_period,
     quorum_threshold,
+    quorum_within,
 )
-from secretariat.association.rules.parameters import PARAMETERS, Parameter, ParameterType
+from secretariat.association.rules.parameters import PARAMETER_OF, PARAMETERS, Parameter, ParameterType
 from secretariat.association.rules.statutes import Statutes, resolve
 from secretariat.association.rules.words import (
     ASSEMBLIES,

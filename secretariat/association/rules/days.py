@@ -18,6 +18,13 @@ def quorum_threshold(base: int, fraction: Fraction, is_strict: bool) -> int:
     return -(-product // fraction.denominator)
 
 
+def quorum_within(threshold: int, base: int, floor: int | None, cap: int | None, is_floor_halved: bool) -> int:
+    """A threshold raised to a minimum and held under a maximum; the minimum may itself stop at half of the base."""
+    least = min(floor or 0, -(-base // 2)) if is_floor_halved else floor or 0
+    raised = max(threshold, least)
+    return raised if cap is None else min(raised, cap)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SendingDate:
     """The last day to send a convocation: as counted, and moved back to a working day."""

@@ -1,4 +1,4 @@
-"""What statutes may set for each kind of meeting: each rule once, with its label, its default and where it applies."""
+"""What statutes may set for each kind of meeting: each rule once, with what holds where they are silent."""
 
 from __future__ import annotations
 
@@ -43,11 +43,17 @@ class ParameterType(enum.StrEnum):
     YES_NO = "yes_no"
     FRACTION = "fraction"  # exact, « 1/4 », or none
     WORD = "word"
+    TEXT = "text"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Parameter:
-    """A rule that statutes may set: its default, its defaults for other kinds of meetings, where it applies."""
+    """A rule that statutes may set, and the ``kinds`` of meetings where it applies.
+
+    ``default`` is what the law says where they are silent (``defaults`` for other kinds); where the law has no figure
+    (notice, documents, days to pay, warnings) it is advice, and no paper gives it as a rule. A rule that ``goes_with``
+    another one only qualifies it: it is not borrowed where that one is said anew.
+    """
 
     name: str
     label: str
@@ -57,6 +63,8 @@ class Parameter:
     defaults: Mapping[MeetingKind, Any] = field(default_factory=dict)
     kinds: frozenset[MeetingKind] = ALL_KINDS
     words: Mapping[Any, str] = field(default_factory=dict)
+    goes_with: str = ""
+    most: int = 365
 
     def default_for(self, kind: MeetingKind) -> Any:
         return self.defaults.get(kind, self.default)
@@ -112,107 +120,144 @@ def _word(name: str, label: str, default: enum.StrEnum, words: Mapping[Any, str]
     return ParameterType.WORD, name, label, default, {"words": words, **more}
 
 
+_PLUS_ONE = N_("Half of them plus one")
+_OF_SECOND: dict[str, Any] = {"kinds": ASSEMBLIES, "goes_with": "second_without_quorum"}
+
 PARAMETERS: tuple[Parameter, ...] = (
     *_rules(
         RuleGroup.NOTICE,
         _count("notice_days", N_("Days of notice"), 15, defaults=_small(8)),
+        _count("notice_months", N_("Months of notice"), 0, kinds=ASSEMBLIES, goes_with="notice_days", most=12),
         _word("notice_mode", N_("How days are counted"), NoticeMode.CLEAR, NOTICE_MODE_LABELS),
+        _yes_no("notice_by_email", N_("Convocations may leave by e-mail"), True, kinds=ASSEMBLIES),
         _word("convening_organ", N_("Organ that convenes"), ConveningOrgan.PRESIDENT, CONVENING_ORGAN_LABELS),
-        _count("second_gap_days", N_("Days before a second meeting"), 15),
-        _yes_no("second_without_quorum", N_("A second meeting decides whatever the number present"), True),
+        _fraction("request_share", N_("Members who may demand an assembly"), None, kinds=ASSEMBLIES),
+        _yes_no("request_plus_one", _PLUS_ONE, False, kinds=ASSEMBLIES, goes_with="request_share"),
+        _fraction("agenda_share", N_("Members who may add an item to the agenda"), None, kinds=ASSEMBLIES),
+        _count("agenda_days", N_("Days before the meeting when the agenda closes"), 0, kinds=ASSEMBLIES),
+        _count("second_gap_days", N_("Days before a second meeting"), 0),
+        _limit(
+            "second_within_days", N_("Days within which a second meeting is called"), None,
+            kinds=ASSEMBLIES, goes_with="second_gap_days",
+        ),
+        _yes_no("second_without_quorum", N_("A second meeting decides whatever the number present"), False),
         _count("documents_days", N_("Days before the meeting when documents must be available"), 15, kinds=ASSEMBLIES),
-        _count("candidacies_days", N_("Days before the meeting when candidacies close"), 7, kinds=ASSEMBLIES),
-        _count("proxies_days", N_("Days before the meeting when proxies must be returned"), 2, defaults=_small(0)),
+        _count("candidacies_days", N_("Days before the meeting when candidacies close"), 0, kinds=ASSEMBLIES),
+        _count(
+            "candidacies_months", N_("Months before the meeting when candidacies close"), 0,
+            kinds=ASSEMBLIES, goes_with="candidacies_days", most=12,
+        ),
+        _count("proxies_days", N_("Days before the meeting when proxies must be returned"), 0),
+        (ParameterType.TEXT, "own_clause", N_("Clause printed as it is"), "", {"kinds": ASSEMBLIES}),
     ),
     *_rules(
         RuleGroup.VOTERS,
-        _yes_no("requires_up_to_date", N_("Dues must be paid to vote"), True, defaults=_small(False)),
+        _yes_no("requires_up_to_date", N_("Dues must be paid to vote"), False),
         _word(
-            "reference_day",
-            N_("Day on which dues are looked at"),
-            ReferenceDay.MEETING,
-            REFERENCE_DAY_LABELS,
+            "reference_day", N_("Day on which dues are looked at"), ReferenceDay.MEETING, REFERENCE_DAY_LABELS,
             kinds=ASSEMBLIES,
         ),
         _count("voting_seniority_months", N_("Months of membership needed to vote"), 0, kinds=ASSEMBLIES),
+        _yes_no("organisations_vote", N_("Legal persons vote"), True, kinds=ASSEMBLIES),
+        _yes_no("requires_attendance", N_("Only who came within the year votes"), False, kinds=ASSEMBLIES),
+        _yes_no("one_vote_each", N_("One vote each, whatever the category"), False, kinds=ASSEMBLIES),
         _yes_no("votes_by_college", N_("Votes are counted by college"), False, kinds=ASSEMBLIES),
         _word(
-            "empty_college",
-            N_("A college without any vote cast"),
-            EmptyCollege.LOST,
-            EMPTY_COLLEGE_LABELS,
+            "empty_college", N_("A college without any vote cast"), EmptyCollege.LOST, EMPTY_COLLEGE_LABELS,
             kinds=ASSEMBLIES,
         ),
     ),
     *_rules(
         RuleGroup.QUORUM,
         _fraction("quorum", N_("Quorum"), None),
-        _yes_no("quorum_is_strict", N_("More than this fraction"), False),
+        _yes_no("quorum_is_strict", N_("More than this fraction"), False, goes_with="quorum"),
+        _yes_no("quorum_plus_one", _PLUS_ONE, False, goes_with="quorum"),
+        _limit("quorum_floor", N_("Quorum never below"), None, goes_with="quorum", most=9999),
+        _limit("quorum_cap", N_("Quorum never above"), None, goes_with="quorum", most=9999),
+        _yes_no("quorum_floor_halved", N_("The minimum never exceeds half of the voters"), False, kinds=ASSEMBLIES),
         _word("quorum_base", N_("Base of the quorum"), QuorumBase.ROLL, QUORUM_BASE_LABELS),
         _yes_no("quorum_counts_represented", N_("Represented members count for the quorum"), True),
-        _yes_no("quorum_counts_remote", N_("Members at a distance count for the quorum"), True),
+        _yes_no(
+            "quorum_counts_remote", N_("Members at a distance count for the quorum"), False, defaults=_small(True)
+        ),
         _yes_no("quorum_counts_advance", N_("Members who voted in advance count for the quorum"), False),
+        _fraction("second_quorum", N_("Quorum of a second meeting"), None, **_OF_SECOND),
+        _limit("second_quorum_floor", N_("Quorum never below"), None, most=9999, **_OF_SECOND),
+        _limit("second_quorum_cap", N_("Quorum never above"), None, most=9999, **_OF_SECOND),
+        _fraction("statutes_quorum", N_("Quorum to change the statutes"), None, kinds=ASSEMBLIES),
+        _yes_no("statutes_quorum_plus_one", _PLUS_ONE, False, kinds=ASSEMBLIES),
+        _fraction("dissolution_quorum", N_("Quorum to dissolve"), None, kinds=ASSEMBLIES),
+        _yes_no("dissolution_quorum_plus_one", _PLUS_ONE, False, kinds=ASSEMBLIES),
     ),
     *_rules(
         RuleGroup.PROXIES,
         _yes_no("proxies_allowed", N_("Proxies allowed"), True),
-        _limit("max_proxies", N_("Proxies per person at most"), 2, defaults=_small(1)),
+        _limit("max_proxies", N_("Proxies per person at most"), None),
         _yes_no("president_is_capped", N_("This limit holds for the president too"), True),
-        _yes_no("proxies_members_only", N_("Only a member may hold a proxy"), True),
+        _yes_no("proxies_members_only", N_("Only a member may hold a proxy"), False),
         _yes_no("proxies_pass_on", N_("A represented holder may pass a proxy on"), False),
         _word(
             "blank_proxies", N_("Proxies without a holder"), BlankProxies.VOID, BLANK_PROXIES_LABELS, kinds=ASSEMBLIES
         ),
-        _word("holder_leaves", N_("When the holder of a proxy leaves"), HolderLeaves.LAPSE, HOLDER_LEAVES_LABELS),
+        _word("holder_leaves", N_("When the holder of a proxy leaves"), HolderLeaves.SUSPEND, HOLDER_LEAVES_LABELS),
     ),
     *_rules(
         RuleGroup.MAJORITY,
         _word("majority_base", N_("Base of the majority"), MajorityBase.EXPRESSED, MAJORITY_BASE_LABELS),
-        _fraction("majority", N_("Majority"), Fraction(1, 2), defaults={MeetingKind.EXTRAORDINARY: Fraction(2, 3)}),
-        _yes_no(
-            "majority_is_strict",
-            N_("More than this fraction of the votes"),
-            True,
-            defaults={MeetingKind.EXTRAORDINARY: False},
+        _fraction("majority", N_("Majority"), Fraction(1, 2)),
+        _yes_no("majority_is_strict", N_("More than this fraction of the votes"), True, goes_with="majority"),
+        _fraction("dissolution_majority", N_("Majority to dissolve"), None, kinds=ASSEMBLIES),
+        _yes_no("dissolution_majority_is_strict", N_("More than this fraction of the votes"), False, kinds=ASSEMBLIES),
+        _word(
+            "dissolution_majority_base", N_("Base of the majority"), MajorityBase.EXPRESSED, MAJORITY_BASE_LABELS,
+            kinds=ASSEMBLIES,
         ),
+        _yes_no("statutes_reserved", N_("Only an extraordinary assembly changes them"), False, kinds=ASSEMBLIES),
+        _yes_no("dissolution_reserved", N_("Only an extraordinary assembly dissolves"), False, kinds=ASSEMBLIES),
         _yes_no("casting_vote", N_("The chair decides a tie"), False),
-        _limit("secret_if_asked_by", N_("Members who may ask for a secret ballot"), 1),
+        _limit("secret_if_asked_by", N_("Members who may ask for a secret ballot"), None),
+        _fraction(
+            "secret_if_asked_share", N_("Share of those present who may ask for a secret ballot"), None,
+            kinds=ASSEMBLIES, goes_with="secret_if_asked_by",
+        ),
+        _yes_no("statutes_vote_secret", N_("The statutes are changed by secret ballot"), False, kinds=ASSEMBLIES),
         _yes_no("minutes_approved", N_("Minutes are approved by the next meeting"), True),
     ),
     *_rules(
         RuleGroup.ELECTIONS,
-        _yes_no("elections_are_secret", N_("Elections are held by secret ballot"), True),
+        _yes_no("elections_are_secret", N_("Elections are held by secret ballot"), False),
         _yes_no("candidates_approved", N_("Each candidate is voted on by yes or no"), False),
-        _yes_no("first_round_is_absolute", N_("The first round needs more than half of the votes cast"), True),
-        _word("tie_break", N_("Between candidates with as many votes"), TieBreak.OLDEST, TIE_BREAK_LABELS),
-        _yes_no("candidates_up_to_date", N_("Candidates must be up to date with their dues"), True),
+        _yes_no("first_round_is_absolute", N_("The first round needs more than half of the votes cast"), False),
+        _word("tie_break", N_("Between candidates with as many votes"), TieBreak.LOT, TIE_BREAK_LABELS),
+        _yes_no("candidates_up_to_date", N_("Candidates must be up to date with their dues"), False),
         _count("standing_seniority_months", N_("Months of membership needed to stand"), 0),
         _limit("max_successive_mandates", N_("Successive mandates at most"), None),
         _yes_no("barred_candidates_refused", N_("A candidacy against these rules is refused"), False),
-        _yes_no("co_option_allowed", N_("The board may co-opt"), True, kinds=_BOARD),
+        _yes_no("has_board", N_("The association has a board"), True, kinds=_BOARD),
+        _yes_no("co_option_allowed", N_("The board may co-opt"), False, kinds=_BOARD),
         _limit("absences_limit", N_("Absences without excuse after which a seat is lost"), None, kinds=_SEATED),
     ),
     *_rules(
         RuleGroup.DISTANCE,
-        _yes_no("remote_allowed", N_("Taking part by video"), True),
+        _yes_no("remote_allowed", N_("Taking part by video"), False, defaults=_small(True)),
         _yes_no("electronic_vote_allowed", N_("Electronic voting"), False),
         _yes_no("postal_vote_allowed", N_("Voting by post"), False),
+        _yes_no("advance_for_elections_only", N_("Only elections are voted in advance"), False, kinds=ASSEMBLIES),
         _yes_no("advance_vote_prevails", N_("A vote cast in advance prevails over a proxy"), True),
     ),
     *_rules(
         RuleGroup.GUARD,
         _yes_no("admissions_by_board", N_("Admissions are decided by the board"), False, kinds=ASSEMBLIES),
-        _limit("seats_per_organisation", N_("Seats per organisation at most"), 1, kinds=_SEATED),
+        _limit("seats_per_organisation", N_("Seats per organisation at most"), None, kinds=_SEATED),
         _limit("seats_per_group", N_("Seats per group of companies at most"), None, kinds=_SEATED),
         _count("days_to_pay", N_("Days left to pay by a formal notice, before a striking off"), 30, kinds=_BOARD),
         _fraction(
-            "admissions_watch",
-            N_("Warn when new members exceed this share of the roll"),
-            Fraction(1, 10),
+            "admissions_watch", N_("Warn when new members exceed this share of the roll"), Fraction(1, 10),
             kinds=ASSEMBLIES,
         ),
         _fraction(
             "proxies_watch", N_("Warn when one person holds this share of the votes"), Fraction(1, 20), kinds=ASSEMBLIES
         ),
     ),
-)
+)  # fmt: skip
+PARAMETER_OF: Mapping[str, Parameter] = {each.name: each for each in PARAMETERS}

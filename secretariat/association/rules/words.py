@@ -45,6 +45,7 @@ class ReferenceDay(Labelled):
 
     CONVOCATION = "convocation", N_("Day of the convocation")
     MEETING = "meeting", N_("Day of the meeting")
+    MONTH_BEFORE = "month_before", N_("More than a month before the meeting")
     FIXED = "fixed", N_("A day chosen for each meeting")
 
 
@@ -68,6 +69,7 @@ class ConveningOrgan(Labelled):
     """Who calls a meeting (AG-3)."""
 
     PRESIDENT = "president", N_("The president")
+    SECRETARY = "secretary", N_("The secretary")
     BUREAU = "bureau", N_("The bureau")
     BOARD = "board", N_("The board")
     MEMBERS = "members", N_("A fraction of the members")
@@ -90,6 +92,7 @@ class MajorityBase(Labelled):
     PRESENT_AND_REPRESENTED = "present_and_represented", N_("Members present and represented")
     PRESENT = "present", N_("Members present")
     ROLL = "roll", N_("Members on the roll with a vote")
+    CONSENT = "consent", N_("All who took part, with less than this share against")
 
 
 class TieBreak(Labelled):

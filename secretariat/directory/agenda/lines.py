@@ -35,6 +35,7 @@ from secretariat.dues.phrases import kept_text
 from secretariat.dues.rows import CampaignRow
 from secretariat.dues.rules.reminders import CALL
 from secretariat.events.rules import EventStatus
+from secretariat.meetings.phrases import notice_text
 from secretariat.meetings.rules import MeetingState, MinutesState
 
 COPY_DAYS = 14
@@ -94,7 +95,9 @@ def _convocation_lines(facts: Facts) -> Iterable[TodayLine]:
         left = sheet.sending.days_left
         if left > _AHEAD_DAYS or sheet.held_on < facts.today:
             continue
-        if left < 0:
+        if left < 0 and sheet.sending.is_advised:
+            when, urgency = _("without waiting"), Urgency.URGENT
+        elif left < 0:
             when, urgency = _("too late since {day}", day=formats.day_month(sheet.sending.last_on)), Urgency.URGENT
         elif left == 0:
             when, urgency = _("last day"), Urgency.URGENT
@@ -107,6 +110,9 @@ def _convocation_lines(facts: Facts) -> Iterable[TodayLine]:
             if sheet.sending.is_clear
             else ngettext("{count} day of notice", "{count} days of notice", sheet.sending.notice_days)
         )
+        if sheet.sending.is_advised or sheet.sending.months:
+            notice = notice_text(sheet.sending)
+            notice = _("{text} (advised)", text=notice) if sheet.sending.is_advised else notice
         ready = "" if count is None else ngettext("{count} member to convene", "{count} members to convene", count)
         is_late = urgency is Urgency.URGENT
         yield TodayLine(

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, time
 
-from secretariat.association.rules import MajorityBase, MeetingKind, NoticeMode, Statutes
+from secretariat.association.rules import MajorityBase, MeetingKind, NoticeMode, Statutes, quorum_threshold
 from secretariat.base.formats import NO_BREAK, date_text, fraction_words, long_date, time_text
 from secretariat.base.i18n import N_, _, language, ngettext, pgettext
 from secretariat.meetings.rules import QuorumFigures, Reason, SendingLimit
@@ -124,6 +124,9 @@ def limit_text(on: date | None, at: time | None) -> str:
 
 def sending_title(limit: SendingLimit) -> str:
     """« Envoyer aujourd’hui au plus tard », « Trop tard pour le délai des statuts »."""
+    if limit.is_advised:
+        day = long_date(limit.last_on)
+        return _("Send without waiting") if limit.is_late else _("Advised: send by {date}", date=day)
     if limit.is_late:
         return _("Too late for the notice of the statutes")
     if limit.days_left == 0:
@@ -133,13 +136,25 @@ def sending_title(limit: SendingLimit) -> str:
     return _("Send on {date} at the latest", date=long_date(limit.last_on))
 
 
+def notice_text(limit: SendingLimit) -> str:
+    """« quinze jours francs », « un mois »."""
+    if limit.months:
+        return ngettext("{count} month", "{count} months", limit.months, shown=number_words(limit.months))
+    return days_text(limit.notice_days, is_clear=limit.is_clear and not limit.is_advised)
+
+
+def days_text(count: int, *, is_clear: bool = False) -> str:
+    """« quinze jours francs »."""
+    if is_clear:
+        return ngettext("{count} clear day", "{count} clear days", count, shown=number_words(count))
+    return ngettext("{count} day", "{count} days", count, shown=number_words(count))
+
+
 def sending_sentence(limit: SendingLimit, held_on: date) -> str:
     """« Quinze jours francs avant le 17 juin : dernier envoi le mardi 1er juin. », with a warning when it is late."""
-    days = number_words(limit.notice_days)
-    if limit.is_clear:
-        counted = ngettext("{count} clear day", "{count} clear days", limit.notice_days, shown=days)
-    else:
-        counted = ngettext("{count} day", "{count} days", limit.notice_days, shown=days)
+    counted = notice_text(limit)
+    if limit.is_advised:
+        return _("No notice is recorded: the law asks for a reasonable one, such as {days}.", days=counted)
     text = _(
         "{days} before {meeting_day}: last sending on {last_day}.",
         days=capitalised(counted),
@@ -165,6 +180,11 @@ def sending_sentence(limit: SendingLimit, held_on: date) -> str:
 def sending_steps(limit: SendingLimit, held_on: date) -> tuple[str, ...]:
     """The computation, step by step, for « Voir le calcul » (AG-8)."""
     steps = [_("The meeting is on {date}.", date=long_date(held_on))]
+    if limit.is_advised:
+        steps.append(sending_sentence(limit, held_on))
+    if limit.months:
+        months = capitalised(notice_text(limit))
+        steps.append(_("{months} before it: {count} days.", months=months, count=limit.notice_days))
     if limit.is_clear:
         steps.append(
             ngettext(
@@ -191,8 +211,19 @@ def quorum_share(figures: QuorumFigures) -> str:
     """« un quart au moins », « plus de la moitié »; empty without a quorum."""
     if figures.fraction is None:
         return ""
+    if figures.is_plus_one:
+        return _("half plus one")
     words = fraction_words(figures.fraction)
     return _("more than {fraction}", fraction=words) if figures.is_strict else _("at least {fraction}", fraction=words)
+
+
+def bounds_text(floor: int | None, cap: int | None) -> str:
+    """« , entre 10 et 100 », to follow the share of a quorum; empty where it has no bounds."""
+    if floor and cap:
+        return ", " + _("between {floor} and {cap}", floor=floor, cap=cap)
+    if floor:
+        return ", " + _("never fewer than {floor}", floor=floor)
+    return ", " + _("never more than {cap}", cap=cap) if cap else ""
 
 
 def quorum_sentence(figures: QuorumFigures) -> str:
@@ -210,7 +241,7 @@ def quorum_sentence(figures: QuorumFigures) -> str:
         base = _("{votes}: {members}.", votes=capitalised(votes), members=members)
     if figures.threshold is None:
         return f"{base} {_('The statutes set no quorum.')}"
-    share = capitalised(quorum_share(figures))
+    share = capitalised(quorum_share(figures)) + bounds_text(figures.floor, figures.cap)
     article = f"{NO_BREAK}({figures.article})" if figures.article else ""
     need = _("{share}, that is {threshold}{article}.", share=share, threshold=figures.threshold, article=article)
     return f"{base} {need}"
@@ -223,13 +254,14 @@ _MAJORITY_BASES: Mapping[MajorityBase, str] = {
     MajorityBase.PRESENT_AND_REPRESENTED: N_("the members present and represented"),
     MajorityBase.PRESENT: N_("the members present"),
     MajorityBase.ROLL: N_("all members with a vote"),
+    MajorityBase.CONSENT: N_("all who take part, with less than this share against"),
 }
 
 
 def majority_text(statutes: Statutes) -> str:
     """« plus de la moitié des suffrages exprimés », « deux tiers au moins des membres présents » (AG-24)."""
     fraction, base = statutes.majority, _(_MAJORITY_BASES[statutes.majority_base])
-    if fraction is None:
+    if fraction is None or not statutes.says_majority:
         return _("more votes for than against")
     if fraction == 1:
         return _("unanimity of {base}", base=base)
@@ -244,10 +276,8 @@ def majority_text(statutes: Statutes) -> str:
 
 def gap_text(statutes: Statutes) -> str:
     """« quinze jours francs » between a meeting without a quorum and the second one (AG-11)."""
-    count, shown = statutes.second_gap_days, number_words(statutes.second_gap_days)
-    if statutes.notice_mode is NoticeMode.CLEAR:
-        return ngettext("{count} clear day", "{count} clear days", count, shown=shown)
-    return ngettext("{count} day", "{count} days", count, shown=shown)
+    is_clear = statutes.notice_mode is NoticeMode.CLEAR and statutes.says("notice_mode")
+    return days_text(statutes.second_gap_days, is_clear=is_clear) if statutes.second_gap_days else ""
 
 
 def quorum_steps(figures: QuorumFigures) -> tuple[str, ...]:
@@ -260,6 +290,7 @@ def quorum_steps(figures: QuorumFigures) -> tuple[str, ...]:
     if figures.threshold is None or figures.fraction is None:
         return (*steps, _("The statutes set no quorum."))
     product = f"{figures.base} × {figures.fraction.numerator} / {figures.fraction.denominator}"
+    share = quorum_threshold(figures.base, figures.fraction, figures.is_strict)
     rounded = _("the next whole number above") if figures.is_strict else _("rounded up")
     steps.append(
         _(
@@ -267,9 +298,13 @@ def quorum_steps(figures: QuorumFigures) -> tuple[str, ...]:
             share=capitalised(quorum_share(figures)),
             product=product,
             rounded=rounded,
-            threshold=figures.threshold,
+            threshold=share,
         )
     )
+    if share < figures.threshold:
+        steps.append(_("Raised to the minimum of the statutes: {threshold}.", threshold=figures.threshold))
+    elif share > figures.threshold:
+        steps.append(_("Lowered to the maximum of the statutes: {threshold}.", threshold=figures.threshold))
     if figures.counts_represented:
         steps.append(_("Members present and represented count."))
     else:

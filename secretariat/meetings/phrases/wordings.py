@@ -35,6 +35,7 @@ MERGE_FIELDS = with_common({
     ),
     "joins_files": MergeField(if_so=N_("their files are joined"), if_not=N_("their files are not joined")),
     "quorum": MergeField(label=N_("Quorum")),
+    "quorum_bounds": MergeField(label=N_("Minimum and maximum of the quorum")),
     "quorum_base": MergeField(label=N_("Who counts for the quorum")),
     "quorum_count": MergeField(label=N_("Number required for the quorum")),
     "base_count": MergeField(label=N_("Number the quorum is counted on")),
@@ -43,7 +44,30 @@ MERGE_FIELDS = with_common({
         if_so=N_("the article of the quorum is known"), if_not=N_("the article of the quorum is not known"),
     ),
     "second_meeting": MergeField(label=N_("Second meeting")),
-    "second_gap": MergeField(label=N_("Time before a second meeting")),
+    "has_second": MergeField(
+        if_so=N_("the statutes speak of a second meeting"), if_not=N_("the statutes do not speak of a second meeting")
+    ),
+    "second_gap": MergeField(
+        label=N_("Time before a second meeting"),
+        if_so=N_("a time before it is set"), if_not=N_("no time before it is set"),
+    ),
+    "second_within": MergeField(
+        label=N_("Days within which a second meeting is called"),
+        if_so=N_("it is called within some days"), if_not=N_("it may be called at any time"),
+    ),
+    "second_quorum": MergeField(
+        label=N_("Quorum of a second meeting"),
+        if_so=N_("its quorum is reduced"), if_not=N_("its quorum is not reduced"),
+    ),
+    "agenda_right": MergeField(
+        label=N_("Right to add an item"),
+        if_so=N_("members may add an item"), if_not=N_("members may not add an item"),
+    ),
+    "own_clause": MergeField(
+        label=N_("Clause printed as it is"),
+        if_so=N_("a clause is to be printed"), if_not=N_("no clause is to be printed"),
+    ),
+    "has_majority": MergeField(if_so=N_("the statutes set a majority"), if_not=N_("the statutes set no majority")),
     "second_article": MergeField(
         label=N_("Article of the second convocation"),
         if_so=N_("the article of the second convocation is known"),

@@ -68,6 +68,8 @@ def how_text(deadline: Deadline, held_on: date) -> str:
     text = _("{days} before {date}", days=days, date=date_text(held_on))
     if deadline.on != deadline.raw_on:
         text = _("{text}, moved back from {date}, not worked", text=text, date=day_month(deadline.raw_on))
+    if deadline.is_advisory and not deadline.article:
+        return _("{text} (advised)", text=text)
     return f"{text} ({deadline.article})" if deadline.article else text
 
 
@@ -76,12 +78,19 @@ def how_steps(deadline: Deadline, held_on: date) -> tuple[str, ...]:
     if deadline.step is not Step.SENDING:
         text = how_text(deadline, held_on)
         return (text,) if text else ()
-    limit = made_from(SendingLimit, deadline, last_on=deadline.on, notice_days=deadline.days)
+    limit = made_from(
+        SendingLimit, deadline, last_on=deadline.on, notice_days=deadline.days, is_advised=deadline.is_advisory
+    )
     return sending_steps(limit, held_on)
 
 
 def second_text(second: SecondCall) -> str:
     """« 15 jours francs après le 17 juin 2027 : à partir du samedi 3 juillet 2027 (art. 12). »."""
+    place = f" ({second.article})" if second.article else ""
+    if second.latest_on is not None:
+        return _("To be called by {date}{article}.", date=long_date(second.latest_on), article=place)
+    if not second.gap_days:
+        return _("No time is set before a second meeting: it is convened with the same notice as the first.")
     days = (
         ngettext("{count} clear day", "{count} clear days", second.gap_days)
         if second.is_clear
@@ -93,4 +102,4 @@ def second_text(second: SecondCall) -> str:
         date=date_text(second.first_on),
         earliest=long_date(second.earliest_on),
     )
-    return f"{text} ({second.article})." if second.article else f"{text}."
+    return f"{text}{place}."

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -82,6 +82,7 @@ def second_call(session: Session, meeting: Meeting) -> SecondCall:
         is_clear=statutes.notice_mode is NoticeMode.CLEAR,
         article=statutes.articles.get("second_gap_days", ""),
         meeting_id=called,
+        latest_on=meeting.held_on + timedelta(days=within) if (within := statutes.second_within_days) else None,
     )
 
 

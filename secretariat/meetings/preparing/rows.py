@@ -22,6 +22,7 @@ class SecondCall:
     is_clear: bool
     article: str
     meeting_id: int | None
+    latest_on: date | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import date, timedelta
+from fractions import Fraction
 from functools import cached_property
 from typing import Any
 
@@ -21,7 +23,9 @@ from secretariat.mailing.phrases.fields import FACTS, association_values, reader
 from secretariat.mailing.phrases.wordings import wording
 from secretariat.meetings.phrases import (
     TO_MEETING,
+    bounds_text,
     capitalised,
+    days_text,
     gap_text,
     kind_text,
     limit_text,
@@ -229,8 +233,9 @@ def common_values(draft: ConvocationDraft, options: LetterOptions, *, allows_pro
         "video_link": meeting.video_link,
         "video_opens": time_text(meeting.video_opens) if meeting.video_opens else "",
         "is_first": meeting.rank == 1,
-        "has_quorum": quorum.threshold is not None and meeting.rank == 1,
-        "quorum": capitalised(fraction_words(quorum.fraction)) if quorum.fraction is not None else "",
+        "has_quorum": quorum.threshold is not None,
+        "quorum": capitalised(_share(quorum.fraction, quorum.is_strict, quorum.is_plus_one)),
+        "quorum_bounds": bounds_text(quorum.floor, quorum.cap),
         "quorum_base": _(_BASES[statutes.quorum_base]),
         "quorum_count": quorum.threshold or 0,
         "base_count": quorum.base,
@@ -248,6 +253,7 @@ def common_values(draft: ConvocationDraft, options: LetterOptions, *, allows_pro
         "documents": ", ".join(each.title for each in meeting.documents if each.state is DocumentState.ATTACHED),
         "coming_documents": ", ".join(each.title for each in meeting.documents if each.state is DocumentState.EXPECTED),
         "joins_files": options.joins_files,
+        "has_majority": statutes.says_majority or bool(draft.extraordinary and draft.extraordinary.says_majority),
         "majority": majority_text(statutes),
         "majority_article": statutes.articles.get("majority", ""),
         "extraordinary_majority": majority_text(draft.extraordinary) if draft.extraordinary is not None else "",
@@ -257,13 +263,38 @@ def common_values(draft: ConvocationDraft, options: LetterOptions, *, allows_pro
         "second_gap": gap_text(statutes),
         "second_article": statutes.articles.get("second_gap_days", ""),
         "second_without_quorum": statutes.second_without_quorum,
+        "has_second": statutes.says("second_gap_days", "second_without_quorum"),
+        "second_within": days_text(statutes.second_within_days) if statutes.second_within_days else "",
+        "second_quorum": _share(statutes.second_quorum, False, False)
+        + bounds_text(statutes.second_quorum_floor, statutes.second_quorum_cap),
+        "agenda_right": _agenda_right(statutes, meeting.held_on) if meeting.rank == 1 else "",
+        "own_clause": statutes.own_clause,
     }
+
+
+def _share(fraction: Fraction | None, is_strict: bool, is_plus_one: bool) -> str:
+    if fraction is None or is_plus_one:
+        return _("half plus one") if fraction else ""
+    return _("more than {fraction}", fraction=fraction_words(fraction)) if is_strict else fraction_words(fraction)
+
+
+def _agenda_right(statutes: Statutes, held_on: date) -> str:
+    """« Tout membre peut faire inscrire un point jusqu’au 10 juin 2027 (art. 14). », where the statutes say so."""
+    if statutes.agenda_share is None and not statutes.agenda_days:
+        return ""
+    said = _("Any member may have an item added")
+    if statutes.agenda_share is not None:
+        said = _("{share} of the members may have an item added", share=fraction_words(statutes.agenda_share))
+    if statutes.agenda_days:
+        said = _("{said} until {date}", said=said, date=date_text(held_on - timedelta(days=statutes.agenda_days)))
+    article = statutes.articles.get("agenda_share", "")
+    return capitalised(f"{said}{NO_BREAK}({article})." if article else f"{said}.")
 
 
 def _blank_rule(statutes: Statutes, article: str, *, allows_proxies: bool) -> str:
     """What is said of pouvoirs where answers are returned: that there are none, where the statutes forbid them."""
     if allows_proxies:
-        return _(_BLANK[statutes.blank_proxies])
+        return _(_BLANK[statutes.blank_proxies]) if statutes.says("blank_proxies") else ""
     if statutes.proxies_allowed:
         return ""
     return _("Proxies are not allowed{article}.", article=f"{NO_BREAK}({article})" if article else "")

@@ -58,7 +58,7 @@ class ConvocationLetters(Correspondence):
 
     def standing(self, chosen: Collection[Addressee]) -> tuple[str, str]:
         days = (self.draft.issued_on - self.draft.meeting.sending.last_on).days
-        if days <= 0:
+        if days <= 0 or self.draft.meeting.sending.is_advised:
             return _("In time"), "ok"
         return ngettext("Too late by {count} day", "Too late by {count} days", days), "warn"
 

@@ -17,7 +17,7 @@ from secretariat.members.rules import Channel
 
 _TODAY, _DAY = date(2027, 5, 31), date(2027, 6, 17)
 _STATUTES = Statutes(
-    quorum=Fraction(1, 4),
+    quorum=Fraction(1, 4), second_gap_days=15, second_without_quorum=True, requires_up_to_date=True, max_proxies=2,
     articles={
         "quorum": "art.\u00a012", "second_gap_days": "art.\u00a012", "max_proxies": "art.\u00a013",
         "majority": "art.\u00a014", "requires_up_to_date": "art.\u00a07",

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -103,7 +102,7 @@ def announced_items(session: Session, meeting: Meeting) -> frozenset[int]:
     if not any(item.is_late for item in items):
         return frozenset()
     statutes, territory = statutes_of(session, meeting), association_reads.association_sheet(session).territory
-    last_on = sending_limit(meeting.held_on, statutes, territory, meeting.held_on).last_on
+    last_on = sending_limit(meeting.held_on, statutes, territory, meeting.held_on).adding_until
     added = announcements(session, meeting, items, last_on)
     return frozenset(item_id for item_id, each in added.items() if not each.is_late)
 
@@ -136,8 +135,7 @@ def statutes_of(session: Session, meeting: Meeting) -> Statutes:
     if meeting.statutes is not None:
         return Statutes.from_json(meeting.statutes)
     statutes = association_reads.statutes_on(session, meeting.kind, meeting.held_on)
-    # A second meeting on the same agenda decides whatever the number present, where the statutes say so (AG-11).
-    return replace(statutes, quorum=None) if meeting.rank == 2 and statutes.second_without_quorum else statutes
+    return statutes.on_second_call() if meeting.rank == 2 else statutes
 
 
 def meeting_sheet(session: Session, meeting: Meeting, today: date) -> MeetingSheet:
@@ -150,7 +148,7 @@ def meeting_sheet(session: Session, meeting: Meeting, today: date) -> MeetingShe
     missing = unconvened(session, meeting, today)
     leaves_on = today if to_send_count or missing else meeting.convened_on or today
     sending = sending_limit(meeting.held_on, statutes, association.territory, leaves_on)
-    agenda = agenda_rows(session, meeting, sending.last_on)
+    agenda = agenda_rows(session, meeting, sending.adding_until)
     newcomers = set(session.scalars(joined_after(sending.last_on)) if made else ())
     attended = session.execute(_presences(meeting.id))
     body, frozen_at = session.execute(_body_and_roll(meeting.id, meeting.body_id)).one()

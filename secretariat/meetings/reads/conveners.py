@@ -19,6 +19,7 @@ def convener(session: Session, statutes: Statutes, on: date) -> str:
     """« la présidente », « les co-présidents », « le bureau »; empty when nobody presides on that day."""
     if statutes.convening_organ is not ConveningOrgan.PRESIDENT:
         return {
+            ConveningOrgan.SECRETARY: pgettext("convener", "the secretary"),
             ConveningOrgan.BUREAU: _("the bureau"),
             ConveningOrgan.BOARD: _("the board of directors"),
             ConveningOrgan.MEMBERS: _("the members who asked for it"),

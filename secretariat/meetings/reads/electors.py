@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -10,18 +11,19 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES, Statutes
+from secretariat.base.dates import add_months
 from secretariat.base.i18n import N_
 from secretariat.dues.reads import standings
 from secretariat.dues.rules import StandingResult
 from secretariat.meetings import reads
 from secretariat.meetings.reads.convened import stays_until
 from secretariat.meetings.reads.seats import seats_at
-from secretariat.meetings.records import Meeting, RollLine
+from secretariat.meetings.records import Attendance, Meeting, RollLine
 from secretariat.meetings.rows import RollSheet
-from secretariat.meetings.rules import Reason, RollEntry, Voter, electoral_roll, quorum_figures, reference_day
+from secretariat.meetings.rules import Presence, Reason, RollEntry, Voter, electoral_roll, quorum_figures, reference_day
 from secretariat.members.reads.readers import contacts, name_of
 from secretariat.members.records import Category, College, Membership, MembershipState, Party
-from secretariat.members.rules import Role, State
+from secretariat.members.rules import PartyKind, Role, State
 
 
 def roll_sheet(session: Session, meeting: Meeting, statutes: Statutes, today: date) -> RollSheet:
@@ -35,7 +37,7 @@ def roll_sheet(session: Session, meeting: Meeting, statutes: Statutes, today: da
         entries = _seats(session, meeting)
     elif frozen is None:
         found = voters(session, reference_on, statutes.requires_up_to_date, held_on=meeting.held_on)
-        entries = _entries(found, reference_on, statutes)
+        entries = _entries(session, meeting, found, reference_on, statutes)
     else:
         reference_on = frozen.reference_on
         entries = frozen_entries(session, frozen.id)
@@ -60,17 +62,33 @@ def newcomers(session: Session, meeting: Meeting, statutes: Statutes, today: dat
         for voter in voters(session, day, statutes.requires_up_to_date, held_on=meeting.held_on)
         if voter.party_id not in known
     }
-    return _entries(list(found.values()), frozen.reference_on, statutes)
+    return _entries(session, meeting, list(found.values()), frozen.reference_on, statutes)
 
 
-def _entries(found: Sequence[Voter], reference_on: date, statutes: Statutes) -> tuple[RollEntry, ...]:
+def _entries(
+    session: Session, meeting: Meeting, found: Sequence[Voter], reference_on: date, statutes: Statutes
+) -> tuple[RollEntry, ...]:
+    if statutes.one_vote_each:
+        found = [each if each.votes <= 1 else replace(each, votes=1) for each in found]
     return electoral_roll(
         found,
         reference_on=reference_on,
         requires_up_to_date=statutes.requires_up_to_date,
         seniority_months=statutes.voting_seniority_months,
         admissions_by_board=statutes.admissions_by_board,
+        organisations_vote=statutes.organisations_vote,
+        attended=_attended(session, meeting.held_on) if statutes.requires_attendance else None,
     )
+
+
+def _attended(session: Session, held_on: date) -> frozenset[int] | None:
+    """Who came to an assembly in the year before a day; None where the file knows of no such attendance at all."""
+    query = select(Attendance.party_id).join(Meeting, Meeting.id == Attendance.meeting_id)
+    query = query.where(
+        Meeting.kind.in_(ASSEMBLIES), Meeting.held_on >= add_months(held_on, -12), Meeting.held_on < held_on,
+        Attendance.presence.in_((Presence.PRESENT, Presence.REMOTE)),
+    )  # fmt: skip
+    return frozenset(filter(None, session.scalars(query))) or None
 
 
 def frozen_entries(session: Session, roll_id: int) -> tuple[RollEntry, ...]:
@@ -108,7 +126,7 @@ def voters(session: Session, on: date, asks_dues: bool, *, held_on: date) -> lis
         select(
             Membership.id, Membership.party_id, Membership.number, Membership.state, Membership.state_since,
             Membership.joined_on, Party.name, Party.sort_key, Category.name, Category.is_voting, Category.votes,
-            College.name, Membership.admitted_on, Membership.admitted_by,
+            College.name, Membership.admitted_on, Membership.admitted_by, Party.kind,
         )
         .join(Party, Party.id == Membership.party_id)
         .join(Category, Category.id == Membership.category_id)
@@ -121,7 +139,7 @@ def voters(session: Session, on: date, asks_dues: bool, *, held_on: date) -> lis
     rows: list[Voter] = []
     for (
         membership_id, party_id, number, present_state, state_since, joined_on, name, sort_key, category, is_voting,
-        votes, college, admitted_on, admitted_by,
+        votes, college, admitted_on, admitted_by, kind,
     ) in session.execute(query):  # fmt: skip
         is_later = state_since is not None and state_since > on
         state = earlier.get(membership_id, present_state) if is_later else present_state
@@ -144,6 +162,7 @@ def voters(session: Session, on: date, asks_dues: bool, *, held_on: date) -> lis
                 unpaid=_unpaid(found.get(party_id)),
                 # Members of before the rule carry the organ that admitted them, often without a day.
                 is_admission_decided=admitted_on <= on if admitted_on is not None else bool(admitted_by),
+                is_organisation=kind is PartyKind.ORGANISATION,
             )
         )
     return rows

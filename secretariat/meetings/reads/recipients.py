@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import date
 from zoneinfo import ZoneInfo
 
@@ -17,6 +18,7 @@ from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import Addressee
+from secretariat.meetings.reads import statutes_of
 from secretariat.meetings.reads.convened import CONVENED_STATES, stays_until
 from secretariat.meetings.reads.convocations import convocations
 from secretariat.meetings.reads.seats import seats_at
@@ -26,7 +28,7 @@ from secretariat.meetings.rules import Reason, RollEntry
 from secretariat.members.reads.reaching import Mailboxes
 from secretariat.members.reads.readers import ContactInfo, contacts, reader_of
 from secretariat.members.records import Membership, Party, PartyAddress
-from secretariat.members.rules import AddressKind, PartyKind, State
+from secretariat.members.rules import AddressKind, Channel, PartyKind, State
 
 
 def recipients(
@@ -68,6 +70,8 @@ def recipients(
         )
         for party, number, is_candidate, organisation in _convened(session, meeting, roll, with_candidates)
     ]
+    if not statutes_of(session, meeting).notice_by_email:
+        rows = [replace(row, channel=Channel.PAPER) if row.channel is Channel.EMAIL else row for row in rows]
     return tuple(sorted(rows, key=lambda row: (row.sort_key, row.number, row.id)))
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -49,4 +48,4 @@ def statutes_of_part(session: Session, meeting: Meeting, part: Part) -> Statutes
     if meeting.statutes is not None and _OF_PART in meeting.statutes:
         return Statutes.from_json(meeting.statutes[_OF_PART])
     other = association_reads.statutes_on(session, MeetingKind.EXTRAORDINARY, meeting.held_on)
-    return replace(other, quorum=None) if meeting.rank == 2 and other.second_without_quorum else other
+    return other.on_second_call() if meeting.rank == 2 else other

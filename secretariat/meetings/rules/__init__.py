@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 from fractions import Fraction
@@ -17,6 +17,7 @@ from secretariat.association.rules import (
     Territory,
     last_sending_date,
     quorum_threshold,
+    quorum_within,
 )
 from secretariat.base.dates import add_months
 from secretariat.base.i18n import N_, Labelled, labels
@@ -120,6 +121,7 @@ class Voter:
     is_suspended: bool = False
     unpaid: Reason | None = None
     is_admission_decided: bool = True
+    is_organisation: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -148,8 +150,10 @@ _TOO_RECENT = N_("member only since {date}")
 _SUSPENDED = N_("membership suspended")
 _NOT_ADMITTED = N_("admission not decided by the board")
 _NOT_SENIOR = N_("member for less than the {months} months that the statutes ask for")
+_LEGAL_PERSON = N_("legal person: the statutes give it no vote")
+_STAYED_AWAY = N_("came to no assembly within the year")
 # Without the right itself, as opposed to a right that unpaid dues suspend: such a line is in no quorum (AG-20).
-_NO_RIGHT = frozenset((_CONSULTATIVE, _TOO_RECENT, _SUSPENDED, _NOT_ADMITTED, _NOT_SENIOR))
+_NO_RIGHT = frozenset((_CONSULTATIVE, _TOO_RECENT, _SUSPENDED, _NOT_ADMITTED, _NOT_SENIOR, _LEGAL_PERSON, _STAYED_AWAY))
 
 
 def electoral_roll(
@@ -159,21 +163,29 @@ def electoral_roll(
     requires_up_to_date: bool,
     seniority_months: int = 0,
     admissions_by_board: bool = False,
+    organisations_vote: bool = True,
+    attended: Collection[int] | None = None,
 ) -> tuple[RollEntry, ...]:
     """Who may vote on the reference day, each line explained, in the order of names (AG-12, AG-14).
 
     A member who has not paid, who joined a day ago or whom no board admitted votes, unless the statutes ask for more.
+    ``attended`` are the parties who came to an assembly within the year, where only they vote.
     """
+
+    def barred(voter: Voter) -> list[Reason]:
+        reasons: list[Reason] = [(_LEGAL_PERSON, {})] if voter.is_organisation and not organisations_vote else []
+        return reasons if attended is None or voter.party_id in attended else [*reasons, (_STAYED_AWAY, {})]
+
     return tuple(
-        _entry(voter, reference_on, requires_up_to_date, seniority_months, admissions_by_board)
+        _entry(voter, reference_on, requires_up_to_date, seniority_months, admissions_by_board, barred(voter))
         for voter in sorted(voters, key=lambda voter: (voter.sort_key, voter.number, voter.membership_id))
     )
 
 
 def _entry(
-    voter: Voter, reference_on: date, requires_up_to_date: bool, seniority_months: int, admissions_by_board: bool
-) -> RollEntry:
-    reasons: list[Reason] = []
+    voter: Voter, reference_on: date, requires_up_to_date: bool, seniority_months: int, admissions_by_board: bool,
+    reasons: list[Reason],
+) -> RollEntry:  # fmt: skip
     if not voter.is_voting_category:
         reasons.append((_CONSULTATIVE, {"category": voter.category}))
     if voter.joined_on is not None and voter.joined_on > reference_on:
@@ -207,6 +219,8 @@ def reference_day(
     """The day on which the right to vote is looked at (AG-12); before convening, as if convened today."""
     if statutes.reference_day == ReferenceDay.MEETING:
         return held_on
+    if statutes.reference_day == ReferenceDay.MONTH_BEFORE:
+        return add_months(held_on, -1) - timedelta(days=1)
     if statutes.reference_day == ReferenceDay.FIXED:
         return fixed_on or held_on
     return min(convened_on or today, held_on)
@@ -217,7 +231,7 @@ class QuorumFigures:
     """What the quorum asks for: ``threshold`` is None when the statutes set none (AG-19).
 
     ``member_count`` members are on the roll, ``without_vote_count`` of them without a vote; ``base`` is what the
-    fraction is taken of: votes when ``counts_votes``, members otherwise.
+    fraction is taken of: votes when ``counts_votes``, members otherwise. ``floor`` and ``cap`` bound it.
     """
 
     member_count: int
@@ -231,6 +245,9 @@ class QuorumFigures:
     counts_represented: bool
     article: str
     counts_votes: bool = False
+    is_plus_one: bool = False
+    floor: int | None = None
+    cap: int | None = None
 
 
 def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigures:
@@ -243,25 +260,35 @@ def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigur
         QuorumBase.ROLL_UP_TO_DATE: len(voters),
         QuorumBase.VOTES: votes,
     }[statutes.quorum_base]
-    fraction = statutes.quorum
+    fraction, threshold = statutes.quorum, None
+    if fraction is not None:
+        share = quorum_threshold(base, fraction, statutes.quorum_is_strict)
+        threshold = quorum_within(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
     return QuorumFigures(
         member_count=len(entries),
         voter_count=len(voters),
         vote_count=votes,
         without_vote_count=len(entries) - len(voters),
         base=base,
-        threshold=None if fraction is None else quorum_threshold(base, fraction, statutes.quorum_is_strict),
+        threshold=threshold,
         fraction=fraction,
         is_strict=statutes.quorum_is_strict,
         counts_represented=statutes.quorum_counts_represented and statutes.proxies_allowed,
         article=statutes.articles.get("quorum", ""),
         counts_votes=statutes.quorum_base is QuorumBase.VOTES,
+        is_plus_one=statutes.quorum_plus_one,
+        floor=statutes.quorum_floor,
+        cap=statutes.quorum_cap,
     )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SendingLimit:
-    """The last day of sending and how far today is from it; ``notice_given`` are the days left for members (AG-8)."""
+    """The last day of sending and how far today is from it; ``notice_given`` are the days left for members (AG-8).
+
+    The statutes may count in ``months``; where they set no notice, it ``is_advised`` only (AG-7). ``adding_until`` is
+    the last day on which a corrected convocation puts an item on the agenda (AG-10).
+    """
 
     last_on: date
     raw_on: date
@@ -270,6 +297,9 @@ class SendingLimit:
     notice_given: int
     is_clear: bool
     article: str
+    months: int = 0
+    is_advised: bool = False
+    adding_until: date = date.min
 
     @property
     def is_late(self) -> bool:
@@ -278,16 +308,21 @@ class SendingLimit:
 
 def sending_limit(held_on: date, statutes: Statutes, territory: Territory, today: date) -> SendingLimit:
     """When the convocations must leave at the latest; being late warns and never blocks."""
-    found = last_sending_date(held_on, statutes.notice_days, statutes.notice_mode, territory)
+    days, is_advised = statutes.notice_before(held_on), not statutes.says("notice_days")
+    found = last_sending_date(held_on, days, statutes.notice_mode, territory)
+    added_on = held_on - timedelta(days=statutes.agenda_days) if statutes.agenda_days else found.rolled
     is_clear = statutes.notice_mode is NoticeMode.CLEAR
     return SendingLimit(
         last_on=found.rolled,
         raw_on=found.raw,
         days_left=(found.rolled - today).days,
-        notice_days=statutes.notice_days,
+        notice_days=days,
         notice_given=max(0, (held_on - today).days - (1 if is_clear else 0)),
         is_clear=is_clear,
         article=statutes.articles.get("notice_days", ""),
+        months=statutes.notice_months,
+        is_advised=is_advised,
+        adding_until=held_on if is_advised and not statutes.agenda_days else max(added_on, found.rolled),
     )
 
 

@@ -168,7 +168,7 @@ def _judgements(sheet: MeetingSheet, plan: MeetingPlan | None) -> list[tuple[str
         picture = "checkcircle" if tone == "ok" else "alert"
         found.append((picture, tone, sending_title(sending), sending_sentence(sending, sheet.held_on)))
     elif sheet.convened_on is not None:
-        is_late = (sheet.last_sent_on or sheet.convened_on) > sending.last_on
+        is_late = (sheet.last_sent_on or sheet.convened_on) > sending.last_on and not sending.is_advised
         title = _("Convened after the last day") if is_late else _("Convened in time")
         found.append(
             ("alert" if is_late else "checkcircle", "warn" if is_late else "ok", title,
@@ -212,18 +212,18 @@ def _lacks(plan: MeetingPlan) -> list[tuple[str, str, str, str]]:
 
 def _added(sheet: MeetingSheet) -> list[tuple[str, str, str, str]]:
     """What joined the agenda after the convocations: never announced, announced too late, or in time (AG-10)."""
-    last = date_text(sheet.sending.last_on)
+    last = date_text(sheet.sending.adding_until)
     found = []
     untold = [item.title for item in sheet.agenda if item.is_late and item.told_on is None]
     if untold:
         text = _("It cannot be voted: {items}.", items=", ".join(untold))
-        if sheet.state is MeetingState.CONVENED and sheet.today <= sheet.sending.last_on:
+        if sheet.state is MeetingState.CONVENED and sheet.today <= sheet.sending.adding_until:
             told = _("A corrected convocation sent to everybody until {date} puts it on the agenda.", date=last)
             text = f"{text} {told}"
         found.append(("alert", "warn", _("Added after the convocations"), text))
     for day in sorted({item.told_on for item in sheet.agenda if item.told_on is not None}):
         titles = ", ".join(item.title for item in sheet.agenda if item.told_on == day)
-        if day > sheet.sending.last_on:
+        if day > sheet.sending.adding_until:
             title = _("Corrected convocation of {date}, too late", date=date_text(day))
             text = _("It had to leave by {last}. It cannot be voted: {items}.", last=last, items=titles)
             found.append(("alert", "warn", title, text))

@@ -27,6 +27,10 @@ from secretariat.base.i18n import N_, _, ngettext
 from secretariat.directory.rows import DirectoryCounts
 
 QUORUM_FRACTIONS = tuple(Fraction(*pair) for pair in ((1, 10), (1, 5), (1, 4), (1, 3), (1, 2), (2, 3), (3, 4)))
+_COMPUTED = (
+    "quorum", "quorum_is_strict", "quorum_base", "notice_days", "notice_mode", "proxies_allowed", "max_proxies",
+    "second_gap_days", "majority", "majority_is_strict", "majority_base", "admissions_watch", "proxies_watch",
+)  # fmt: skip
 
 
 def value_text(parameter: Parameter, value: Any) -> str:
@@ -40,6 +44,11 @@ def value_text(parameter: Parameter, value: Any) -> str:
     if parameter.type is ParameterType.WORD:
         return _(parameter.words[value])
     return str(value)
+
+
+def is_explained(parameter: Parameter) -> bool:
+    """Whether a rule stands by itself; the others are blanks of the questions only."""
+    return any(parameter.name in names for names in (_COMPUTED, YES_NO, WORDS, COUNTS))
 
 
 def sentence(parameter: Parameter, statutes: Statutes, counts: DirectoryCounts) -> str:
@@ -203,6 +212,7 @@ YES_NO: Mapping[str, tuple[str, str]] = {
 WORDS: Mapping[str, Mapping[Any, str]] = {
     "convening_organ": {
         ConveningOrgan.PRESIDENT: N_("The president convenes and signs the convocations"),
+        ConveningOrgan.SECRETARY: N_("The secretary convenes"),
         ConveningOrgan.BUREAU: N_("The bureau convenes"),
         ConveningOrgan.BOARD: N_("The board convenes"),
         ConveningOrgan.MEMBERS: N_("Members may ask for a meeting themselves"),
@@ -210,6 +220,7 @@ WORDS: Mapping[str, Mapping[Any, str]] = {
     "reference_day": {
         ReferenceDay.CONVOCATION: N_("Who has paid by the day of the convocation votes"),
         ReferenceDay.MEETING: N_("Who has paid by the day of the meeting votes"),
+        ReferenceDay.MONTH_BEFORE: N_("Who has paid more than a month before the meeting votes"),
         ReferenceDay.FIXED: N_("Who has paid by the day chosen for the meeting votes"),
     },
     "empty_college": {

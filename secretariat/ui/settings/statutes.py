@@ -31,7 +31,7 @@ from secretariat.directory.rows import DirectoryCounts
 from secretariat.ui.context import UiContext
 from secretariat.ui.settings.section import Section
 from secretariat.ui.settings.statute_editor import value_control
-from secretariat.ui.settings.statute_meanings import sentence, value_text
+from secretariat.ui.settings.statute_meanings import is_explained, sentence, value_text
 from secretariat.ui.widgets.basics import boxed, button, clear, column, fill, icon_button, label, row, spaced
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.dates import DateEdit
@@ -143,7 +143,7 @@ class StatutesSection(Section):
             return
         kind: MeetingKind = self.kind.value()
         statutes = resolve(self._read_rows.rows, kind, self._read_rows.today)
-        lines = [self._line(each, statutes) for each in PARAMETERS if kind in each.kinds]
+        lines = [self._line(each, statutes) for each in PARAMETERS if kind in each.kinds and is_explained(each)]
         self.model.replace(lines)
         if not self.view.select_id(self._name):
             self.view.select_id(lines[0].id)

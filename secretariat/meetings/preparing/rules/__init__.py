@@ -89,7 +89,7 @@ class Deadline:
     def breaks_rule(self) -> bool:
         """Whether what was done, or chosen, does not keep to the rule."""
         if self.step is Step.SENDING:
-            return self.notice_given < self.days
+            return self.notice_given < self.days and not self.is_advisory
         return self.step is Step.CANDIDACIES and self.is_chosen and self.on > self.ruled_on
 
 
@@ -111,12 +111,14 @@ def retro_planning(meeting: Preparation) -> tuple[Deadline, ...]:
                     meeting, Step.DOCUMENTS, statutes.documents_days, statutes.articles.get("documents_days", ""),
                     is_clear=statutes.notice_mode is NoticeMode.CLEAR,
                     is_done=bool(meeting.attached) and not meeting.expected,
+                    is_advisory=not statutes.says("documents_days"),
                 )
             )  # fmt: skip
-        if meeting.has_election:
+        closing = statutes.candidacies_before(meeting.held_on)
+        if meeting.has_election and (closing or meeting.candidacies_due_on):
             found.append(
                 _counted(
-                    meeting, Step.CANDIDACIES, statutes.candidacies_days,
+                    meeting, Step.CANDIDACIES, closing,
                     statutes.articles.get("candidacies_days", ""), chosen_on=meeting.candidacies_due_on,
                 )
             )  # fmt: skip
@@ -145,6 +147,7 @@ def _sending(meeting: Preparation) -> Deadline:
         standing=_standing(limit.last_on, meeting.today, is_done=meeting.convened_on is not None),
         days_left=(limit.last_on - meeting.today).days,
         notice_given=limit.notice_given,
+        is_advisory=limit.is_advised,
     )
 
 
@@ -188,4 +191,5 @@ def _standing(on: date, today: date, *, is_done: bool, closes: bool = False) -> 
 
 def earliest_second(first_on: date, statutes: Statutes) -> date:
     """The first day on which the second meeting may be held (AG-11, TV-AG-02)."""
-    return earliest_second_date(first_on, statutes.second_gap_days, statutes.notice_mode)
+    days = statutes.second_gap_days
+    return earliest_second_date(first_on, days, statutes.notice_mode) if days else first_on

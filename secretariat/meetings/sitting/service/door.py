@@ -170,7 +170,8 @@ class DoorActions(SittingPart):
 
     def _arrive(self, unit: WriteUnit, meeting: Meeting, command: CheckIn) -> CheckedIn:
         line = _line(unit, meeting, command.party_id)
-        if command.mode is Mode.REMOTE and not meeting_reads.statutes_of(unit.session, meeting).remote_allowed:
+        rules = meeting_reads.statutes_of(unit.session, meeting)
+        if command.mode is Mode.REMOTE and not rules.lets_connect(has_link=bool(meeting.video_link)):
             raise NotInRoom(
                 N_("The statutes do not provide for taking part by video: {name} is in the room or represented."),
                 name=line.name,

@@ -10,7 +10,7 @@ from fractions import Fraction
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes
+from secretariat.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, RuleGroup, Statutes
 from secretariat.base.fields import made_from
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.reads import electors as rolls
@@ -39,11 +39,13 @@ from secretariat.meetings.voting.rules.words import Choice, CountedAs, Resolutio
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
 
+_OF_QUORUM = tuple(each.name for each in PARAMETERS if each.group is RuleGroup.QUORUM)
+
 
 def majority_rule(statutes: Statutes) -> MajorityRule:
     """How votes are decided under given statutes."""
     return MajorityRule(
-        fraction=statutes.majority,
+        fraction=statutes.majority if statutes.says_majority else None,
         base=statutes.majority_base,
         is_strict=statutes.majority_is_strict,
         has_casting_vote=statutes.casting_vote,
@@ -84,15 +86,7 @@ def moment_of_part(session: Session, meeting: Meeting, part: Part, at: datetime,
     sheet = sitting_reads.sitting_sheet(session, meeting, now=at, today=today)
     if meeting.kind is MeetingKind.MIXED and part is Part.EXTRAORDINARY:
         other = statutes_of_part(session, meeting, part)
-        rules = replace(
-            sheet.statutes,
-            quorum=other.quorum,
-            quorum_is_strict=other.quorum_is_strict,
-            quorum_base=other.quorum_base,
-            quorum_counts_represented=other.quorum_counts_represented,
-            quorum_counts_remote=other.quorum_counts_remote,
-            quorum_counts_advance=other.quorum_counts_advance,
-        )
+        rules = replace(sheet.statutes, **{name: getattr(other, name) for name in _OF_QUORUM})
         figures = rolls.roll_sheet(session, meeting, rules, today).quorum
         sheet = replace(sheet, statutes=rules, figures=figures)
     return with_advance(session, sheet).moment(at)

@@ -153,7 +153,7 @@ def candidate_warnings(
     groups = _groups(session, [*party_ids, *taken])
     due_on = meeting.candidacies_due_on
     if due_on is None and meeting.kind in ASSEMBLIES:
-        due_on = meeting.held_on - timedelta(days=statutes.candidacies_days)
+        due_on = meeting.held_on - timedelta(days=statutes.candidacies_before(meeting.held_on))
     found: dict[int, tuple[Reason, ...]] = {}
     for each in known:
         party_id = members[each.id]

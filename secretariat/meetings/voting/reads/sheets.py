@@ -81,7 +81,7 @@ def vote_sheet(
         casting=chosen,
         obstacle=obstacle,
         needs_explanation=obstacle is not None and obstacle is missing,
-        secret_if_asked_by=rules.secret_if_asked_by,
+        secret_if_asked_by=rules.askers_of_secrecy(len(moment.present)),
         secret_article=rules.articles.get("secret_if_asked_by", ""),
     )
 

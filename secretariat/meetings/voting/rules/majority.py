@@ -153,6 +153,7 @@ class Verdict(Labelled):
 
     REACHED = "reached", N_("{votes} votes for, {needed} needed")
     NOT_REACHED = "not_reached", N_("{votes} votes for, {needed} needed")
+    OPPOSED = "opposed", N_("too many votes against: rejected")
     TIE = "tie", N_("as many votes for as against: rejected")  # AG-25
     CASTING_FOR = "casting_for", N_("as many votes for as against: the chair’s vote decides, for")
     CASTING_AGAINST = "casting_against", N_("as many votes for as against: the chair’s vote decides, against")
@@ -193,6 +194,7 @@ def base_count(tally: Tally, base: MajorityBase, bases: Bases) -> int:
         MajorityBase.PRESENT_AND_REPRESENTED: bases.present + bases.represented,
         MajorityBase.PRESENT: bases.present,
         MajorityBase.ROLL: bases.roll,
+        MajorityBase.CONSENT: tally.total,
     }[base]
 
 
@@ -218,7 +220,10 @@ def decide(tally: Tally, rule: MajorityRule, bases: Bases, casting: Choice | Non
     is_tie = 0 < tally.for_count == tally.against_count
     may_cast = is_tie and rule.has_casting_vote and tally.for_count >= needed_of(base, rule.fraction or HALF, False)
     verdict = Verdict.REACHED if is_reached and tally.for_count > tally.against_count else Verdict.NOT_REACHED
-    if not tally.expressed:
+    is_opposed = rule.base is MajorityBase.CONSENT and rule.fraction is not None and tally.against_count >= needed
+    if is_opposed and verdict is Verdict.REACHED:
+        verdict = Verdict.OPPOSED
+    elif not tally.expressed:
         verdict = Verdict.NOBODY
     elif may_cast and casting in (Choice.FOR, Choice.AGAINST):
         verdict = Verdict.CASTING_FOR if casting is Choice.FOR else Verdict.CASTING_AGAINST

@@ -32,7 +32,8 @@ class SecrecyActions(VotingPart):
             meeting, resolution = self._resolution(unit, resolution_id, *states, version=version)
             unit.label(N_("Secret ballot on resolution {number} asked for"), number=resolution.number)
             rules = reads.statutes_of_part(unit.session, meeting, resolution.part)
-            needed, article = rules.secret_if_asked_by, rules.articles.get("secret_if_asked_by", "")
+            there = self._moment(unit, meeting, resolution.part, unit.now).present
+            needed, article = rules.askers_of_secrecy(len(there)), rules.articles.get("secret_if_asked_by", "")
             if needed is None:
                 raise NotInStatutes(
                     N_("The statutes let nobody impose a secret ballot: choose it as the way of voting, if all agree.")

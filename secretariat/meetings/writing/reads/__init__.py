@@ -71,7 +71,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
             presenter=presenter_text(session, names, row.presenter, meeting.held_on),
             is_late=row.is_late and meeting.convened_on is not None,
             told_on=row.told_on,
-            last_sending_on=sheet.meeting.sending.last_on,
+            last_sending_on=sheet.meeting.sending.adding_until,
             part=part,
             notes=notes(row.id),
             resolutions=votes.resolutions_of(row.id),

@@ -55,6 +55,9 @@ class Quorums:
             found,
             fraction=statutes.quorum,
             is_strict=statutes.quorum_is_strict,
+            is_plus_one=statutes.quorum_plus_one,
+            floor=statutes.quorum_floor,
+            cap=statutes.quorum_cap,
             counts_represented=statutes.quorum_counts_represented,
             article=statutes.articles.get("quorum", ""),
         )

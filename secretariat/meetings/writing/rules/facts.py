@@ -34,6 +34,9 @@ class QuorumFact:
     counts_represented: bool = True
     article: str = ""
     advance: int = 0
+    is_plus_one: bool = False
+    floor: int | None = None
+    cap: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from secretariat.base.formats import NO_BREAK
 from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.meetings.phrases import bounds_text
 from secretariat.meetings.writing.rules.facts import QuorumFact
 from secretariat.meetings.writing.rules.numbers import the_fraction
 from secretariat.meetings.writing.rules.people import to
@@ -19,6 +20,9 @@ def quorum_rule(quorum: QuorumFact) -> str:
         if quorum.is_strict
         else pgettext("quorum", "at least {fraction}", fraction=to(words))
     )
+    if quorum.is_plus_one:
+        share = to(_("half plus one"))
+    share += bounds_text(quorum.floor, quorum.cap)
     article = f"{NO_BREAK}({quorum.article})" if quorum.article else ""
     return _("The quorum is {share}{article}.", share=share, article=article)
 

@@ -35,6 +35,7 @@ _BASES: Mapping[MajorityBase, str] = {
     MajorityBase.PRESENT_AND_REPRESENTED: N_("of those present or represented"),
     MajorityBase.PRESENT: N_("of those present"),
     MajorityBase.ROLL: N_("of all who are on the roll"),
+    MajorityBase.CONSENT: N_("of those who take part in the vote, with less than this share against"),
 }
 
 
@@ -308,7 +309,7 @@ def _rejected(fact: ResolutionFact, chair: Named | None) -> str:
     if fact.verdict is Verdict.NOBODY:
         return _("Nobody having voted for or against ({counts}), this resolution is **rejected**.", counts=counts)
     text = _("This resolution, put to the vote, is **rejected**: {counts}.", counts=counts_text(tally))
-    if tally.for_count > tally.against_count and fact.needed:
+    if tally.against_count < tally.for_count < (fact.needed or 0):
         needed = ngettext("one vote for was needed", "{count} votes for were needed", fact.needed)
         return " ".join((text, _("The majority required is not reached: {needed}.", needed=needed)))
     return text
