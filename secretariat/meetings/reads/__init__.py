@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association import reads as association_reads
 from secretariat.association.rows import StatuteRow
-from secretariat.association.rules import Statutes, Territory, resolve
+from secretariat.association.rules import MeetingKind, Statutes, Territory, resolve
 from secretariat.base.fields import made_from
 from secretariat.base.text import search_key
 from secretariat.bodies.records import Body
@@ -32,6 +32,7 @@ from secretariat.meetings.records import (
 )
 from secretariat.meetings.rows import AgendaRow, DocumentRow, Leaving, MeetingRow, MeetingSheet, MinutesRow
 from secretariat.meetings.rules import MeetingState, Reason, convocation_gaps, presence_counts, sending_limit
+from secretariat.meetings.rules.subjects import GRAVE, for_subject
 from secretariat.members.rules import Channel
 from secretariat.store.statements import Query, built_once, record_with, records_with
 
@@ -135,6 +136,10 @@ def statutes_of(session: Session, meeting: Meeting) -> Statutes:
     if meeting.statutes is not None:
         return Statutes.from_json(meeting.statutes)
     statutes = association_reads.statutes_on(session, meeting.kind, meeting.held_on)
+    if meeting.kind is MeetingKind.EXTRAORDINARY:
+        # Called for one such subject, an assembly opens under the quorum of that subject.
+        grave = {item.subject for item in agenda_records(session, meeting.id)} & GRAVE
+        statutes = for_subject(statutes, *grave) if len(grave) == 1 else statutes
     return statutes.on_second_call() if meeting.rank == 2 else statutes
 
 

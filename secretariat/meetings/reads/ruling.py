@@ -11,8 +11,9 @@ from sqlalchemy.orm import Session
 from secretariat.association import reads as association_reads
 from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.meetings import reads
-from secretariat.meetings.records import Meeting
+from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules import MeetingState, Part
+from secretariat.meetings.rules.subjects import GRAVE, Subject, for_subject
 
 _OF_PART = "extraordinary_part"
 
@@ -36,16 +37,28 @@ def asks_approval(session: Session, meeting: Meeting, on: date) -> bool:
 def rules_to_keep(session: Session, meeting: Meeting) -> dict[str, Any]:
     """The copy that a meeting keeps from its convocation on, so that no later correction rewrites it."""
     kept = reads.statutes_of(session, meeting).to_json()
-    if meeting.kind is MeetingKind.MIXED:
-        kept[_OF_PART] = statutes_of_part(session, meeting, Part.EXTRAORDINARY).to_json()
+    if meeting.kind in (MeetingKind.ORDINARY, MeetingKind.MIXED):
+        kept[_OF_PART] = _extraordinary(session, meeting).to_json()
     return kept
 
 
-def statutes_of_part(session: Session, meeting: Meeting, part: Part) -> Statutes:
-    """The rules of one part of a meeting: the extraordinary part of a mixed one follows those of its kind (AG-4)."""
-    if meeting.kind is not MeetingKind.MIXED or part is Part.ORDINARY:
-        return reads.statutes_of(session, meeting)
+def statutes_of_part(session: Session, meeting: Meeting, part: Part, item_id: int | None = None) -> Statutes:
+    """The rules of one part of a meeting, or of a vote on one of its items.
+
+    The extraordinary part of a mixed assembly follows the rules of its kind (AG-4); so does a change of the statutes
+    or a dissolution wherever it is voted, with the quorum and the majority of its own subject.
+    """
+    item = session.get(AgendaItem, item_id) if item_id is not None and meeting.kind in ASSEMBLIES else None
+    subject = Subject.OTHER if item is None else item.subject
+    is_extraordinary = subject in GRAVE or (meeting.kind is MeetingKind.MIXED and part is Part.EXTRAORDINARY)
+    rules = _extraordinary(session, meeting) if is_extraordinary else reads.statutes_of(session, meeting)
+    return for_subject(rules, subject)
+
+
+def _extraordinary(session: Session, meeting: Meeting) -> Statutes:
     if meeting.statutes is not None and _OF_PART in meeting.statutes:
         return Statutes.from_json(meeting.statutes[_OF_PART])
+    if meeting.kind is MeetingKind.EXTRAORDINARY or (meeting.kind is MeetingKind.ORDINARY and meeting.statutes):
+        return reads.statutes_of(session, meeting)
     other = association_reads.statutes_on(session, MeetingKind.EXTRAORDINARY, meeting.held_on)
     return other.on_second_call() if meeting.rank == 2 else other

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from secretariat.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.base.i18n import N_, Labelled, _
 from secretariat.base.text import fold
 from secretariat.meetings.rules import Ballot
@@ -30,6 +30,17 @@ class Subject(Labelled):
     DISSOLUTION = "dissolution", N_("Dissolution or merger")
     FORMALITIES = "formalities", N_("Powers for formalities")
     QUESTIONS = "questions", N_("Any other business")
+
+
+GRAVE = frozenset({Subject.STATUTES, Subject.DISSOLUTION})
+"""The subjects for which statutes have rules of their own."""
+
+
+def for_subject(statutes: Statutes, subject: Subject) -> Statutes:
+    """The rules of a vote on a subject."""
+    if subject is Subject.DISSOLUTION:
+        return statutes.to_dissolve()
+    return statutes.to_change_statutes() if subject is Subject.STATUTES else statutes
 
 
 # The first that fits wins: « Élection du commissaire aux comptes » is an election.

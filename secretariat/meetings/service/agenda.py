@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from sqlalchemy.orm import Session
+
 from secretariat.association.actions import reading
+from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.text import squeeze
 from secretariat.meetings import reads
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
+from secretariat.meetings.reads.ruling import statutes_of_part
 from secretariat.meetings.records import AgendaItem, Meeting, MeetingDocument
-from secretariat.meetings.rules import DocumentState, MeetingState, Part
+from secretariat.meetings.rules import Ballot, DocumentState, MeetingState, Part
 from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.meetings.service.base import MeetingsPart, refuse_ended
 from secretariat.meetings.service.sealing import refuse_signed
@@ -22,6 +26,10 @@ _CLOSING = (Subject.FORMALITIES, Subject.QUESTIONS)
 
 class SameAgenda(Refusal):
     """A second meeting has the agenda of the first: that is why it decides without a quorum (AG-11)."""
+
+
+class NotForThisAssembly(Refusal):
+    """The statutes keep a subject for the extraordinary assembly."""
 
 
 class AgendaActions(MeetingsPart):
@@ -44,6 +52,7 @@ class AgendaActions(MeetingsPart):
                 kept = {"part": command.part or item.part, "about": item.about if subject is item.subject else ""}
                 unit.save(AgendaItem, item.id, command, subject=subject, position=item.position, **kept)
                 number_items(reads.agenda_records(unit.session, meeting.id))
+                _refuse_reserved(unit.session, meeting, item)
                 return item.id
             refuse_other_agenda(meeting)
             items = reads.agenda_records(unit.session, meeting.id)
@@ -52,7 +61,8 @@ class AgendaActions(MeetingsPart):
             item.subject = command.subject or subject_of(title)
             place = _usual_place(items, item) if command.position is None else max(0, command.position - 1)
             number_items([*items[:place], item, *items[place:]])
-            return unit.add(item).id
+            _refuse_reserved(unit.session, meeting, unit.add(item))
+            return item.id
 
     def move_agenda_item(self, item_id: int, position: int, version: int | None = None) -> None:
         """Put an item at another place (from 1)."""
@@ -133,4 +143,14 @@ def refuse_other_agenda(meeting: Meeting) -> None:
     if meeting.first_meeting_id is not None:
         raise SameAgenda(
             N_("“{title}” is held on the agenda of the first meeting, which does not change."), title=meeting.title
+        )
+
+
+def _refuse_reserved(session: Session, meeting: Meeting, item: AgendaItem) -> None:
+    if meeting.kind is not MeetingKind.ORDINARY or item.ballot is Ballot.NONE:
+        return
+    rules = statutes_of_part(session, meeting, item.part, item.id)
+    if {Subject.STATUTES: rules.statutes_reserved, Subject.DISSOLUTION: rules.dissolution_reserved}.get(item.subject):
+        raise NotForThisAssembly(
+            N_("Your statutes keep this vote for an extraordinary assembly: call one, or choose another subject.")
         )

@@ -10,7 +10,7 @@ from fractions import Fraction
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, RuleGroup, Statutes
+from secretariat.association.rules import ASSEMBLIES, PARAMETERS, RuleGroup, Statutes
 from secretariat.base.fields import made_from
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.reads import electors as rolls
@@ -81,11 +81,13 @@ def resolution_of_election(session: Session, election_id: int) -> Resolution | N
     return session.scalar(select(Resolution).where(Resolution.election_id == election_id, is_waiting))
 
 
-def moment_of_part(session: Session, meeting: Meeting, part: Part, at: datetime, today: date) -> Moment:
-    """What is true at an instant, with the quorum that the part of the meeting asks for (AG-22)."""
+def moment_of_part(
+    session: Session, meeting: Meeting, part: Part, at: datetime, today: date, item_id: int | None = None
+) -> Moment:
+    """What is true at an instant, with the quorum that the part of the meeting, or its item, asks for (AG-22)."""
     sheet = sitting_reads.sitting_sheet(session, meeting, now=at, today=today)
-    if meeting.kind is MeetingKind.MIXED and part is Part.EXTRAORDINARY:
-        other = statutes_of_part(session, meeting, part)
+    other = statutes_of_part(session, meeting, part, item_id)
+    if other != sheet.statutes:
         rules = replace(sheet.statutes, **{name: getattr(other, name) for name in _OF_QUORUM})
         figures = rolls.roll_sheet(session, meeting, rules, today).quorum
         sheet = replace(sheet, statutes=rules, figures=figures)

@@ -32,7 +32,7 @@ def vote_sheet(
     casting: Choice | None = None,
 ) -> VoteSheet:
     """A vote at an instant; ``casting`` is what the chair says in a tie, where no vote by name tells."""
-    moment = reads.moment_of_part(session, meeting, resolution.part, at, today)
+    moment = reads.moment_of_part(session, meeting, resolution.part, at, today, resolution.agenda_item_id)
     voters = reads.electorate(session, meeting, moment, resolution_id=resolution.id)
     # What was cast in advance stays in its box until the vote is opened (AG-31).
     is_sealed = resolution.state is ResolutionState.PENDING
@@ -58,7 +58,7 @@ def vote_sheet(
         obstacle = excess or uneven(reads.stage_of(resolution), counted) or missing
         if obstacle is None and decision is not None and decision.awaits_casting:
             obstacle = undecided(decision)
-    rules = reads.statutes_of_part(session, meeting, resolution.part)
+    rules = reads.statutes_of_part(session, meeting, resolution.part, resolution.agenda_item_id)
     colleges: dict[str, int] = {}
     if has_colleges:
         names = reads.college_weights(session, meeting)

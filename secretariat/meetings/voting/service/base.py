@@ -79,10 +79,12 @@ class VotingPart(MeetingsPart):
             raise WrongStep(_WRONG_STEPS[resolution.state], number=resolution.number)
         return meeting, resolution
 
-    def _moment(self, unit: ReadUnit, meeting: Meeting, part: Part, at: datetime) -> Moment:
-        return reads.moment_of_part(unit.session, meeting, part, at, self._today(unit))
+    def _moment(self, unit: ReadUnit, meeting: Meeting, part: Part, at: datetime, item_id: int | None = None) -> Moment:
+        return reads.moment_of_part(unit.session, meeting, part, at, self._today(unit), item_id)
 
-    def _moment_with_quorum(self, unit: WriteUnit, meeting: Meeting, part: Part, at: datetime) -> Moment:
+    def _moment_with_quorum(
+        self, unit: WriteUnit, meeting: Meeting, part: Part, at: datetime, item_id: int | None = None
+    ) -> Moment:
         """What is true at an instant of the open sitting; refuses without a quorum, with its figures."""
         sitting = sitting_reads.sitting_record(unit.session, meeting.id)
         if sitting is None or sitting.opened_at is None or sitting.closed_at is not None:
@@ -94,7 +96,7 @@ class VotingPart(MeetingsPart):
         )
         if unit.session.scalar(paused.limit(1)) is not None:
             raise NotInSession(N_("The sitting of “{title}” is suspended: resume it first."), title=meeting.title)
-        moment = self._moment(unit, meeting, part, at)
+        moment = self._moment(unit, meeting, part, at, item_id)
         if not moment.quorum.is_reached:
             raise NoQuorum(
                 N_("The quorum does not hold: {counted} of the {threshold} needed. Nothing can be voted now."),

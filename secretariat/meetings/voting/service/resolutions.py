@@ -15,6 +15,7 @@ from secretariat.base.text import squeeze
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules import Ballot, MeetingState, Part
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveResolution
@@ -109,7 +110,7 @@ class ResolutionActions(VotingPart):
             if command.resolution_id is not None and resolution.part is not _part(meeting, command.part):
                 resolution.part = _part(meeting, command.part)
             if command.rule is not None:
-                _set_rule(resolution, command.rule)
+                set_rule(resolution, command.rule)
             if command.question is not None:
                 ask(unit, resolution, command.question)
             if command.method is not None:
@@ -271,11 +272,15 @@ def _new(unit: WriteUnit, meeting: Meeting, part: Part, item: AgendaItem | None,
         state=ResolutionState.PENDING,
         explanation="",
     )
-    _set_rule(resolution, reads.majority_rule(reads.statutes_of_part(unit.session, meeting, part)))
+    statutes = reads.statutes_of_part(unit.session, meeting, part, resolution.agenda_item_id)
+    if statutes.statutes_vote_secret and item is not None and item.subject is Subject.STATUTES:
+        resolution.method = VoteMethod.SECRET
+    set_rule(resolution, reads.majority_rule(statutes))
     return resolution
 
 
-def _set_rule(resolution: Resolution, rule: MajorityRule) -> None:
+def set_rule(resolution: Resolution, rule: MajorityRule) -> None:
+    """Have a resolution decided by a rule."""
     resolution.base, resolution.fraction = rule.base, fraction_text(rule.fraction)
     resolution.is_strict, resolution.has_casting_vote = rule.is_strict, rule.has_casting_vote
     resolution.article = rule.article
@@ -295,7 +300,8 @@ def change_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, met
 
 def refuse_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, method: VoteMethod) -> None:
     """Electronic votes are for the statutes to allow (AG-29), and no names stand beside a secret vote."""
-    allowed = meeting_reads.statutes_of(unit.session, meeting).electronic_vote_allowed
+    statutes = meeting_reads.statutes_of(unit.session, meeting)
+    allowed = statutes.electronic_vote_allowed and not statutes.advance_for_elections_only
     if method is VoteMethod.ELECTRONIC and resolution.method is not method and not allowed:
         raise NotInStatutes(N_("The statutes do not provide for electronic voting: choose another way."))
     if method is VoteMethod.ROLL_CALL and reads.stage_of(resolution).boxes:

@@ -31,7 +31,7 @@ class SecrecyActions(VotingPart):
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._resolution(unit, resolution_id, *states, version=version)
             unit.label(N_("Secret ballot on resolution {number} asked for"), number=resolution.number)
-            rules = reads.statutes_of_part(unit.session, meeting, resolution.part)
+            rules = reads.statutes_of_part(unit.session, meeting, resolution.part, resolution.agenda_item_id)
             there = self._moment(unit, meeting, resolution.part, unit.now).present
             needed, article = rules.askers_of_secrecy(len(there)), rules.articles.get("secret_if_asked_by", "")
             if needed is None:

@@ -79,7 +79,7 @@ class VoteActions(VotingPart):
             meeting, resolution = self._resolution(unit, resolution_id, ResolutionState.PENDING)
             unit.label(N_("Vote on resolution {number} opened"), number=resolution.number)
             when = at or unit.now
-            self._moment_with_quorum(unit, meeting, resolution.part, when)
+            self._moment_with_quorum(unit, meeting, resolution.part, when, resolution.agenda_item_id)
             for other in reads.resolution_records(unit.session, meeting.id):
                 if other.state is ResolutionState.OPEN:
                     raise AnotherVoteOpen(
@@ -146,7 +146,7 @@ class VoteActions(VotingPart):
             since = next((each.at for each in reversed(reads.earlier_of(resolution))), resolution.opened_at)
             if since is not None and when < since:
                 raise WrongInstant(N_("This minute is before the vote was opened: correct it."))
-            moment = self._moment_with_quorum(unit, meeting, resolution.part, when)
+            moment = self._moment_with_quorum(unit, meeting, resolution.part, when, resolution.agenda_item_id)
             voters = reads.electorate(unit.session, meeting, moment, resolution_id=resolution_id)
             counted = reads.counts(unit.session, resolution_id)
             tally = sum((each.tally for each in counted), Tally())

@@ -7,12 +7,11 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from secretariat.association.rules import MeetingKind
 from secretariat.base.fields import made_from
 from secretariat.meetings.reads.ruling import statutes_of_part
 from secretariat.meetings.records import Meeting
-from secretariat.meetings.rules import Part
 from secretariat.meetings.voting.reads import moment_of_part
+from secretariat.meetings.voting.records import Resolution
 from secretariat.meetings.voting.rules.figures import QuorumThen
 from secretariat.meetings.writing.rules.facts import QuorumFact
 
@@ -24,20 +23,21 @@ class Quorums:
         self._session, self._meeting = session, meeting
         self._opening = self._last = opening
 
-    def told(self, part: Part, then: QuorumThen) -> tuple[QuorumFact | None, bool, bool]:
+    def told(self, vote: Resolution, then: QuorumThen) -> tuple[QuorumFact | None, bool, bool]:
         """The quorum kept with a vote, whether its figures are others than those told last, and whether its rule is."""
-        found, last = self._fact(part, then), self._last
+        found, last = self._fact(vote, then), self._last
         self._last = found
         return found, _figures(found) != _figures(last), _rule(found) != _rule(last)
 
-    def at(self, part: Part, at: datetime) -> tuple[QuorumFact | None, bool]:
+    def at(self, vote: Resolution, at: datetime) -> tuple[QuorumFact | None, bool]:
         """The quorum at an instant at which nothing was voted, and whether its rule is another than was told last."""
-        now = moment_of_part(self._session, self._meeting, part, at, self._meeting.held_on).quorum
+        meeting = self._meeting
+        now = moment_of_part(self._session, meeting, vote.part, at, meeting.held_on, vote.agenda_item_id).quorum
         then = made_from(QuorumThen, now)
-        found = self._fact(part, then)
+        found = self._fact(vote, then)
         return found, _rule(found) != _rule(self._last)
 
-    def _fact(self, part: Part, then: QuorumThen) -> QuorumFact | None:
+    def _fact(self, vote: Resolution, then: QuorumThen) -> QuorumFact | None:
         if self._opening is None:
             return None
         found = replace(
@@ -48,9 +48,7 @@ class Quorums:
             counts_votes=then.counts_votes,
             is_reached=then.threshold is None or then.counted >= then.threshold,
         )
-        if self._meeting.kind is not MeetingKind.MIXED or part is Part.ORDINARY:
-            return found
-        statutes = statutes_of_part(self._session, self._meeting, part)
+        statutes = statutes_of_part(self._session, self._meeting, vote.part, vote.agenda_item_id)
         return replace(
             found,
             fraction=statutes.quorum,
@@ -58,7 +56,7 @@ class Quorums:
             is_plus_one=statutes.quorum_plus_one,
             floor=statutes.quorum_floor,
             cap=statutes.quorum_cap,
-            counts_represented=statutes.quorum_counts_represented,
+            counts_represented=statutes.quorum_counts_represented and statutes.proxies_allowed,
             article=statutes.articles.get("quorum", ""),
         )
 

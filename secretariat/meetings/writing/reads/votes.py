@@ -173,11 +173,11 @@ class Votes:
             is_left = record.state in (ResolutionState.PENDING, ResolutionState.NOT_PUT)
             if not is_left or when is None:
                 return fact
-            quorum, has_new_rule = self._quorums.at(record.part, when)
+            quorum, has_new_rule = self._quorums.at(record, when)
             return replace(fact, quorum=quorum, has_new_quorum_rule=has_new_rule)
         figures = Figures.from_json(record.figures)
         rule: MajorityRule = figures.rule
-        quorum, is_new, has_new_rule = self._quorums.told(record.part, figures.quorum)
+        quorum, is_new, has_new_rule = self._quorums.told(record, figures.quorum)
         is_lost = self._sheet.statutes.empty_college is EmptyCollege.LOST
         return replace(
             fact,
