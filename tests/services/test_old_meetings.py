@@ -153,6 +153,7 @@ def change_statutes(app: Application, _members: dict[str, int]) -> None:
         for kind in parameter.kinds:
             now = getattr(app.association.statutes(kind, date(2027, 6, 17)), parameter.name)
             values: dict[ParameterType, Any] = {
+                ParameterType.TEXT: "Une autre clause.",
                 ParameterType.COUNT: (now or 0) + 3 if parameter.type is ParameterType.COUNT else None,
                 ParameterType.LIMIT: 0 if now is None else None,
                 ParameterType.YES_NO: not now,
