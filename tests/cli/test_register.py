@@ -1,4 +1,4 @@
-"""``check`` says whether the register of minutes holds, and ends with 1 when it does not."""
+"""The commands of the register; ``check`` says whether it holds, and ends with 1 when it does not."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import shutil
 import sqlite3
 from pathlib import Path
 
-from tests.cli.conftest import Run
+from tests.cli.conftest import Ran, Run
 
 
 def test_check_ends_with_one_and_names_the_broken_link(run: Run, demo: Path, tmp_path: Path) -> None:
@@ -22,3 +22,25 @@ def test_check_ends_with_one_and_names_the_broken_link(run: Run, demo: Path, tmp
     assert broken.code == 1
     assert "n’est pas au registre" in json.loads(broken.out)["register"]
     assert "registre des procès-verbaux" in broken.err
+
+
+def test_minutes_go_to_the_register_by_commands_and_their_paper_is_compared(
+    run: Run, demo: Path, tmp_path: Path
+) -> None:
+    meetings = json.loads(run("--db", demo, "meetings", "list", "--json").out)
+    draft = next(row["reference"] for row in meetings if row["minutes_status"] == "draft")
+
+    def register(*words: object) -> Ran:
+        return run("--db", demo, "register", *words)
+
+    assert "brouillon" in register("seal", draft).err
+    fingerprint = register("sign", draft).out.partition("SHA-256 ")[2].strip()
+    for step, *more in (("erratum", "Lire « mardi »."), ("approve",), ("seal",), ("pack", str(tmp_path))):
+        assert register(step, draft, *more).code == 0
+    (minutes,) = tmp_path.glob("*/01 *.pdf")
+    found = register("verify", minutes, "--fingerprint", fingerprint)
+    assert (found.code, found.out.count("concorde")) == (0, 2)
+    found = register("verify", "--fingerprint", "0" * 16)
+    assert (found.code, "ne connaît pas" in found.err) == (1, True)
+    assert register("forget").code == 0
+    assert "a pu le réécrire" in register("verify").out

@@ -9,6 +9,7 @@ from sqlalchemy import select, text
 
 from secretariat.application import Application
 from secretariat.documents.minutes import write_minutes
+from secretariat.mailing.printing import Correspondence
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.records import Meeting, Minutes
 from secretariat.meetings.register.reads.facts import facts_of
@@ -17,6 +18,7 @@ from secretariat.meetings.register.rows import SealRow
 from secretariat.meetings.register.rules import canonical, fingerprint_of
 from secretariat.meetings.rules import MinutesState
 from secretariat.meetings.writing.printing import minutes_paper
+from secretariat.members.rules import Channel
 from secretariat.store.attachments import keep
 
 
@@ -52,6 +54,14 @@ def seal_as_formerly(app: Application, meeting_id: int) -> None:
                 pdf_digest=digest, sealed_at=unit.now,
             )
         )  # fmt: skip
+
+
+def send_minutes(app: Application, text: Correspondence, count: int | None = None) -> int:
+    """A text with all that is ticked, as drafts of e-mails to the first ``count`` who have none yet; the mailing."""
+    readers = [each.party_id for each in text.addressees if each.email and each.aside is None][:count]
+    ticked = [each.key for each in text.enclosures if each.is_on]
+    mailing: int = app.write_out(text, dict.fromkeys(readers, (Channel.EMAIL,)), enclosures=ticked)
+    return mailing
 
 
 def forge(app: Application, meeting_id: int) -> None:

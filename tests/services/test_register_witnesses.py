@@ -1,0 +1,226 @@
+"""MEETINGS-14: whoever writes a sealed minute and the whole chain again is found out by any paper that left before."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import threading
+from collections.abc import Iterator
+from datetime import time
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import pypdf
+import pytest
+
+from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
+from secretariat.base.apart import kept
+from secretariat.base.clock import FixedClock
+from secretariat.base.errors import EnvironmentFault, Refusal
+from secretariat.base.settings import Settings
+from secretariat.bootstrap import open_association
+from secretariat.interchange.shapes import UnreadableFile
+from secretariat.meetings.commands import SaveMeeting, SaveMinutes
+from secretariat.meetings.register.rules.witnesses import NoFingerprint
+from tests.helpers.register import forge, seal_as_formerly, seal_minutes, send_minutes
+from tests.services.test_after_the_assembly import held, next_assembly
+from tests.services.test_register import change
+
+
+@pytest.fixture
+def target(empty_file: Path, tmp_path: Path) -> Iterator[str]:
+    """A file: that is what a forger holds."""
+    with kept():
+        yield str(shutil.copy(empty_file, tmp_path / "test.secretariat"))
+
+
+def later_minutes(app: Application) -> int:
+    """Those of a bureau that met the same evening."""
+    meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today, starts=time(21)))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
+    app.register.sign(meeting, is_held=True)
+    return meeting
+
+
+def that_leave(app: Application, meeting: int, following: int, folder: Path) -> list[Path | str]:
+    """An extract, a convocation on paper, and one by e-mail."""
+    folder.mkdir()
+    app.register.print_extract(meeting, (1,), folder / "extrait.pdf")
+    app.print_convocations(app.meetings.sheet(following).reference, folder / "convocations.pdf")
+    mailing = send_minutes(app, app.meetings.convocation_letters(following), count=1)
+    return [folder / "extrait.pdf", folder / "convocations.pdf", *app.write_drafts(mailing, folder)]
+
+
+def disagreeing(app: Application, papers: list[Path | str]) -> list[Path | str]:
+    testimonies = [each for each in app.register.compare(papers).testimonies if not each.is_seat]
+    return [paper for paper, each in zip(papers, testimonies, strict=True) if not each.agrees]
+
+
+def test_a_forger_is_found_out_by_each_paper_that_left_once_the_minutes_were_signed_or_sealed(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    meeting = held(app, clock)
+    signed, following = app.register.sign(meeting), next_assembly(app)
+    app.register.print_minutes(meeting, tmp_path / "signé.pdf")
+    (mail,) = app.write_drafts(send_minutes(app, app.register.minutes_letters(meeting), count=1), tmp_path / "PV")
+    answer = tmp_path / "réponse.eml"
+    answer.write_text(f"Subject: Re: PV\nContent-Type: text/plain; charset=utf-8\n\nMerci.\n> {signed.mark}\n", "utf-8")
+    papers: list[Path | str] = [tmp_path / "signé.pdf", mail, answer, signed.fingerprint[:16]]
+    papers += that_leave(app, meeting, following, tmp_path / "a")
+    later = later_minutes(app)
+    app.register.print_minutes(later, tmp_path / "suivant.pdf")
+    sealed = [seal_minutes(app, each) for each in (meeting, later)]
+    app.register.print_register(tmp_path / "registre.pdf")
+    papers += [tmp_path / "suivant.pdf", tmp_path / "registre.pdf", *(each.fingerprint for each in sealed)]
+    papers += that_leave(app, meeting, following, tmp_path / "b")
+    assert app.register.compare(papers).faults == ()
+    forge(app, meeting)
+    assert app.register.verify() is None, "the file agrees with itself"
+    assert disagreeing(app, papers) == papers
+
+
+def test_a_seat_that_only_opened_the_file_finds_it_out(
+    app: Application, clock: FixedClock, target: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    meeting = held(app, clock)
+    app.register.sign(meeting)
+
+    def from_another_seat() -> tuple[str, ...]:
+        with monkeypatch.context() as patch:
+            patch.setenv("SECRETARIAT_HOME", str(tmp_path / "treasurer"))
+            other = open_association(target, Settings(), clock=clock)
+            try:
+                return other.register.compare().faults
+            finally:
+                other.let_go()
+
+    assert from_another_seat() == ()
+    forge(app, meeting)
+    for _again in range(2):
+        (fault,) = from_another_seat()
+        assert "Cet ordinateur a vu « Procès-verbal 2027-AGO-01, signé le 17/06/2027 »" in fault.replace("\u00a0", " ")
+
+
+def test_a_signature_that_was_undone_is_told_by_the_seat_and_refused_by_its_paper(
+    app: Application, clock: FixedClock
+) -> None:
+    signed = app.register.sign(held(app, clock))
+    app.undo()
+    found = app.register.compare()
+    assert (found.faults, "annulé depuis" in found.testimonies[-1].text) == ((), True)
+    assert "signature qui a été annulée" in app.register.compare([signed.fingerprint]).verdict
+
+
+def test_another_text_under_the_true_fingerprint_is_found(app: Application, clock: FixedClock, tmp_path: Path) -> None:
+    """A PDF cannot hold its own digest: its pages are compared with the archived ones."""
+    meeting = held(app, clock)
+    app.register.sign(meeting)
+    later = later_minutes(app)
+    for name, each in (("true", meeting), ("other", later)):
+        app.register.print_minutes(each, tmp_path / f"{name}.pdf")
+    saved, altered = pypdf.PdfWriter(clone_from=tmp_path / "true.pdf"), tmp_path / "altered.pdf"
+    saved.write(tmp_path / "saved again.pdf")
+    saved.pages[0].merge_page(pypdf.PdfReader(tmp_path / "other.pdf").pages[0])
+    saved.write(altered)
+    assert disagreeing(app, [tmp_path / "saved again.pdf", altered]) == [altered]
+
+
+def test_a_register_sealed_in_the_former_order_holds_goes_on_and_is_witnessed(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    meeting = held(app, clock)
+    seal_as_formerly(app, meeting)
+    before = app.register.entries()
+    app.register.print_minutes(meeting, paper := tmp_path / "scellé.pdf")
+    app.register.erratum(meeting, "Une précision.")
+    seal_minutes(app, later_minutes(app))
+    assert (app.register.entries()[:1], len(app.register.entries())) == (before, 3)
+    assert [each.number for each in app.register.approval(meeting).papers] == [1, 2]
+    assert app.register.compare([paper]).faults == ()
+    change(app, "UPDATE minutes SET body = 'Autre' WHERE meeting_id = :meeting", meeting=meeting)
+    assert "le texte du procès-verbal a été modifié" in app.register.compare([paper]).verdict
+
+
+def test_a_paper_without_a_fingerprint_proves_nothing_and_says_so(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    app.register.print_minutes(held(app, clock), draft := tmp_path / "brouillon.pdf")
+    with pytest.raises(NoFingerprint, match="numérisé"):
+        app.register.compare([draft])
+    draft.write_bytes(draft.read_bytes()[:300])
+    for paper in (draft, tmp_path / "absent.pdf"):
+        with pytest.raises(UnreadableFile):
+            app.register.compare([paper])
+
+
+_AUTHORITY = """
+[req]
+distinguished_name = name
+x509_extensions = stamping
+prompt = no
+[name]
+CN = Authority
+[stamping]
+extendedKeyUsage = critical,timeStamping
+[tsa]
+default_tsa = own
+[own]
+serial = serial
+signer_cert = own.pem
+signer_key = own.key
+signer_digest = sha256
+default_policy = 1.2.3.4
+digests = sha256
+accuracy = secs:1
+"""
+
+
+def openssl(folder: Path, words: str) -> bytes:
+    return subprocess.run(["openssl", *words.split()], cwd=folder, capture_output=True, check=True).stdout
+
+
+@pytest.fixture
+def authority(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
+    """The address of ``openssl ts`` on this computer; below ``/old`` it gives its last answer again."""
+    if shutil.which("openssl") is None or not openssl(tmp_path, "version").startswith(b"OpenSSL"):
+        pytest.skip("OpenSSL is not installed here")
+    monkeypatch.setenv("no_proxy", "127.0.0.1")
+    (tmp_path / "own.cnf").write_text(_AUTHORITY, "utf-8")
+    openssl(tmp_path, "req -x509 -config own.cnf -newkey rsa:2048 -nodes -keyout own.key -out own.pem")
+
+    class Answering(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            (tmp_path / "question").write_bytes(self.rfile.read(int(self.headers["Content-Length"])))
+            if self.path != "/old":
+                openssl(tmp_path, "ts -reply -config own.cnf -queryfile question -out answer")
+            self.send_response(200)
+            self.end_headers()
+            self.wfile.write((tmp_path / "answer").read_bytes())
+
+        def log_message(self, *_said: object) -> None:
+            pass
+
+    with HTTPServer(("127.0.0.1", 0), Answering) as server:
+        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}"
+        server.shutdown()
+
+
+def test_a_time_stamp_is_a_witness_that_others_can_check(
+    app: Application, clock: FixedClock, authority: str, tmp_path: Path
+) -> None:
+    meeting, stamp = held(app, clock), tmp_path / "registre.tsr"
+    with pytest.raises(NoFingerprint):
+        app.register.time_stamp(authority, stamp)
+    sealed = seal_minutes(app, meeting)
+    with pytest.raises(Refusal, match="http"):
+        app.register.time_stamp("file:///etc/passwd", stamp)
+    app.register.time_stamp(authority, stamp)
+    assert b"OK" in openssl(tmp_path, f"ts -verify -digest {sealed.fingerprint} -in registre.tsr -CAfile own.pem")
+    with pytest.raises(EnvironmentFault, match="Aucun horodatage"):
+        app.register.time_stamp(f"{authority}/old", tmp_path / "replayed.tsr")
+    assert not (tmp_path / "replayed.tsr").exists()
+    assert disagreeing(app, [stamp]) == []
+    forge(app, meeting)
+    assert disagreeing(app, [stamp]) == [stamp]

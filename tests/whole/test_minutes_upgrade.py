@@ -1,0 +1,63 @@
+"""Minutes of a file in which they were submitted, approved and only then signed."""
+
+from __future__ import annotations
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.association.commands import CreateAssociation
+from secretariat.meetings.rules import MinutesState
+from secretariat.store.plain import raw_connection
+from secretariat.store.store import Store
+from secretariat.store.undo import NothingToUndo
+from tests.helpers.revisions import of_revision
+
+_MEETING = """
+    INSERT INTO meeting (id, version, reference, body_id, kind, title, held_on, starts, time_zone, room, street,
+        postcode, city, video_link, rank, convened_by, candidacy_text, state, minutes_state)
+    VALUES (:id, 1, :id, 1, 'board', 'Conseil', :day, '12:00:00.000000', 'Europe/Paris', '', '', '', '', '', 1, '', '',
+        'closed', :state)
+"""
+_MINUTES = """
+    INSERT INTO minutes (version, meeting_id, body, chaired_by, secretary, saved_at, approved_on, signed_on)
+    VALUES (1, :id, 'Texte', 'A', 'B', '2020-06-01 12:00:00.000000', :approved, :signed)
+"""
+_STEP = """
+    INSERT INTO journal_entry (id, at, actor, seat, kind, message, message_values, is_undoable)
+    VALUES (1, '2020-06-01 12:00:00.000000', 'A', 's', 'do', 'Minutes of “{title}”: {state}', '{}', 1)
+"""
+
+
+def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = tmp_path / "old.secretariat"
+    of_revision("0023", file, tmp_path, monkeypatch)
+    monkeypatch.undo()
+    former = (("submitted", None, None), ("approved", "2020-06-01", None), ("signed", "2020-06-01", "2020-06-02"))
+    with raw_connection(file, mode="rw") as connection:
+        connection.execute("INSERT INTO body (id, version, kind, name, position) VALUES (1, 1, 'board', 'Conseil', 0)")
+        for number, (state, approved, signed) in enumerate(former, start=1):
+            values = {"id": number, "day": f"2020-0{number}-01", "state": state, "approved": approved, "signed": signed}
+            connection.execute(_MEETING, values)
+            connection.execute(_MINUTES, values)
+        connection.execute(_STEP)
+        connection.commit()
+    app = Application(Store.open(file, seat="s"))
+    try:
+        app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+        draft, signed, approved = MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.APPROVED
+        assert [app.register.approval(each).state for each in (1, 2, 3)] == [draft, draft, approved]
+        with pytest.raises(NothingToUndo):
+            app.undo(1)
+        for each in (1, 2):
+            app.register.sign(each)
+        assert [app.register.approval(each).state for each in (1, 2)] == [signed, approved]
+        app.register.seal(3)
+        assert [each.signed_on for each in app.register.approval(3).papers] == [date(2020, 6, 2)]
+        assert app.register.verify() is None
+    finally:
+        app.let_go()
