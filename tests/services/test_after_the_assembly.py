@@ -25,6 +25,7 @@ from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.voting.commands import Counted, RecordCounts
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.store.attachments import keep
+from secretariat.store.faults import ChangedSince
 from tests.documents.papers import flat, texts
 from tests.helpers.register import seal_minutes, send_minutes
 from tests.helpers.remembered import remembered
@@ -211,7 +212,7 @@ def test_minutes_go_once_to_the_members_with_their_annexes_and_are_not_unsigned_
         assert flat(signed.mark) in flat(message.text)
     again = {each.party_id: each.aside for each in app.register.minutes_letters(meeting).addressees}
     assert all(again[message.party_id] for message in messages)
-    with pytest.raises(SignatureStays, match="envoyé"):
+    with pytest.raises(ChangedSince, match="Envoi"):
         app.undo(signing)
 
 

@@ -25,7 +25,7 @@ from secretariat.meetings.register.service.afterwards import AfterwardsActions, 
 from secretariat.meetings.register.service.guard import SealStays, refuse_replaying
 from secretariat.meetings.register.service.keeping import KEEP_SEAL, archive, enter
 from secretariat.meetings.register.service.proving import ProvingActions
-from secretariat.meetings.rules import HELD, LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.meetings.rules import HELD, LOCKED_MINUTES, MeetingState, MinutesState, awaits_closing
 from secretariat.meetings.service import end
 from secretariat.meetings.service.sealing import refuse_sealed
 from secretariat.meetings.writing import reads as writing_reads
@@ -200,7 +200,7 @@ def _hold(unit: WriteUnit, meeting: Meeting, today: date, *, is_held: bool) -> N
         return
     if meeting.state is MeetingState.CANCELLED:
         raise MinutesStep(N_("“{title}” was cancelled: it has no minutes."), title=meeting.title)
-    if meeting.state is MeetingState.OPEN and meeting.minutes_state not in LOCKED_MINUTES:
+    if awaits_closing(meeting.state, meeting.minutes_state):
         raise MinutesStep(N_("The sitting of “{title}” is still open: close it first."), title=meeting.title)
     if not is_held and meeting.held_on <= today:
         raise NotHeld(N_("“{title}” is not recorded as held: say first that it took place."), title=meeting.title)

@@ -5,14 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
-from secretariat.mailing.records import Mailing, Message
-from secretariat.mailing.rules import MessageState
-from secretariat.meetings.phrases.wordings import MINUTES
 from secretariat.meetings.records import Meeting, MeetingDocument, Minutes
 from secretariat.meetings.register.reads import last_seal, last_signed
 from secretariat.meetings.register.reads.facts import OF_MEETING
@@ -20,7 +17,7 @@ from secretariat.meetings.register.records import SignedPaper
 from secretariat.meetings.service.sealing import MeetingSealed, refuse_sealed, refuse_signed
 from secretariat.meetings.voting.records import BallotMark, CandidateVotes, ElectionRound, Resolution
 from secretariat.store.base import Base
-from secretariat.store.journal import Image, made_at
+from secretariat.store.journal import Image
 from secretariat.store.units import WriteUnit
 
 
@@ -29,7 +26,7 @@ class SealStays(Refusal):
 
 
 class SignatureStays(Refusal):
-    """A signature is undone while it is the last one and has not been sent, never afterwards."""
+    """A signature is undone while it is the last one, never afterwards."""
 
 
 _OF_SIGNATURE = frozenset({Meeting.__tablename__, Minutes.__tablename__})
@@ -81,12 +78,6 @@ def _refuse_signature(session: Session, image: Image) -> None:
     is_next = values["previous"] == (last.fingerprint if last else "")
     if not (is_there or is_next) or values["after_seal"] != (seal.number if seal else 0):
         raise SignatureStays(N_("This signature stays as it is: other minutes were signed or sealed since."))
-    about = (Mailing.kind == MINUTES.name, Mailing.about_id == values["meeting_id"])
-    sent = select(func.max(Mailing.created_at)).join(Message).where(*about, Message.state != MessageState.WITHDRAWN)
-    if is_there and (sent_at := session.scalar(sent)) is not None:
-        signed_at = made_at(session, image.table, [image.first_id]).get(image.first_id, sent_at)
-        if sent_at >= signed_at:
-            raise SignatureStays(N_("This signature stays: the minutes were sent since. Add an erratum instead."))
 
 
 def _touched(session: Session, images: Sequence[Image]) -> dict[int, set[str]]:

@@ -33,6 +33,7 @@ def archive(unit: WriteUnit, meeting: Meeting, signed_on: date, today: date, *, 
     session, kind = unit.session, SealKind.ERRATUM if erratum else SealKind.MINUTES
     unit.take_number(_TURN)
     session.flush()
+    session.expire_all()  # values are kept as the file gives them back, which is how they are compared later
     last, seal = reads.last_signed(session), reads.last_seal(session)
     previous, after_seal = last.fingerprint if last else "", seal.number if seal else 0
     content = _content(unit, meeting, kind, last) | {
@@ -67,6 +68,8 @@ def enter(unit: WriteUnit, meeting: Meeting, paper: SignedPaper, today: date) ->
     """Give a signed paper the next number of the register; its PDF stays the one that was signed."""
     unit.take_number(_TURN)
     session, number = unit.session, unit.take_number(reads.SERIES)
+    session.flush()
+    session.expire_all()
     last, is_minutes = reads.last_seal(session), paper.kind is SealKind.MINUTES
     title = meeting.title if is_minutes else _("Erratum: {title}", title=meeting.title)
     content = _content(unit, meeting, paper.kind, last) | {

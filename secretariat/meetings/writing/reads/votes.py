@@ -116,10 +116,10 @@ class Votes:
             else:
                 movements = timeline.until(at, took_part=self._marked(BallotMark.round_id == record.id))
                 self._rounds.setdefault(record.election_id, []).append(self._round(record, movements))
-        self._course = sorted(
+        self._course = [
             (at, record.agenda_item_id if isinstance(record, Resolution) else items[record.election_id])
-            for at, _rank, record in told
-        )
+            for at, _rank, record in sorted(told, key=lambda each: each[:2])
+        ]
         for each in resolutions:
             if each.id not in self._resolutions:
                 self._resolutions[each.id] = self._resolution(each, None, ())
