@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 from PySide6.QtGui import QDesktopServices
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QLabel, QScrollArea
+from PySide6.QtWidgets import QApplication, QLabel
+from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
@@ -20,6 +21,9 @@ from secretariat.meetings.rules import Ballot, MeetingState
 from secretariat.meetings.rules.subjects import Subject
 from secretariat.members.records import Category
 from secretariat.ui.meetings.page import MeetingsPage
+from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.basics import label
+from secretariat.ui.widgets.panels import Panel, ScrollColumn
 from tests.services.meetings_sample import HONORARY, Sample, add_company, convoke, note_left
 from tests.ui.test_meetings import Settle, app, clock, context, page, said, sample, settle  # noqa: F401
 
@@ -71,7 +75,7 @@ def test_the_subject_of_a_new_item_follows_its_title_and_brings_its_text(
     """MEETINGS-16."""
     page.editing.edit_item(None)
     editor = page.item_editor
-    assert editor.standard.isHidden()
+    assert not editor.standard.isVisible()
     QTest.keyClicks(editor.form.fields["title"].control, "Bilan financier")
     editor.standard.click()
     editor.submit()
@@ -88,9 +92,7 @@ def test_any_other_business_is_proposed_without_a_vote(page: MeetingsPage) -> No
     page.item_editor.give_up()
 
 
-def test_who_joins_a_club_is_a_member_and_the_page_stays_filled(
-    page: MeetingsPage, app: Application, settle: Settle
-) -> None:
+def test_who_joins_a_club_is_a_member(page: MeetingsPage, app: Application, settle: Settle) -> None:
     """MEETINGS-21."""
     app.bodies.save_body(SaveBody(name="Conseil", kind=BodyKind.BOARD))
     club = app.bodies.save_body(SaveBody(name="Club données", kind=BodyKind.CLUB))
@@ -105,7 +107,22 @@ def test_who_joins_a_club_is_a_member_and_the_page_stays_filled(
     editor.submit()
     settle()
     assert [each.title for each in app.bodies.mandates()] == ["Membre"]
-    assert page.bodies.board.findChild(QScrollArea).verticalScrollBar().maximum() == 0
+    page.bodies.board.person_asked.emit(club)
+    assert (editor.body.value(), editor.function.currentText()) == (club, "Membre")
+
+
+def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(look: Theme, qtbot: QtBot) -> None:
+    """MEETINGS-21: the page of the bodies scrolled into emptiness, like every wide column that wraps its words."""
+    content = Panel("window", margins=(0,))
+    lines = [label("Camille Marchand — Libellule Santé, depuis le 12 juin 2025", wrap=True) for _line in range(40)]
+    content.add(*lines, None)
+    column = ScrollColumn(content)
+    qtbot.addWidget(column)
+    column.resize(900, 300)
+    column.show()
+    QApplication.processEvents()
+    assert {each.height() for each in lines} == {lines[0].heightForWidth(content.width())}
+    assert lines[-1].geometry().bottom() == content.height() - 1
 
 
 def test_a_refusal_has_the_width_of_the_editor_of_an_item(

@@ -39,6 +39,7 @@ class BoardPage(QWidget):
     ratify_asked = Signal(int)
     mandate_asked = Signal(int)
     body_asked = Signal(int)
+    person_asked = Signal(int)  # the body
     list_asked = Signal(object)
     declared = Signal(object)
 
@@ -115,7 +116,9 @@ class BoardPage(QWidget):
         edit.setAccessibleName(_("Edit “{name}”", name=body.name))
         card.add(row(label(body.name, "sub"), Pill(seats, "warn" if is_short else "neutral", small=True), None, edit))
         if body.kind in GROUPS:
-            card.add(label(_(JOINING_LABELS[body.is_by_admission]), "small"))
+            add = button(_("Add"), "link", icon="plus", compact=True, on=lambda: self.person_asked.emit(body.id))
+            add.setAccessibleName(_("Add somebody to “{name}”", name=body.name))
+            card.add(row(label(_(JOINING_LABELS[body.is_by_admission]), "small"), None, add))
         for each in sheet.warned:
             card.add(self._warning(each))
         for absence in absences:

@@ -165,6 +165,7 @@ class BodiesView(MeetingPart):
         self.table.menu_asked.connect(self._menu)
         self.board.ratify_asked.connect(self._ratify)
         self.board.mandate_asked.connect(self._open_by_id)
+        self.board.person_asked.connect(partial(self._open_mandate, None))
         self.board.body_asked.connect(self._open_body_by_id)
         self.board.list_asked.connect(self._print_officers)
         self.board.declared.connect(self._declare)
@@ -237,7 +238,7 @@ class BodiesView(MeetingPart):
         super().resizeEvent(event)
         self._lay_out()
 
-    def _open_mandate(self, mandate: MandateRow | None) -> None:
+    def _open_mandate(self, mandate: MandateRow | None, body_id: int | None = None) -> None:
         if self._loaded is None:
             return
         # Nobody holds a mandate in the assembly: all members sit there.
@@ -248,7 +249,7 @@ class BodiesView(MeetingPart):
         self._open(self.mandate_editor)
         self.mandate_editor.open_mandate(
             bodies, self._loaded.people, mandates=self._loaded.mandates, mandate=mandate,
-            body_id=self.choice.value(), today=self._loaded.today,
+            body_id=body_id or self.choice.value(), today=self._loaded.today,
         )  # fmt: skip
 
     def _open_by_id(self, mandate_id: int) -> None:

@@ -152,14 +152,14 @@ class ItemEditor(Editor):
         form, title, self._text = Form(), QLineEdit(), QPlainTextEdit()
         self._subject, self._ballot = EnumField(Subject, labels(Subject)), EnumField(Ballot, BALLOT_LABELS)
         self.standard = button(_("Take the standard text"), "link", compact=True, on=self._take_standard)
+        self._offer = boxed(row(self.standard, None))
         form.add("title", _("Title"), title, required=True)
-        form.add("subject", _("What it is about"), self._subject,
-                 help=_("Deadlines and rules follow the subject, whatever the title."))  # fmt: skip
+        form.add("subject", _("What it is about"), self._subject, help=_("Deadlines and rules follow it."))
         form.add("presenter", _("Presented by"), QLineEdit())
         form.add("ballot", _("Decision"), self._ballot,
                  help=_("The majority is that of the statutes, unless its resolution says another."))  # fmt: skip
+        form.add_widget(self._offer)
         form.add("details", _("Text of the resolution or details"), self._text)
-        form.add_widget(boxed(row(self.standard, None)))
         super().__init__(form, self._command, title=_("Agenda item"), verb=_("Record"), drafts=drafts, parent=parent)
         title.textEdited.connect(self._propose)
         self._text.textChanged.connect(self._offer_standard)
@@ -199,7 +199,7 @@ class ItemEditor(Editor):
         self._offer_standard()
 
     def _offer_standard(self) -> None:
-        self.standard.setVisible(bool(self._standard_text()) and not self._text.toPlainText().strip())
+        self._offer.setVisible(bool(self._standard_text()) and not self._text.toPlainText().strip())
         self.standard.setToolTip(self._standard_text())
 
     def _take_standard(self) -> None:

@@ -173,6 +173,10 @@ class ScrollColumn(QScrollArea):
         # The content is measured only once the column has its place: see add_page().
         if event.type() == QEvent.Type.Polish and self.widget() is None:
             self.setWidget(self._content)
+        content = self.widget() if event.type() in (QEvent.Type.Polish, QEvent.Type.LayoutRequest) else None
+        if content is not None and content.minimumHeight() <= 1:
+            # Wrapped text is as high as its width makes it: Qt would keep the height of its narrowest shape, empty.
+            content.setMinimumHeight(int(content.hasHeightForWidth()))
         return super().event(event)
 
 
