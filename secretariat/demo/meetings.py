@@ -77,7 +77,7 @@ def _hold_boards(
     earlier = assembly_id
     for rank in range(_BOARDS):
         day = thursday(today - timedelta(days=21 + 49 * (_BOARDS - 1 - rank))) - timedelta(days=2)
-        services.register.sign(earlier, day - timedelta(days=9))
+        services.register.sign(earlier, services.meetings.sheet(earlier).held_on + timedelta(days=7))
         meeting_id = services.meetings.save_meeting(_board(board, place, day))
         sitting = Sitting(services=services, meeting_id=meeting_id, held_on=day, zone=zone)
         hold_board(sitting, random, board, rank)

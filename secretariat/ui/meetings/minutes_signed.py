@@ -10,6 +10,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 
 from secretariat.association.rules import ASSEMBLIES
+from secretariat.base.dates import add_months
 from secretariat.base.formats import date_text, day_month, enumeration, full_day_month
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.bodies.commands import RecordDeclaration
@@ -107,7 +108,8 @@ class SignedPanel(Panel):
                 self._tasks.add(boxed(row(link, None)))
 
     def _show_declaration(self, sheet: MeetingSheet, left: Afterwards) -> None:
-        is_due = left.deadline is not None and left.declared_on is None
+        is_recent = sheet.today < add_months(sheet.held_on, 12)  # the years before are history
+        is_due = left.deadline is not None and left.declared_on is None and is_recent
         if left.deadline is not None or sheet.kind in ASSEMBLIES:
             kind = "primary" if is_due else "secondary"
             ask = partial(ask_pack, self._context, self, sheet)
@@ -123,7 +125,8 @@ class SignedPanel(Panel):
                 when = full_day_month(day) if day.year == sheet.today.year else date_text(day)
                 detail, tone = _("to the prefecture, by {date}", date=when), "warn"
                 if is_late:
-                    detail, tone = _("to the prefecture: it was due by {date}", date=when), "bad"
+                    detail = _("to the prefecture: it was due by {date}", date=when)
+                    tone = "bad" if is_due else "neutral"
                 if self._may_record:
                     buttons.append(self._button("declared", _("Declared"), partial(self._declare, sheet), kind="link"))
             self._task("bank", tone, title, detail, *buttons)

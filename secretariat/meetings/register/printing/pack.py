@@ -11,15 +11,16 @@ from secretariat.base.i18n import _
 from secretariat.documents.minutes import Minutes
 from secretariat.meetings.register.rows import Afterwards
 from secretariat.meetings.rows import MinutesDraft
+from secretariat.meetings.writing.rules.opening import heading
 from secretariat.meetings.writing.rules.plain import inline
 
 
 def guide_paper(draft: MinutesDraft, left: Afterwards, names: Sequence[str], lacks: Sequence[str]) -> Minutes:
     """What to do with the files of these ``names``; it is for who declares, and is not sent."""
-    blocks = [f"## {_('In this folder')}", _listed(names)]
+    blocks = [heading(_("In this folder")), _listed(names)]
     if lacks:
-        blocks += [f"## {_('Still to complete')}", _listed(lacks)]
-    blocks.append(f"## {_('For the prefecture')}")
+        blocks += [heading(_("Still to complete")), _listed(lacks)]
+    blocks.append(heading(_("For the prefecture")))
     if left.deadline is None:
         blocks.append(_("Neither the persons in charge nor the statutes changed: nothing is to be declared."))
     else:
@@ -31,7 +32,7 @@ def guide_paper(draft: MinutesDraft, left: Afterwards, names: Sequence[str], lac
         )
         blocks.append(_listed(_steps(left, has_forms=draft.association.territory is Territory.METROPOLE)))
     blocks += [
-        f"## {_('For the bank')}",
+        heading(_("For the bank")),
         _(
             "When those who sign for the account change, a bank usually asks for the certified extract, the list of "
             "the persons in charge, the statutes, the receipt of the prefecture and an identity paper of each signer."

@@ -104,7 +104,7 @@ class AfterwardsActions(MeetingsPart, WritingActions):
             files = [(file.name, file.content) for _label, file in self._signed_files(unit, meeting)]
             numbers = [each.number for each in adopted(session, meeting)]
             if (extract := self._extract(unit, meeting, numbers, with_elections=True)) is not None:
-                files.append((f"{_('Certified extract')}.pdf", _pdf(lambda file: write_minutes(file, extract))))
+                files.append((_("Certified extract") + ".pdf", _pdf(lambda file: write_minutes(file, extract))))
             change = officers_change(session, day - timedelta(days=1), day)
             lacks = _officers_lack(change)
             if change.incoming or change.changed or change.unchanged:
@@ -116,7 +116,7 @@ class AfterwardsActions(MeetingsPart, WritingActions):
             elif left.amending and statutes.effective_on < day:
                 lacks.append(_("The statutes in the file are those of before this meeting: join the updated ones."))
             else:
-                files.append((f"{_('Statutes')}.pdf", content_of(session, statutes.digest)))
+                files.append((_("Statutes") + ".pdf", content_of(session, statutes.digest)))
         named = [(safe_file_name(f"{rank:02d} {name}"), content) for rank, (name, content) in enumerate(files, start=1)]
         guide = guide_paper(draft, left, [name for name, _content in named], lacks)
         return Pack(

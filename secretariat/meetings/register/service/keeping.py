@@ -48,6 +48,7 @@ def archive(unit: WriteUnit, meeting: Meeting, signed_on: date, today: date, *, 
         paper = erratum_paper(draft, facts, erratum, reads.paper_rows(session, meeting)[0])
     else:
         content["facts"] = facts_of(session, meeting)
+        del content["facts"]["convocations"]  # one that comes back is still dealt with in the outbox
         for name in APPROVAL:
             del content["facts"]["minutes"][name]
         content["annexes"] = [each.digest for each in annexes(session, meeting.id) if each.digest]
