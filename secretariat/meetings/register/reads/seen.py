@@ -20,10 +20,10 @@ from secretariat.store.store import Store
 
 def remember(store: Store, *, is_anew: bool = False) -> None:
     """Note the last fingerprint after those seen before, or in their place; a seat that cannot goes on without."""
-    with store.read() as unit:
-        last, file = latest(unit.session), _file(unit.session)
-        before = [] if is_anew or last is None else remembered(unit.session)
     with suppress(OSError, EnvironmentFault):
+        with store.read() as unit:
+            last, file = latest(unit.session), _file(unit.session)
+            before = [] if is_anew or last is None else remembered(unit.session)
         if is_anew:
             file.unlink(missing_ok=True)
         if last is not None and all(each.fingerprint != last.fingerprint for each in before):
