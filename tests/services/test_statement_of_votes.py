@@ -45,7 +45,9 @@ def test_minutes_hold_every_vote_and_an_extract_its_own(app: Application, clock:
     app.voting.proclaim(room.resolution)
     add_resolution(app, room.meeting, "=SOMME(A1)")
     assert counted(room) == [
-        ("1", "", "Pour", "13", "Adoptée"), ("1", "", "Contre", "3", "Adoptée"), ("1", "", "Abstention", "1", "Adoptée"),
+        ("1", "", "Pour", "13", "Adoptée"),
+        ("1", "", "Contre", "3", "Adoptée"),
+        ("1", "", "Abstention", "1", "Adoptée"),
     ]
     assert held(minutes(room))[-1] == ("2", "'=SOMME(A1)", "", "", "", "", "À voter")
     file = io.BytesIO()
@@ -98,5 +100,5 @@ def test_candidates_are_held_with_their_yes_and_their_no(app: Application, clock
 
 def test_minutes_without_a_vote_hold_nothing(app: Application, clock: FixedClock) -> None:
     room = board_in_session(app, clock)
-    app.voting.delete_resolution(room.resolution)
+    app.voting.remove_resolution(room.resolution)
     assert not pypdf.PdfReader(io.BytesIO(minutes(room))).attachments
