@@ -201,6 +201,14 @@ def next_hour(day: date, starts: time, ends: time) -> datetime:
     return datetime.combine(day if ends > starts else day + timedelta(days=1), ends)
 
 
+def nearest_hour(hour: time, near: datetime) -> datetime:
+    """When the clock of an instant showed an hour, within half a day of it; the instant itself in its own minute."""
+    if (hour.hour, hour.minute) == (near.hour, near.minute):
+        return near
+    days = (near.date() + timedelta(days=step) for step in (0, 1, -1))
+    return min((datetime.combine(day, hour, near.tzinfo) for day in days), key=lambda each: abs(each - near))
+
+
 @lru_cache(maxsize=256)
 def add_months(date: date, n: int) -> date:
     """The same day ``n`` months later (or earlier), or the last day of that month when it is shorter.

@@ -11,7 +11,6 @@ from secretariat.base.formats import date_and_time, long_date, short_date, time_
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_table
 from secretariat.cli.context import CommandContext, command, document, group
-from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.preparing.phrases import how_text, late_sentence, standing_text, step_text
 from secretariat.meetings.rules import RollEntry
 
@@ -165,8 +164,7 @@ def _write_draft(context: CommandContext, meeting_id: int) -> None:
     minutes = context.app.meetings.minutes(meeting_id)
     if minutes.body.strip():
         raise MinutesBegun(N_("The minutes of this meeting were begun already: print them without --draft."))
-    text = context.app.writing.draft_minutes(meeting_id)
-    context.app.meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body=text, version=minutes.version))
+    context.app.writing.begin_minutes(meeting_id)
     for message, values in context.app.writing.missing(meeting_id):
         complain(_("The minutes lack {what}.", what=_(message, **values)))
 

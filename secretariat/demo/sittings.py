@@ -26,6 +26,7 @@ from secretariat.meetings.voting.commands import (
 )
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
+from secretariat.meetings.writing.rules.entries import woven
 
 SECRETARY = "Camille Morel"
 _ROOM, _REMOTE, _PROXIES, _EXCUSED = 48, 12, 8, 9
@@ -63,7 +64,7 @@ class Sitting:
 
     def write_up(self, chaired_by: str) -> None:
         """Keep the minutes that the sitting wrote."""
-        text = self.services.writing.draft_minutes(self.meeting_id)
+        text = woven("", self.services.writing.page(self.meeting_id).entries)
         self.services.meetings.save_minutes(
             SaveMinutes(meeting_id=self.meeting_id, body=text, chaired_by=chaired_by, secretary=SECRETARY)
         )

@@ -12,7 +12,7 @@ from secretariat.documents.blocks import Block, PlacedBox, PlacedText, Strip, ga
 from secretariat.documents.flow import Line, break_pieces
 from secretariat.documents.fonts import Face, width
 from secretariat.documents.structure import BODY, BULLETS, ITEM, LABEL, LIST, Mark, P
-from secretariat.documents.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, INK, INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
+from secretariat.documents.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, INK, INK_SOFT, MARGIN, MM, PANEL, TEXT_WIDTH
 from secretariat.documents.tables import Align, Column, TableShape, shaded
 
 _HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}
@@ -154,7 +154,7 @@ class _Writer:
         for rank, line in enumerate(lines):
             texts = [PlacedText(left, baseline, line, size, INK, None if rank else mark)]
             if self._hour:
-                x = MARGIN - _HOUR_GAP - width(self._hour, Face.REGULAR, _HOUR_SIZE)
+                x = MARGIN - _HOUR_GAP - width(self._hour, Face.REGULAR, _HOUR_SIZE) / MM
                 hour = PlacedText(x, baseline, ((Face.REGULAR, f"{self._hour} "),), _HOUR_SIZE, INK_SOFT, mark)
                 texts, self._hour = [hour, texts[0]._replace(mark=None)], ""
             keeps = keeps_with_next if rank == last else rank in (0, last - 1)

@@ -75,13 +75,16 @@ def write_minutes(
     ) as paper:
         lines = tuple(text for text in (minutes.subtitle, minutes.state) if text)
         start = heading_strips(minutes.title, lines, wide=TEXT_WIDTH)
-        start += _facts(minutes.facts) + _agenda(minutes.agenda) + _attendance(minutes.attendees)
+        start += _facts(minutes.facts) + _agenda(minutes.agenda)
+        # A text that tells its own opening begins the paper, as on the screen: the names follow it.
+        names = _attendance(minutes.attendees)
+        start, names = (start + names, []) if minutes.facts else (start, names)
         ending = signature_strips(paper, minutes.signatories, room=22.0)
         body = markdown_blocks(minutes.body)
         if ending and body:
             body[-1] = _kept_with_signatures(body[-1])
-            ending = [strip._replace(keeps_with_next=True) for strip in ending]
-        blocks = [Block(tuple(start)), *body, Block(tuple(ending))]
+            ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
+        blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *([Block(tuple(names))] if names else ())]
         return write_stacked(
             paper, minutes.letterhead, minutes.title, blocks, progress=progress, mark=minutes.mark
         )

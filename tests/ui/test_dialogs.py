@@ -12,7 +12,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
-from secretariat.directory.places import DuesCall, MissingCall, Scales, WeeklyLetter
+from secretariat.directory.places import DuesCall, MeetingStep, MissingCall, OneMeeting, Scales, WeeklyLetter
 from secretariat.meetings.preparing.rows import SecondCall
 from secretariat.meetings.register.rows import Pack
 from secretariat.members.rules import Channel
@@ -99,6 +99,15 @@ def who_pays_what(window: MainWindow) -> None:
     page.scale.list_members()
 
 
+def a_vote(window: MainWindow) -> None:
+    """The highest sheet of a fact."""
+    meeting_id = next(row.id for row in window.context.opened.meetings.meetings() if row.reference.endswith("CA-04"))
+    window.go_to(OneMeeting(meeting_id, MeetingStep.MINUTES))
+    settle(window)
+    page: Any = window.current_page()
+    next(each for each in page.minutes.missing.additions.offers if each.cap == "/ V").take()
+
+
 def second_call(page: Any, sheet: Any) -> None:
     call = SecondCall(
         earliest_on=sheet.held_on, meeting_id=None, first_on=sheet.held_on, gap_days=15, is_clear=True, article="11"
@@ -151,6 +160,7 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     ),
     "PeopleDialog": on_letter(lambda parts: parts._list_without_domains()),
     "ErratumDialog": on_meeting(lambda page, sheet: ErratumDialog(page.context, page, sheet, print).open()),
+    "FactDialog": a_vote,
     "PackDialog": on_meeting(
         lambda page, sheet: PackDialog(page.context, page, sheet, Pack(name="a", files=(), lacks=("Statuts",))).open()
     ),

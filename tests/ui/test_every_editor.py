@@ -345,7 +345,7 @@ ELSEWHERE = {
     "home/help.py": "the version of the program",
     "mailing/actions.py": "one address, refused when the record is no longer the same",
     "meetings/meeting_actions.py": "steps, nothing typed",
-    "meetings/minutes.py": "a text, joined with that of a colleague: test_minutes_states.py",
+    "meetings/minutes_facts.py": "one note, refused when it is no longer the same",
     "sitting/proxies.py": "steps, nothing typed",
 }
 

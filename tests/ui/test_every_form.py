@@ -190,6 +190,15 @@ def minutes(reference: str, step: Callable[[MinutesCourse], Any]) -> Way:
     return open_it
 
 
+def a_fact(window: MainWindow) -> None:
+    page = meetings(window)
+    page.show_record(next(row.id for row in page.app.meetings.meetings() if row.reference.endswith("CA-04")))
+    settle(window)
+    page.go("minutes")
+    settle(window)
+    page.minutes.missing.additions.offers[-1].take()
+
+
 def a_second_call(window: MainWindow) -> None:
     page = meetings(window)
     with page.app.store.write("No quorum") as unit:
@@ -298,6 +307,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.APPROVED))),
         ("meetings/minutes_dialogs.py", minutes("CA-02", lambda course: course.add_erratum())),
     ],
+    "meetings, fact": [("meetings/minutes_dialog.py", a_fact)],
     "meetings, second": [("meetings/second_call.py", a_second_call)],
     "meetings, sitting": [("sitting/adding.py", in_a_sitting)],
     "mail": [("mailing/redo.py", a_refused_address)],

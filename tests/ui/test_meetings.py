@@ -302,27 +302,31 @@ def test_minutes_are_kept_as_typed_and_leaving_loses_nothing(
 ) -> None:
     page.go("minutes")
     settle()
-    page.minutes.text.setFocus()
+    page.minutes.begin.click()
+    settle()
+    page.minutes.text.go_to_fact("opening", to_write=True)
     page.minutes.text.insertPlainText("La séance est ouverte.")
-    page.minutes.chair.setText("Hélène Fournier")
     page.show_meeting()
     settle()
     assert page.view.sheet is not None
     kept = app.meetings.minutes(page.view.sheet.id)
-    assert (kept.body, kept.chaired_by) == ("La séance est ouverte.\n", "Hélène Fournier")
+    assert kept.body.startswith("{{opening}}\n\nLa séance est ouverte.\n\n")
     assert app.meetings.sheet(page.view.sheet.id).minutes_state is MinutesState.DRAFT
 
 
-def test_minutes_offer_what_markdown_keeps(page: MeetingsPage, settle: Settle) -> None:
+def test_minutes_offer_what_markdown_keeps(
+    page: MeetingsPage, app: Application, settle: Settle, sample: Sample
+) -> None:
+    body = "# Titre\n\nUn **mot** et un *autre*.\n\n- un\n- deux\n\n|A|B|\n|---|---|\n|1|2|\n"
+    app.writing.keep_text(sample.meeting_id, "", body)
     page.go("minutes")
     settle()
     text = page.minutes.text
-    text.set_markdown("# Titre\n\nUn **mot** et un *autre*.\n\n- un\n- deux\n\n|A|B|\n|---|---|\n|1|2|\n")
-    text.document().setModified(True)
-    kept = text.markdown()
-    for mark in ("# Titre", "**mot**", "*autre*", "- un", "|A", "|1"):
-        assert mark in kept, kept
-    page.minutes._has_typed = False
+    for word in ("Titre", "et un", "deux", "B"):
+        text.document().find(word, 90).insertText(f"{word}s")
+    assert text.body() == (
+        "# Titres\n\nUn **mot** et uns *autre*.\n\n- un\n\n- deuxs\n\n| A | Bs |\n|---|---|\n| 1 | 2 |\n"
+    )
 
 
 def test_unsaved_minutes_come_back_from_their_draft(

@@ -23,6 +23,7 @@ from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState, VoteMethod
 from secretariat.store.store import Store
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.minutes_text import MinutesText
 from secretariat.ui.sitting.page import SittingPage
 from tests.services.meetings_sample import Sample, prepare
 from tests.ui.held_assembly import PARIS, evening
@@ -167,7 +168,7 @@ def test_an_assembly_is_held_from_the_keyboard_alone(typist: Typist) -> None:
     who.press(ENTER, modifiers=CONTROL)
     who.press(ENTER, Qt.Key.Key_R, ENTER)
     assert who.states()[-1] is ResolutionState.ADOPTED
-    # F9 closes, Enter goes to the minutes.
+    # F9 closes, and opens the minutes.
     assert who.page.talk.isVisible()
     who.clock.instant = evening(19, 40)
     who.press(Qt.Key.Key_F9)
@@ -175,9 +176,8 @@ def test_an_assembly_is_held_from_the_keyboard_alone(typist: Typist) -> None:
     assert sheet.closed_at == evening(19, 40)
     assert app.meetings.sheet(meeting).state is MeetingState.CLOSED
     assert [row.kind for row in sheet.movements].count(MovementKind.LEFT) == 1
-    assert who.main.focusWidget() is who.page.closed.minutes
-    who.press(ENTER)
     assert who.main.current_page() is who.main.page("meetings")
+    assert isinstance(who.main.focusWidget(), MinutesText)
 
 
 def test_a_failed_quorum_is_recorded_from_the_keyboard_alone(typist: Typist) -> None:

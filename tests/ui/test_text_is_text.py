@@ -26,7 +26,7 @@ from PySide6.QtWidgets import (
 
 import secretariat.ui
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.rich_text import RichText
+from secretariat.ui.meetings.minutes_text import MinutesText
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.plain import PlainMenu
 from tests.ui import test_screens as screens
@@ -148,8 +148,8 @@ def has_picture(document: QTextDocument) -> bool:
 
 def test_a_pasted_page_brings_its_words_and_nothing_that_it_names(look: object, picture: Path) -> None:
     """WINDOW-06."""
-    text = RichText()
-    text.set_markdown(f"![x]({picture}) <img src='{picture}'>")
+    text = MinutesText()
+    text.show_text(f"![x]({picture}) <img src='{picture}'>", (), ("Titre", "Jour"), is_locked=False)
     assert f"<img src='{picture}'>" in text.toPlainText()
     found = text.document().resource(QTextDocument.ResourceType.ImageResource.value, QUrl(str(picture)))
     assert isinstance(found, QImage)
@@ -157,9 +157,9 @@ def test_a_pasted_page_brings_its_words_and_nothing_that_it_names(look: object, 
     page = QMimeData()
     head = f'<head><link rel="stylesheet" href="{picture}"></head>'
     page.setHtml(f'{head}Dit par <b>Claire</b><img src="{picture}"> hier')
-    text.clear()
+    text.selectAll()
     text.insertFromMimeData(page)
-    assert text.markdown().strip() == "Dit par **Claire** hier"
+    assert text.body().strip() == "Dit par **Claire** hier"
 
 
 @pytest.mark.usefixtures("qtbot")

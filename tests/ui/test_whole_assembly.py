@@ -43,6 +43,7 @@ from tests.services.assembly_sample import Network, found
 from tests.services.test_whole_assembly import words_of
 from tests.ui.signing import have_signed, record_as_approved, seal
 from tests.ui.windows import home, settle
+from tests.ui.writing import name_officers
 
 __all__ = ["home"]
 
@@ -353,13 +354,10 @@ class Secretary:
         self.key(Qt.Key.Key_Return, CONTROL)
 
     def write_minutes(self, chair: str, secretary: str) -> None:
-        """« Go to the minutes », « Write from the sitting », the names, « Save »."""
-        self.click(self.sitting.closed.minutes)
-        minutes = self.page.minutes
-        self.click(minutes.write)
-        self.fill(minutes.chair, chair)
-        self.fill(minutes.secretary, secretary)
-        self.click(minutes.save_button)
+        """The closing opened the minutes; the names of who signs them."""
+        self.settle()
+        assert self.page.minutes.isVisible()
+        name_officers(self.page.minutes, self.settle, chair, secretary)
 
     def vote(self, against: int, abstentions: int) -> None:
         """P opens; C and its number, A and its number; P and R take the rest; Enter proclaims and goes on."""
@@ -469,7 +467,7 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     who.click(who.sitting.header.end)
     assert app.meetings.sheet(who.meeting).state is MeetingState.CLOSED
     who.write_minutes("Claire Aubert-Aubert", "Basile Bonneau-Aubert")
-    assert "## " in app.meetings.minutes(who.meeting).body
+    assert "## " in app.writing.plain_minutes(who.meeting)
     have_signed(who.page, who.settle)
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)

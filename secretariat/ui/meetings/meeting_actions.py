@@ -82,7 +82,7 @@ class MeetingFiles:
                 SaveDocument(
                     meeting_id=sheet.id,
                     title=title,
-                    content=_read(path, progress),
+                    content=read_attached(path, progress),
                     file_name=path.name,
                     media_type=media_type,
                     document_id=document.id if document else None,
@@ -108,7 +108,8 @@ class MeetingFiles:
         act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
 
 
-def _read(path: Path, progress: Progress) -> bytes:
+def read_attached(path: Path, progress: Progress) -> bytes:
+    """A chosen file of 25 MB at most, or the sentence that says why it cannot be had."""
     try:
         content = read_chosen(path, LARGEST, progress)
     except OSError as error:

@@ -1,170 +1,155 @@
-"""The minutes of a meeting: typed, kept every thirty seconds, exported with attendance and signatures."""
+"""The minutes of a meeting as a living document: its plan, its page, and what it still lacks (decision 049)."""
 
 from __future__ import annotations
 
 from functools import partial
 from pathlib import Path
-from typing import Any
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut, QTextCursor
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtGui import QHideEvent, QKeyEvent, QKeySequence, QResizeEvent, QShortcut, QShowEvent
+from PySide6.QtWidgets import QWidget
 
-from secretariat.application import Application
-from secretariat.base.errors import Refusal, StaleRecord
-from secretariat.base.formats import time_text
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.formats import long_date, time_text
+from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
-from secretariat.directory.places import MeetingStep
-from secretariat.meetings.commands import SaveMinutes
+from secretariat.meetings.phrases import OF_MEETING
+from secretariat.meetings.records import Minutes
 from secretariat.meetings.rows import MeetingSheet, MinutesRow
-from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState, Reason
-from secretariat.meetings.writing.rules.joining import joined
-from secretariat.meetings.writing.rules.numbers import resolution_name
+from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
+from secretariat.meetings.writing.rows import MinutesPage
+from secretariat.meetings.writing.rules.entries import recognised, referred, woven
+from secretariat.meetings.writing.rules.joining import Clash, paragraphs, text_of
+from secretariat.meetings.writing.rules.minutes import follows_facts
+from secretariat.store.changes import Changes
+from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.icons import set_icon
 from secretariat.ui.live import Live
+from secretariat.ui.meetings.minutes_actions import MinutesActions
+from secretariat.ui.meetings.minutes_guide import MinutesGuide
+from secretariat.ui.meetings.minutes_keeping import MinutesKeeper
+from secretariat.ui.meetings.minutes_markdown import Line, read, words_of
+from secretariat.ui.meetings.minutes_side import MissingList, Plan, missing_text
 from secretariat.ui.meetings.minutes_signed import SignedPanel
-from secretariat.ui.meetings.minutes_standing import Goal, MinutesHeader, MinutesStanding
-from secretariat.ui.meetings.minutes_writing import MinutesWriter
-from secretariat.ui.meetings.part import MeetingPart
-from secretariat.ui.meetings.rich_text import RichText, RichTextBar
-from secretariat.ui.pause import pause
-from secretariat.ui.widgets.basics import button, column, fill, label, line, row
-from secretariat.ui.widgets.form import BEFORE
-from secretariat.ui.widgets.panels import Card
+from secretariat.ui.meetings.minutes_standing import MinutesHeader
+from secretariat.ui.meetings.minutes_text import MinutesText
+from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, icon_button, line, row, set_shown, stacked
+from secretariat.ui.widgets.notices import ResultStrip
+from secretariat.ui.widgets.panels import EmptyState, Panel, centred
 from secretariat.ui.written import pdf_kinds, say_written
 
-AUTOSAVE_MS = 30_000
-DRAFT_PAUSE_MS = 500
-_STANDING_WIDTH = 304
-_WIDE = 900
+_PLAN, _SIDE, _WIDE = 220, 304, 1200
+_QUOTED = 90  # letters
 
 
-def _texts(found: MinutesRow | SaveMinutes) -> dict[str, str]:
-    return {"body": found.body, "chaired_by": found.chaired_by, "secretary": found.secretary}
+def is_text_only(changes: Changes) -> bool:
+    """Whether nothing but the text of minutes changed."""
+    return changes.tables.keys() == {Minutes.__tablename__}
 
 
-def _read_standing(app: Application, meeting_id: int) -> Any:
-    """What is missing."""
-    return app.writing.missing(meeting_id)
+class MinutesView(Panel):
+    """Nothing typed is lost: it is kept at each pause, and when the page is left.
 
-
-class MinutesView(MeetingPart):
-    """The editor of the minutes. Nothing typed is lost: leaving keeps, and so does the clock.
-
-    ``goal_asked`` names where a missing point is put right, outside of this view.
+    ``left`` when the user goes back to the meeting; ``step_asked`` names another part of it, where something is put
+    right.
     """
 
-    goal_asked = Signal(object)
+    left = Signal()
+    step_asked = Signal(object)
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__("window", margins=(0,), spacing=0, parent=parent)
         self._context, self._app = context, context.opened
-        self._sheet: MeetingSheet | None = None
-        self._version: int | None = None
-        self._before = _texts(SaveMinutes(meeting_id=0, body=""))  # what was recorded when the typing began
-        self._has_typed = False
-        self._is_saving = False
-        self._sent: dict[str, str] = {}
-        self.writer = MinutesWriter(context, self)
-        self.save_button = button(_("Save"), on=self.keep, tip=_("Ctrl+S"))
-        super().__init__(_("Minutes"), parent=parent)
+        self.sheet: MeetingSheet | None = None
+        self.keeper: MinutesKeeper | None = None
+        self._page: MinutesPage | None = None
+        self._row: MinutesRow | None = None
+        self._clashes: list[Clash] = []
+        self._opened: QWidget | None = None  # what stands beside the page where there is no room for all
+        self.text = MinutesText()
+        self.actions_ = MinutesActions(context, self.text, self.keep)
         self.top, self.signed = MinutesHeader(context, self), SignedPanel(context, self)
         self.course = self.top.course
+        self.plan, self.missing = Plan(self.text), MissingList()
+        self.guide = MinutesGuide(context, self)
+        self.plan_button = button(_("Plan"), icon="list", on=lambda: self.open_beside(self.plan, may_close=True))
+        self.side_button = button("", icon="alert", on=lambda: self.open_beside(self._side, may_close=True))
+        self._key = KeyCap("F4")
+        for each in (self.plan_button, self.side_button, self._key):
+            self.top.tools.addWidget(each)
+        self.begin = button(_("Begin"), "primary", icon="edit", on=self._begin)
+        empty = EmptyState("note", _("No sitting is recorded."), _("Write the minutes from the agenda."), (self.begin,))
+        self.older = ResultStrip("info", "")
+        self.follow_button = button(_("Follow what is recorded"), compact=True, on=self._begin)
+        self.older.add_action(self.follow_button)
+        self.clash = ResultStrip("warn", "")
+        self.keep_mine = button(_("Keep mine"), compact=True, on=lambda: self._settle(is_mine=True))
+        self.take_theirs = button(_("Take the other"), compact=True, on=lambda: self._settle(is_mine=False))
+        for each in (self.keep_mine, self.take_theirs, icon_button("x", _("Keep both"), on=self._settle, compact=True)):
+            self.clash.add_action(each)
+        self._middle = stacked(self.text, centred(empty, "window"))
+        self._left = boxed(row((self.plan, 1), line(vertical=True), spacing=0))
+        self._side = boxed(row(line(vertical=True), (self.missing, 1), (self.signed, 1), spacing=0))
+        middle = column(self.older, self.clash, (self._middle, 1), spacing=0)
+        self.add(self.top, line(), (row(self._left, (middle, 1), self._side, spacing=0), 1))
+        self._facts, self._kept = Live(self, context), Live(self, context)
+        self._facts.is_known = is_text_only
         self.top.left.connect(self.left)
-        self.top.tools.addWidget(self.save_button)
-        self.head.hide()
-        self.layout().replaceWidget(self.head, self.top)  # type: ignore[union-attr]
-        self._live_text, self._live_standing = Live(self, context), Live(self, context)
-        self._is_opened = False  # the text of this meeting is shown
-        self.text = RichText()
-        self.chair, self.secretary = QLineEdit(), QLineEdit()
-        for field, name in ((self.chair, _("Chair of the meeting")), (self.secretary, _("Secretary of the meeting"))):
-            field.setAccessibleName(name)
-            field.setPlaceholderText(name)
-            field.textEdited.connect(lambda _text: self._typed())
-        self.plan = button(_("Insert the agenda"), "link", icon="list", on=self.writer.from_agenda)
-        self.write = button(_("Write from the sitting"), "link", icon="edit", on=self.writer.from_sitting)
-        self.saved = label("", "small")
-        self.standing = MinutesStanding()
-        self.points = button(_("Checks"), icon="checkcircle", on=self._turn_over)
-        self._is_turned = False  # the checks are shown in the place of the text, where there is no room for both
-        self.minutes_state = MinutesState.NONE
-        card = self._card = Card(margins=(1,), spacing=0)
-        card.add(column(RichTextBar(self.text), margins=(10, 6, 10, 6)), line(), (self.text, 1))
-        people = row(spacing=16)
-        for field, name in ((self.chair, _("Chair of the meeting")), (self.secretary, _("Secretary of the meeting"))):
-            title = label(name, "field")
-            title.setBuddy(field)
-            people.addLayout(column(title, field, spacing=4), 1)
-        people.addWidget(self.points, 0, Qt.AlignmentFlag.AlignBottom)
-        self.body.addLayout(people)
-        fill(self.body, (row((card, 1), self.standing, self.signed, spacing=16), 1))
-        fill(self.body, row(self.write, self.plan, None, self.saved))
-        self._clock = pause(self, AUTOSAVE_MS, self.keep)
-        self._pause = pause(self, DRAFT_PAUSE_MS, self.keep_draft)
-        self.text.edited.connect(self._typed)
+        self.top.missing_asked.connect(self.guide.go_first)
+        self.plan.gone.connect(self.open_beside)
+        self.text.edited.connect(self._edited)
         QShortcut(QKeySequence.StandardKey.Save, self).activated.connect(self.keep)
-        self.standing.goal_asked.connect(self._go_to)
+        theme.current().changed.connect(self._lay_out)
+
+    # What the page of meetings asks
 
     def open_meeting(self, sheet: MeetingSheet) -> None:
-        """Show the minutes of a meeting; what was typed for another one is kept first."""
-        if self._sheet is not None and self._sheet.id == sheet.id and self._has_typed:
-            self._sheet = sheet
-            return
-        self.keep()
-        self._sheet = sheet
-        self.show_state(sheet.minutes_state)
-        self._is_opened = False
-        self._live_text.ask(lambda app: app.meetings.minutes(sheet.id), self._follow_text)
-        self._live_standing.ask(partial(_read_standing, meeting_id=sheet.id), self._show_standing)
+        """Show the minutes of a meeting, or what became of the same one; what was typed for another is kept first."""
+        is_other, self.sheet = self.sheet is None or self.sheet.id != sheet.id, sheet
+        self.top.open_meeting(sheet)
+        self.signed.open_meeting(sheet)
+        if is_other:
+            if self.keeper is not None:
+                self.keeper.leave()
+                self.keeper.changed.disconnect(self._show)
+                self.keeper.clashed.disconnect(self._clashed)
+            self._page, self._row, self._clashes, self._opened = None, None, [], None
+            self.text.forget()
+            self.guide.forget()
+            self.keeper = MinutesKeeper(self._context, sheet.id, self.text.body, self)
+            self.keeper.changed.connect(self._show)
+            self.keeper.clashed.connect(self._clashed)
+            self._kept.ask(lambda app: app.meetings.minutes(sheet.id), self._hear)
+            self._facts.ask(lambda app: app.writing.page(sheet.id), self._show_facts)
+        self._lay_out()
 
-    def follow(self, sheet: MeetingSheet) -> None:
-        """Show what became of the same meeting; what is being typed stays."""
-        if self._sheet is None or self._sheet.id != sheet.id:
-            self.open_meeting(sheet)
-            return
-        self._sheet = sheet
-        self.show_state(sheet.minutes_state)
-
-    def _follow_text(self, found: MinutesRow) -> None:
-        """Show what an undo or a colleague made of the text, unless somebody is typing in it."""
-        is_idle = not self._has_typed and not self._is_saving
-        if not self._is_opened or (is_idle and _texts(found) != self._before):
-            is_first, self._is_opened = not self._is_opened, True
-            self._show(found)
-            if is_first and self._sheet is not None and not self._has_typed:
-                self.writer.begin(self._sheet)
+    @property
+    def minutes_state(self) -> MinutesState:
+        """As it was read last."""
+        sheet = self._page.sitting.meeting if self._page is not None else self.sheet
+        return sheet.minutes_state if sheet is not None else MinutesState.NONE
 
     def keep(self) -> None:
-        """Save what was typed, now."""
-        self._clock.stop()
-        sheet = self._sheet
-        if sheet is None or not self._has_typed or self._is_saving:
-            return
-        command = SaveMinutes(
-            meeting_id=sheet.id,
-            body=self.text.markdown(),
-            chaired_by=self.chair.text().strip(),
-            secretary=self.secretary.text().strip(),
-            version=self._version,
-        )
-        self._has_typed, self._is_saving = False, True
-        self._sent = _texts(command)
-        act(
-            self._context, lambda _p: self._app.meetings.save_minutes(command), on_done=self._saved,
-            on_refused=self._refused, owner=self,
-        )  # fmt: skip
+        """Keep what was typed, now."""
+        if self.keeper is not None:
+            self.keeper.keep()
+
+    def keep_draft(self) -> None:
+        """What was typed survives the end of the program."""
+        if self.keeper is not None:
+            self.keeper.leave()
 
     def export(self) -> None:
-        """Save the minutes as PDF, and offer to open them; of sealed ones, the PDF of the register."""
-        sheet = self._sheet
+        """Save the minutes as PDF, and offer to open them; of signed ones, the PDF that was archived."""
+        sheet = self.sheet
         if sheet is None:
             return
         self.keep()
         called = _("Minutes {reference}", reference=sheet.reference)
-        name = f"{sheet.today.isoformat()} {called}.pdf"
-        target = self._context.ask_save(self, _("Export as PDF"), name, pdf_kinds())
+        target = self._context.ask_save(
+            self, _("Export as PDF"), f"{sheet.today.isoformat()} {called}.pdf", pdf_kinds()
+        )
         if target is None:
             return
 
@@ -177,161 +162,153 @@ class MinutesView(MeetingPart):
 
         act(self._context, work, on_done=done, owner=self, title=_("Minutes"))
 
-    @property
-    def sheet(self) -> MeetingSheet | None:
-        """The meeting whose minutes are shown."""
-        return self._sheet
+    def areas(self) -> list[QWidget]:
+        """Where F6 goes."""
+        return [each for each in (self.top, self._left, self._middle, self._side) if each.isVisible()]
 
-    def signing_names(self) -> tuple[str, str]:
-        """Who chaired and who kept the minutes, as typed."""
-        return self.chair.text().strip(), self.secretary.text().strip()
+    # Reading
 
-    @property
-    def _draft_name(self) -> str:
-        return f"minutes:{self._sheet.id}" if self._sheet is not None else ""
+    def _hear(self, found: MinutesRow) -> None:
+        before, self._row = self._row, found
+        if before is not None and (before.chaired_by, before.secretary) != (found.chaired_by, found.secretary):
+            self._facts.refresh()
+        assert self.keeper is not None
+        self.keeper.hear(found.body)
 
-    def keep_draft(self) -> None:
-        """What was typed survives even a crash before the next save."""
-        if self._sheet is not None and self._has_typed:
-            self._context.drafts.keep(
-                self._draft_name,
-                {**self._typed_texts(), BEFORE: self._before},
-            )
+    def _show_facts(self, page: MinutesPage) -> None:
+        self._page = page
+        self._show()
 
-    def _typed_texts(self) -> dict[str, str]:
-        return {"body": self.text.markdown(), "chaired_by": self.chair.text(), "secretary": self.secretary.text()}
-
-    def _typed(self) -> None:
-        self._has_typed = True
-        self._pause.start()
-        self.saved.setText(_("Not saved yet"))
-        if not self._clock.isActive():
-            self._clock.start()
-
-    def _show(self, found: MinutesRow) -> None:
-        self._version = found.version
-        self.text.set_markdown(found.body)
-        self.chair.setText(found.chaired_by)
-        self.secretary.setText(found.secretary)
-        self._has_typed = False
-        self._say_saved(found)
-        draft = self._context.drafts.get(self._draft_name)
-        self._before = _texts(found)
-        if draft is not None and not self.text.isReadOnly():
-            before = draft.pop(BEFORE, self._before)
-            if draft != self._before:
-                self._join(before, draft)
-
-    def _join(self, before: dict[str, str], mine: dict[str, str]) -> None:
-        """Put what was typed since ``before`` over what is recorded now; what somebody else wrote meanwhile stays."""
-        texts = {key: mine.get(key, "") if mine.get(key) != before[key] else now for key, now in self._before.items()}
-        is_shared = self._before["body"] not in (before["body"], mine.get("body"))
-        if is_shared:
-            written = self.text.as_written
-            texts["body"] = joined(written(before["body"]), written(mine["body"]), written(self._before["body"])).text
-        place = self.text.textCursor().position()
-        self.text.insert_draft(texts["body"])
-        cursor = self.text.textCursor()
-        cursor.setPosition(min(place, self.text.document().characterCount() - 1))
-        self.text.setTextCursor(cursor)
-        self.chair.setText(texts["chaired_by"])
-        self.secretary.setText(texts["secretary"])
-        self._typed()
-        if is_shared:
-            self._context.notify(
-                _("Somebody else wrote in these minutes too: both texts were joined. Read them again."), kind="warning"
-            )
-
-    def _overtaken(self, found: MinutesRow) -> None:
-        before, mine = self._before, self._typed_texts()
-        self._version, self._before = found.version, _texts(found)
-        self._join(before, mine)
-
-    def _say_saved(self, found: MinutesRow) -> None:
-        if found.saved_at is None:
-            self.saved.setText("")
-        else:
-            at = self._context.local(found.saved_at)
-            self.saved.setText(_("Saved at {hour}", hour=time_text(at.time())))
-
-    def _saved(self, version: Any) -> None:
-        self._is_saving = False
-        self._version, self._before = int(version), self._sent
-        if self._has_typed:
-            self._clock.start()
-        else:
-            self._pause.stop()
-            self._context.drafts.forget(self._draft_name)
-            self.saved.setText(_("Saved"))
-        if self._sheet is not None and self._sheet.minutes_state is MinutesState.NONE:
-            self.show_state(MinutesState.DRAFT)
-
-    def _refused(self, refusal: Refusal) -> None:
-        self._is_saving = False
-        self._has_typed = True
-        if isinstance(refusal, StaleRecord) and (sheet := self._sheet) is not None:
-            act(self._context, lambda _p: self._app.meetings.minutes(sheet.id), on_done=self._overtaken, owner=self)
+    def _show(self) -> None:
+        page, keeper = self._page, self.keeper
+        if page is None or keeper is None or keeper.kept is None:
             return
-        self.saved.setText(_("Not saved: {reason}", reason=str(refusal)))
-        self._context.notify(str(refusal), kind="warning")
-
-    def show_state(self, state: MinutesState) -> None:
-        """Show what may be done in a state."""
-        is_locked = state in LOCKED_MINUTES
-        self.text.setReadOnly(is_locked)
-        self.chair.setReadOnly(is_locked)
-        self.secretary.setReadOnly(is_locked)
-        if self._sheet is not None:
-            self.top.open_meeting(self._sheet)
-            self.signed.open_meeting(self._sheet)
-        self.plan.setVisible(not is_locked)
-        self.write.setVisible(not is_locked)
-        self.minutes_state = state
+        meeting, is_signed = page.sitting.meeting, self.minutes_state in LOCKED_MINUTES
+        is_locked = is_signed or self._app.store.is_read_only
+        body = keeper.kept if is_signed else keeper.text
+        is_woven = follows_facts(page.facts, body)
+        shown = woven(body, page.entries) if is_woven else recognised(body, page.entries) if is_signed else body
+        titles = (
+            _("Minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
+            " · ".join((page.facts.association, long_date(meeting.held_on), meeting.reference)),
+        )
+        self.text.show_text(shown, page.entries, titles, is_locked=is_locked)
+        keeper.shown_as(self.text.body())
+        is_empty = not shown.strip() and self.minutes_state is MinutesState.NONE
+        was_empty = self._middle.currentIndex() == 1
+        self._middle.setCurrentIndex(int(is_empty))
+        self.begin.setEnabled(not is_locked)
+        if was_empty != is_empty:
+            self.take_focus()
+        is_older = not (is_woven or is_locked or is_empty)
+        self.older.set_result(
+            "info", _("This text does not follow the corrections of the sitting.") if is_older else ""
+        )
+        self.missing.show_additions(() if is_empty else self.actions_.show_page(page, is_woven=is_woven))
+        self.guide.show_page(page, body, is_signed=is_signed)
+        self._show_clash()
+        self._say_kept()
         self._lay_out()
 
-    def _show_standing(self, missing: Any) -> None:
-        self.standing.show_standing(missing)
-        count = len(missing)
-        said = ngettext("{count} missing point", "{count} missing points", count) if count else _("Checks")
-        self.points.setText(said)
-        self._lay_out()
+    def _edited(self) -> None:
+        if self.keeper is not None:
+            self.keeper.edited()
 
-    def _go_to(self, goal: Goal | MeetingStep, reason: Reason) -> None:
-        """Go where a missing point is put right."""
-        if self._is_turned:
-            self._turn_over()
-        if goal is Goal.CHAIR:
-            self.chair.setFocus()
-        elif goal is Goal.SECRETARY:
-            self.secretary.setFocus()
-        elif goal is Goal.TEXT:
-            self.text.setFocus()
-            number = reason[1].get("number")
-            if number is not None:
-                self.text.moveCursor(QTextCursor.MoveOperation.Start)
-                self.text.find(resolution_name(int(number)))
+    def _say_kept(self) -> None:
+        assert self.keeper is not None
+        saved_at = self._row.saved_at if self._row is not None else None
+        if self.text.isReadOnly():
+            self.plan.say(_("Text locked"), "lock")
+        elif self.keeper.has_failed:
+            self.plan.say(_("Kept on this computer only"), "alert")
         else:
-            self.goal_asked.emit(goal)
+            self.plan.say(
+                _("Saved at {hour}", hour=time_text(self._context.local(saved_at).time())) if saved_at else ""
+            )
 
-    def _turn_over(self) -> None:
-        self._is_turned = not self._is_turned
+    def _begin(self) -> None:
+        if self.sheet is not None:
+            self.keep()
+            act(self._context, partial(self._write_from_facts, self.sheet.id), owner=self)
+
+    def _write_from_facts(self, meeting_id: int, _progress: Progress) -> None:
+        self._app.writing.begin_minutes(meeting_id)
+
+    # Two seats
+
+    def _clashed(self, clash: Clash) -> None:
+        self._clashes.append(clash)
+
+    def _show_clash(self) -> None:
+        """Ask about the first paragraph of which the colleague's version still stands before another."""
+        parts = paragraphs(self.text.body()) if self._clashes and not self.text.isReadOnly() else []
+        self._clashes = [each for each in self._clashes if each.theirs in parts[:-1]]
+        if not self._clashes:
+            self.clash.set_result("warn", "")
+            return
+        words = " ".join(words_of(each.runs) for each in read(self._clashes[0].theirs) if isinstance(each, Line))
+        quoted = words if len(words) <= _QUOTED else f"{words[:_QUOTED].rstrip()}…"
+        self.clash.set_result(
+            "warn", _("A colleague changed the same paragraph."), _("Above yours stands: “{text}”", text=quoted)
+        )
+
+    def _settle(self, *, is_mine: bool | None = None) -> None:
+        if self._clashes and self.keeper is not None:
+            clash, parts = self._clashes.pop(0), paragraphs(self.text.body())
+            if is_mine is not None and clash.theirs in parts[:-1]:
+                at = parts.index(clash.theirs) + (not is_mine)
+                parts[at] = parts[at] if referred(parts[at]) else ""
+                self.keeper.replace(text_of(parts))
+        self._show_clash()
+        self.text.setFocus()
+
+    # Room
+
+    def take_focus(self) -> None:
+        """Put the cursor where one goes on."""
+        (self.begin if self._middle.currentIndex() else self.text).setFocus()
+
+    def open_beside(self, part: QWidget | None = None, *, may_close: bool = False) -> None:
+        """Where there is no room for all, show the plan or the list beside the page, or neither."""
+        part = self._side if part is self.missing else part
+        self._opened = None if may_close and part is self._opened else part
         self._lay_out()
+        if may_close:
+            (self.plan.lines.setFocus if self._opened is self.plan else self.take_focus)()
 
     def _lay_out(self) -> None:
-        """The checks stand beside the text, or in its place where there is no room for both."""
-        is_wide = self.width() >= _WIDE
-        is_beside, is_locked = is_wide or self._is_turned, self.minutes_state in LOCKED_MINUTES
-        self.standing.setVisible(is_beside and not is_locked)
-        self.signed.setVisible(is_beside and is_locked)
-        self.signed.setMinimumWidth(_STANDING_WIDTH)
-        self._card.setVisible(is_wide or not self._is_turned)
-        self.points.setVisible(not is_wide)
-        self.top.set_narrow(self.width() < _WIDE + _STANDING_WIDTH)
-        # What is typed is kept by itself, and by Ctrl+S: the button goes where there is no room for it.
-        self.save_button.setVisible(is_wide and self.minutes_state not in LOCKED_MINUTES)
-        self.standing.setMinimumWidth(_STANDING_WIDTH if is_wide else 0)
-        self.standing.setMaximumWidth(_STANDING_WIDTH if is_wide else 16_777_215)
+        look, is_signed = theme.current(), self.minutes_state in LOCKED_MINUTES
+        is_wide = self.width() >= look.px(_WIDE)
+        self._left.setFixedWidth(look.px(_PLAN) + 1)
+        self._side.setFixedWidth(look.px(_SIDE) + 1)
+        self._left.setVisible(is_wide or self._opened is self.plan)
+        self._side.setVisible(is_wide or self._opened is self._side)
+        self.missing.setVisible(not is_signed)
+        self.signed.setVisible(is_signed)
+        self.top.set_narrow(not is_wide)
+        count = len(self.guide.missing)
+        self.side_button.setText(_("What comes next") if is_signed else missing_text(count))
+        set_icon(self.side_button, "alert" if count else "checkcircle")
+        for each, is_shown in ((self.plan_button, True), (self.side_button, True), (self._key, bool(count))):
+            set_shown(each, is_shown and not is_wide)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
         self._lay_out()
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self.guide.is_back()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        self.keep_draft()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() != Qt.Key.Key_Escape:
+            super().keyPressEvent(event)
+        elif self._opened is not None and self.plan_button.isVisible():
+            self.open_beside()
+            self.take_focus()
+        else:
+            self.left.emit()

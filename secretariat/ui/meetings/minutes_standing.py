@@ -2,29 +2,24 @@
 
 from __future__ import annotations
 
-import enum
-from collections.abc import Sequence
-from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Signal
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.formats import day_month
-from secretariat.base.i18n import N_, _, ngettext, pgettext
-from secretariat.directory.places import MeetingStep
+from secretariat.base.i18n import _, pgettext
 from secretariat.meetings.phrases import capitalised
 from secretariat.meetings.register.rows import ApprovalRow, LaterMeeting
 from secretariat.meetings.rows import MeetingSheet
-from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState, Reason
+from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.meetings.minutes_course import MinutesCourse
-from secretariat.ui.meetings.minutes_dialogs import point
 from secretariat.ui.meetings.words import short_title
 from secretariat.ui.widgets.basics import Pill, button, column, icon_button, label, row, set_shown
 from secretariat.ui.widgets.elided import ElidedLabel
-from secretariat.ui.widgets.panels import Panel, ScrollColumn, SectionTitle
+from secretariat.ui.widgets.panels import Panel
 from secretariat.ui.widgets.steps import Step, StepsRail, StepState
 
 if TYPE_CHECKING:
@@ -156,59 +151,3 @@ class MinutesHeader(Panel):
                 if approval.asks_approval
                 else _("Minutes are signed, then sealed.")
             )
-
-
-class Goal(enum.Enum):
-    """Where a point that the minutes lack is put right, apart from the steps of the meeting."""
-
-    TEXT = enum.auto()
-    CHAIR = enum.auto()
-    SECRETARY = enum.auto()
-    MEETING = enum.auto()
-    ASSOCIATION = enum.auto()
-
-
-_GOALS: dict[str, Goal | MeetingStep] = {
-    N_("the name of the association"): Goal.ASSOCIATION,
-    N_("the address of the seat"): Goal.ASSOCIATION,
-    N_("the place of the meeting"): Goal.MEETING,
-    N_("the day on which the convocation was sent"): MeetingStep.CONVENE,
-    N_("how the convocation was sent"): MeetingStep.CONVENE,
-    N_("the agenda"): MeetingStep.PREPARE,
-    N_("who chaired"): Goal.CHAIR,
-    N_("who kept the minutes"): Goal.SECRETARY,
-    N_("who attended"): MeetingStep.ATTEND,
-    N_("the quorum at the opening"): MeetingStep.ATTEND,
-    N_("the hour of the opening"): MeetingStep.SITTING,
-    N_("the hour of the closing"): MeetingStep.SITTING,
-    N_("the result of resolution {number}"): MeetingStep.SITTING,
-    N_("the votes on resolution {number}"): MeetingStep.SITTING,
-}
-
-
-def goal_of(reason: Reason) -> Goal | MeetingStep:
-    """Where a missing point is put right; the text of the minutes for all that is about it."""
-    return _GOALS.get(reason[0], Goal.TEXT)
-
-
-class MinutesStanding(Panel):
-    """What a draft still lacks; ``goal_asked`` gives where to go and the point."""
-
-    goal_asked = Signal(object, object)
-
-    def __init__(self) -> None:
-        super().__init__("card", margins=(1,), spacing=0)
-        self._scroller = ScrollColumn(Panel("surface"))
-        self.add(self._scroller)
-
-    def show_standing(self, missing: Sequence[Reason]) -> None:
-        """Show other points."""
-        holder = Panel("surface", margins=(14, 10, 14, 12), spacing=6)
-        holder.add(SectionTitle(ngettext("{count} missing point", "{count} missing points", len(missing))))
-        for reason in missing:
-            text = _(reason[0], **reason[1])
-            link = button(_("Go to"), "link", compact=True, on=partial(self.goal_asked.emit, goal_of(reason), reason))
-            link.setAccessibleName(_("Go to: {point}", point=text))
-            holder.add(row((point("alert", "warn", capitalised(text)), 1), link))
-        holder.add(None)
-        self._scroller.setWidget(holder)

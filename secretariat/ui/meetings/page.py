@@ -18,7 +18,6 @@ from secretariat.directory.places import (
     Bodies,
     CertifiedExtract,
     Decisions,
-    Identity,
     MeetingStep,
     MinutesRegister,
     NewMeeting,
@@ -38,8 +37,7 @@ from secretariat.ui.meetings.decisions import DecisionsView
 from secretariat.ui.meetings.editing import MeetingEditing
 from secretariat.ui.meetings.meeting_actions import MeetingActions
 from secretariat.ui.meetings.meeting_list import MeetingList, list_columns
-from secretariat.ui.meetings.minutes import MinutesView
-from secretariat.ui.meetings.minutes_standing import Goal
+from secretariat.ui.meetings.minutes import MinutesView, is_text_only
 from secretariat.ui.meetings.parts import MeetingParts
 from secretariat.ui.meetings.roll import RollView
 from secretariat.ui.meetings.seals import SealsView
@@ -98,6 +96,7 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         # Parts that are not shown do not widen the window.
         self.right.setMinimumWidth(_LEAST_RIGHT)
         self._rows, self._chosen = Live(self, context, _read_meetings, self._show_rows), Live(self, context)
+        self.right.currentChanged.connect(self._give_room)
         connect(self)
 
     # What the window asks
@@ -124,9 +123,11 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         act(self.context, read, on_done=self.editing.open_new, owner=self)
 
     def edit_record(self) -> None:
-        """Edit the meeting shown."""
-        sheet = self.view.sheet
-        if sheet is not None:
+        """Edit the meeting shown; in its minutes, the fact under the cursor."""
+        sheet, current = self.view.sheet, self.right.currentWidget()
+        if isinstance(current, MinutesView):
+            current.actions_.correct()
+        elif sheet is not None:
             act(self.context, lambda _p: self.app.bodies.bodies(), on_done=self.editing.open_sheet, owner=self)
 
     def go_to(self, place: Place) -> None:
@@ -215,7 +216,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
 
     def areas(self) -> list[QWidget]:
         """Where F6 goes."""
-        return [self.list, self.right]
+        current = self.right.currentWidget()
+        return current.areas() if isinstance(current, MinutesView) else [self.list, self.right]
 
     def step_back(self) -> None:
         """Échap: from a part of a meeting to the meeting, then to the list."""
@@ -247,7 +249,6 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         if is_other:
             self.view.show_side(None)
             if self.right.currentWidget() is not self.view:
-                self._keep_minutes()
                 self.right.setCurrentWidget(self.view)
 
     def _show(self, shown: _Shown) -> None:
@@ -258,7 +259,7 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
             self.right.setCurrentWidget(self.view)
         current = self.right.currentWidget()
         if isinstance(current, MinutesView):
-            current.follow(shown.sheet)
+            current.open_meeting(shown.sheet)
         elif isinstance(current, RollView):
             current.show_roll(shown.sheet, shown.roll)
 
@@ -307,17 +308,22 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
                 self.context.notify(_("Votes are written in the minutes, under each resolution."))
             self.minutes.open_meeting(sheet)
             self.right.setCurrentWidget(self.minutes)
+            self.minutes.take_focus()
 
     def show_meeting(self) -> None:
         """Back to the meeting."""
-        self._keep_minutes()
         self.right.setCurrentIndex(1 if self.view.sheet is not None else 0)
         self.list.view.setFocus()
 
-    def _keep_minutes(self) -> None:
-        current = self.right.currentWidget()
-        if isinstance(current, MinutesView):
-            current.keep()
+    def _give_room(self, _at: int) -> None:
+        """Minutes take the whole tab; while they are typed, nothing else is read again."""
+        is_writing = isinstance(self.right.currentWidget(), MinutesView)
+        was_writing = self.list.isHidden()
+        self.list.setVisible(not is_writing)
+        for live in (self._rows, self._chosen):
+            live.is_known = is_text_only if is_writing else lambda _changes: False
+            if was_writing and not is_writing:
+                live.refresh()
 
     def show_late_decisions(self) -> None:
         """What was decided in any meeting, and is late."""
@@ -339,16 +345,6 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
     def show_seals(self) -> None:
         """The register of minutes."""
         self.right.setCurrentWidget(self.seals)
-
-    def go_to_goal(self, goal: Goal | MeetingStep) -> None:
-        """Where a point that the minutes lack is put right."""
-        if isinstance(goal, MeetingStep):
-            self.show_meeting()
-            self.go(goal)
-        elif goal is Goal.ASSOCIATION:
-            self.context.go_to(Identity())
-        else:
-            self.edit_record()
 
     def open_menu_at(self, place: QPoint) -> None:
         """The menu of the meeting shown."""

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from secretariat.ui.meetings.seals import SealsView
     from secretariat.ui.sitting.proxies import ProxiesView
 
-P = TypeVar("P", bound="MeetingPart")
+P = TypeVar("P", bound="MeetingPart | MinutesView")
 E = TypeVar("E", bound=Editor)
 
 
@@ -38,8 +38,8 @@ class MeetingParts:
         """Back from a part to the meeting."""
         raise NotImplementedError
 
-    def go_to_goal(self, goal: Any) -> None:
-        """Where a point that the minutes lack is put right."""
+    def go(self, step: str) -> None:
+        """To another part of the meeting."""
         raise NotImplementedError
 
     def _part(self, made: P) -> P:
@@ -107,7 +107,7 @@ class MeetingParts:
         from secretariat.ui.meetings.minutes import MinutesView
 
         made = self._part(MinutesView(self.context))
-        made.goal_asked.connect(self.go_to_goal)
+        made.step_asked.connect(self.go)
         return made
 
     @cached_property

@@ -203,7 +203,11 @@ class SittingActions(VoteActions):
             return
         meeting_id = page.meeting_id
         page.current = "end"
-        self._do(lambda: self._app.sitting.close_sitting(meeting_id), then=self._focus_again)
+        self._do(lambda: self._app.sitting.close_sitting(meeting_id), then=self._closed)
+
+    def _closed(self, answer: object) -> None:
+        self._focus_again(answer)
+        self.write_minutes()
 
     def convene_again(self) -> None:
         """Go and prepare the second convocation."""

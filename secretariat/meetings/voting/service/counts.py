@@ -53,7 +53,7 @@ class CountActions(VotingPart):
             if command.before is not None:
                 now = [each for each in reads.counts(unit.session, resolution.id) if each.counted_as not in ADVANCE]
                 counts = recounted(command.before, counts, now)
-            _replace_counts(unit, resolution.id, counts, keep=ADVANCE)
+            replace_counts(unit, resolution.id, counts, keep=ADVANCE)
             unit.touch(resolution)
 
     def unanimous(self, resolution_id: int) -> None:
@@ -69,7 +69,7 @@ class CountActions(VotingPart):
             if resolution.method is VoteMethod.ROLL_CALL:
                 _name(unit, resolution.id, voters, dict.fromkeys(here, Choice.FOR))
             else:
-                _replace_counts(unit, resolution.id, _all_for(unit, meeting, voters, here), keep=ADVANCE)
+                replace_counts(unit, resolution.id, _all_for(unit, meeting, voters, here), keep=ADVANCE)
             unit.touch(resolution)
 
     def record_named_votes(self, command: RecordNamedVotes) -> None:
@@ -154,7 +154,7 @@ def _all_for(unit: WriteUnit, meeting: Meeting, voters: Electorate, here: dict[i
     )
 
 
-def _replace_counts(
+def replace_counts(
     unit: WriteUnit, resolution_id: int, counts: Iterable[Counted], keep: tuple[CountedAs, ...]
 ) -> None:
     """Write counts in the place of the former ones, but those of the channels to ``keep``."""
@@ -193,4 +193,4 @@ def recount(unit: WriteUnit, resolution_id: int, voters: Electorate) -> None:
     counts = (Counted(college=college, counted_as=way, tally=tally) for (college, way), tally in tallies.items())
     named_ways = {way for _college, way in tallies}
     keep = tuple(way for way in ADVANCE if way not in named_ways)
-    _replace_counts(unit, resolution_id, counts, keep=keep)
+    replace_counts(unit, resolution_id, counts, keep=keep)

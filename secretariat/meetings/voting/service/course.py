@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.meetings.proxies.records import Proxy, ProxyHanding
-from secretariat.meetings.records import Roll, RollLine
+from secretariat.meetings.records import Minutes, Roll, RollLine
 from secretariat.meetings.sitting.records import Movement, OfficersChange, Sitting, SittingPause
 from secretariat.meetings.sitting.rows import VotesSoFar
 from secretariat.meetings.voting.reads import earlier_of, voted_in_advance
@@ -51,12 +51,19 @@ def votes_so_far(session: Session, meeting_id: int) -> VotesSoFar:
     )
 
 
+def vote_instants(session: Session, meeting_id: int) -> list[datetime]:
+    """When each vote of a meeting was decided."""
+    return sorted(each.decided_at for each in _votes(session, meeting_id) if each.decided_at is not None)
+
+
 def refuse_replaying(unit: WriteUnit, images: Sequence[Image]) -> None:
     """Raise :class:`VotedSince` when undo or redo would change what a decided vote rests on, or a vote before the last.
 
     Who came and left, the pouvoirs and the hours stay as they were at each vote; a result is taken back only as long
-    as no other vote was opened after it.
+    as no other vote was opened after it. What was corrected from the minutes brings the figures that follow from it.
     """
+    if any(image.table == Minutes.__tablename__ for image in images):
+        return
     for image in images:
         if image.operation == "block":
             continue

@@ -104,6 +104,10 @@ class ResolutionActions(VotingPart):
                 others = reads.resolution_records(unit.session, meeting.id)
                 resolution = _new(unit, meeting, _part(meeting, command.part), item, title)
                 others.append(resolution)
+            if meeting.state is MeetingState.OPEN and command.resolution_id is not None:
+                # What is changed in the sitting is an amendment: the minutes tell both texts.
+                presented = resolution.presented_text or resolution.text
+                resolution.presented_text = "" if presented.split() == command.text.split() else presented
             resolution.title, resolution.text = title, command.text.strip()
             resolution.agenda_item_id = command.agenda_item_id
             resolution.explanation = command.explanation.strip()

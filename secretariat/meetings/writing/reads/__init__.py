@@ -52,15 +52,14 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
     attended = list(meeting_reads.attendance_records(session, meeting.id))
     quorum = _quorum(sheet, opening, attended)
     votes = Votes(session, meeting, sheet, names, timeline, quorum)
-    # A note on the sitting as a whole stands with the item that was voted last.
-    places = {note.id: note.agenda_item_id or votes.item_at(note.at) for note in sheet.notes}
+    since, until = sheet.opened_at or now, sheet.closed_at or now
+    instants = {note.id: note.at if since <= note.at <= until else None for note in sheet.notes}
 
     def notes(place: int | None) -> tuple[NoteFact, ...]:
-        since, until = sheet.opened_at or now, sheet.closed_at or now
         return tuple(
-            NoteFact(id=note.id, text=note.text, instant=note.at if since <= note.at <= until else None)
+            NoteFact(id=note.id, text=note.text, instant=instants[note.id])
             for note in sheet.notes
-            if places[note.id] == place and note.text
+            if note.agenda_item_id == place and note.text
         )
 
     items = tuple(
@@ -111,7 +110,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         has_failed=has_failed,
         notes=notes(None),
         items=items,
-        loose=_loose(votes, notes(0)),
+        loose=_loose(votes),
         pauses=tuple(
             PauseFact(
                 id=each.id,
@@ -140,12 +139,12 @@ def annexes(session: Session, meeting_id: int) -> tuple[AnnexFact, ...]:
     return tuple(made_from(AnnexFact, each, number=number) for number, each in enumerate(found, start=1))
 
 
-def _loose(votes: Votes, notes: tuple[NoteFact, ...]) -> ItemFact | None:
+def _loose(votes: Votes) -> ItemFact | None:
     """Resolutions and elections outside the agenda, after its items."""
     resolutions, elections = votes.resolutions_of(None), votes.elections_of(None)
     if not resolutions and not elections:
         return None
-    return ItemFact(number=0, title=votes.loose_title(), notes=notes, resolutions=resolutions, elections=elections)
+    return ItemFact(number=0, title=votes.loose_title(), resolutions=resolutions, elections=elections)
 
 
 def _quorum(sheet: SittingSheet, opening: Moment | None, attended: Iterable[Attendance]) -> QuorumFact | None:

@@ -98,7 +98,6 @@ class Votes:
         self._rounds: dict[int, list[RoundFact]] = {}
         self._voted: set[int] = set()  # candidates who had votes, even if they withdrew afterwards
         told: list[tuple[datetime, int, Resolution | ElectionRound]] = []
-        items = {each.id: each.agenda_item_id for each in self._elections}
         for each in resolutions:
             at = _instant(each)
             if at is not None:
@@ -116,24 +115,12 @@ class Votes:
             else:
                 movements = timeline.until(at, took_part=self._marked(BallotMark.round_id == record.id))
                 self._rounds.setdefault(record.election_id, []).append(self._round(record, movements))
-        self._course = [
-            (at, record.agenda_item_id if isinstance(record, Resolution) else items[record.election_id])
-            for at, _rank, record in sorted(told, key=lambda each: each[:2])
-        ]
         for each in resolutions:
             if each.id not in self._resolutions:
                 self._resolutions[each.id] = self._resolution(each, None, ())
         self._by_item: dict[int | None, list[Resolution]] = {}
         for each in resolutions:
             self._by_item.setdefault(each.agenda_item_id, []).append(each)
-
-    def item_at(self, at: datetime) -> int | None:
-        """The item that was voted last at an instant; 0 just before or behind a vote outside the agenda."""
-        before = [item for when, item in self._course if when <= at]
-        if not before:
-            return None
-        following = [item for when, item in self._course if when > at]
-        return 0 if None in (before[-1], *following[:1]) else before[-1]
 
     def resolutions_of(self, agenda_item_id: int | None) -> tuple[ResolutionFact, ...]:
         return tuple(self._resolutions[each.id] for each in self._by_item.get(agenda_item_id, ()))

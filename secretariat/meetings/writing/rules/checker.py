@@ -134,6 +134,11 @@ def _place(item: ItemFact, *more: str) -> str:
     return " · ".join((_("item {number}", number=item.number) if item.number else item.title, *more))
 
 
+def is_for_or_against(fact: ResolutionFact) -> bool:
+    """Whether a resolution is a text that is adopted or not; proposals and a list say themselves what is voted."""
+    return not fact.stage.question.letters and fact.election is None
+
+
 def _of_resolution(fact: ResolutionFact, item: ItemFact, typed: str, known: Known) -> Iterator[Check]:
     values = {"number": fact.number}
     asked = Check(
@@ -141,7 +146,7 @@ def _of_resolution(fact: ResolutionFact, item: ItemFact, typed: str, known: Know
         key=key_of(Told.VOTE, fact.id), place=_place(item), subject_id=fact.id,
         is_required=fact.state is ResolutionState.OPEN,  # else the minutes say that it was not put to the vote
     )  # fmt: skip
-    if fact.state in (*_VOTED, *_TO_VOTE):
+    if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
         yield replace(
             asked, reason=(N_("the text of resolution {number}"), values), goal=Goal.RESOLUTION,
             is_met=bool(fact.text.strip()) or (bool(typed) and _is_written(fact, typed)),

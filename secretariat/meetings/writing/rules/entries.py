@@ -44,7 +44,8 @@ _HEAVY = 1_000
 class Entry:
     """One fact in its sentences: ``blocks`` of Markdown, the local hour ``at`` in the margin.
 
-    ``item_id`` is the item under which it stands; ``fact`` what it was written from, for who corrects it.
+    ``item_id`` and ``item`` name the item under which it stands;
+    ``fact`` is what it was written from, for who corrects it.
     """
 
     key: str
@@ -52,6 +53,7 @@ class Entry:
     at: time | None = None
     instant: datetime | None = None
     item_id: int | None = None
+    item: str = ""
     fact: object = None
 
     @property
@@ -63,6 +65,14 @@ class Entry:
         """Its paragraphs in the plain text, behind its hour."""
         hour = [f"[{time_text(self.at)}]"] if self.at is not None else []
         return [*hour, *(part for block in self.blocks for part in paragraphs(block))]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Spot:
+    """A place in a text: so many paragraphs behind the fact with this key."""
+
+    key: str
+    count: int
 
 
 def key_of(told: Told, *numbers: object) -> str:
@@ -124,6 +134,27 @@ def _in_order(found: Sequence[tuple[int, int]], entries: Sequence[Entry]) -> dic
         weight, chain = max((each for each in best if each[1][-1][1] < rank), default=(0, ()))
         best.append((weight + (_HEAVY if entries[rank].told in _HEADINGS else 1), (*chain, (at, rank))))
     return dict(max(best)[1])
+
+
+def spot_at(before: Sequence[str]) -> Spot | None:
+    """The place behind these paragraphs, of which the empty ones do not count."""
+    for count, part in enumerate(filter(None, reversed(before))):
+        if (key := referred(part)) and not key.startswith(f"{Told.ANNEX} "):
+            return Spot(key=key, count=count)
+    return None
+
+
+def placed(body: str, entries: Sequence[Entry], key: str, spot: Spot) -> str:
+    """A text woven with a new fact, which stands at a place among what was typed where its hour allows it."""
+    parts, own = paragraphs(woven(body, entries)), reference(key)
+    if reference(spot.key) not in parts:
+        return text_of(parts)
+    start = parts.index(reference(spot.key)) + 1
+    stop = next((at for at in range(start, len(parts)) if spot_at(parts[at : at + 1])), len(parts))
+    if key.startswith(f"{Told.ANNEX} ") or parts[stop : stop + 1] == [own]:
+        parts = [part for part in parts if part != own]
+        parts.insert(min(start + spot.count, stop), own)
+    return text_of(parts)
 
 
 def spelled_out(body: str, entries: Sequence[Entry]) -> str:

@@ -143,8 +143,8 @@ class _Course:
             self.finish(rank)
 
     def add(self, entries: Sequence[Entry]) -> None:
-        item_id = self._facts.all_items[self._begun[-1]].id if self._begun else 0
-        self.made += [replace(each, item_id=item_id or None) for each in entries]
+        item = self._facts.all_items[self._begun[-1]] if self._begun else None
+        self.made += [replace(each, item_id=item.id or None, item=item.title) if item else each for each in entries]
 
     def finish(self, rank: int) -> None:
         """What was not reached of an item."""

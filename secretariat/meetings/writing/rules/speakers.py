@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from secretariat.base.text import bare
+from secretariat.base.text import bare, words
 from secretariat.meetings.sitting.rules import Mode
 
 LEAST_LETTERS = 3
@@ -31,6 +31,11 @@ class Speaker:
     organisation: str = ""
     stays: tuple[Stay, ...] = ()
 
+    @property
+    def words(self) -> tuple[str, ...]:
+        """What the name is found by: « aicha », « le », « goff », « legoff »."""
+        return tuple(dict.fromkeys((*words(self.name), bare(self.name.partition(" ")[2]))))
+
     def mode_at(self, at: datetime | None) -> Mode | None:
         """How they took part at an instant, or at any; None when they were not there."""
         for each in self.stays:
@@ -43,9 +48,10 @@ class Speakers:
     """Looks names up by the beginning of any of their words, without accents."""
 
     def __init__(self, speakers: Sequence[Speaker] = ()) -> None:
+        self.all = tuple(speakers)
         self._by_start: dict[str, list[tuple[str, Speaker]]] = {}
         for each in speakers:
-            for word in bare(each.name.replace("-", " ")).split():
+            for word in each.words:
                 self._by_start.setdefault(word[:LEAST_LETTERS], []).append((word, each))
 
     def found(self, letters: str, at: datetime | None) -> tuple[Speaker, ...]:

@@ -33,7 +33,8 @@ from secretariat.meetings.writing.rows import MinutesPage
 from secretariat.meetings.writing.rules.checker import Check, missing
 from secretariat.meetings.writing.rules.facts import MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import minutes_text
-from secretariat.meetings.writing.service.text import TextActions
+from secretariat.meetings.writing.service.course import CourseActions
+from secretariat.meetings.writing.service.votes import VoteActions
 from secretariat.store.units import ReadUnit
 
 _TO_VOTE = (ResolutionState.PENDING, ResolutionState.OPEN)
@@ -43,7 +44,7 @@ class NoSuchResolution(Refusal):
     """The meeting has no resolution with that number."""
 
 
-class WritingService(TextActions):
+class WritingService(CourseActions, VoteActions):
     """The papers made from what was recorded; the parts that write stand beside it."""
 
     def written(self) -> dict[int, str]:

@@ -1,0 +1,74 @@
+"""Minutes follow the clock and their facts, and what was typed between the facts stays where it was."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, time
+from zoneinfo import ZoneInfo
+
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.base.dates import nearest_hour
+from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.writing.rules.entries import Entry, recognised, reference, referred, spelled_out, woven
+from secretariat.meetings.writing.rules.facts import ItemFact, NoteFact, PauseFact, ResolutionFact
+from secretariat.meetings.writing.rules.joining import paragraphs, text_of
+from secretariat.meetings.writing.rules.minutes import minutes_entries
+from tests.rules.test_minutes_writing import meeting
+
+
+def entries(*keys: str) -> list[Entry]:
+    return [Entry(key=key, blocks=(f"Fait {key}.",), at=time(19, 12)) for key in keys]
+
+
+def body(*parts: str) -> str:
+    return text_of(part if part[0].isupper() else reference(part) for part in parts)
+
+
+def test_what_was_said_under_an_item_stays_there_when_a_fact_moves_or_goes() -> None:
+    before = body("item 1", "movement 1", "A", "note 1", "B", "item 2", "C")
+    after = woven(before, entries("item 1", "item 2", "movement 1", "vote 1"))
+    assert after == body("item 1", "A", "B", "item 2", "C", "movement 1", "vote 1")
+
+
+@given(st.lists(st.sampled_from(["item 1", "item 2", "vote 1", "note 4", "annex 1", "A", "B"])),
+       st.permutations(["item 1", "item 2", "vote 1", "pause 1"]))  # fmt: skip
+def test_each_fact_stands_once_in_its_order_and_nothing_typed_is_lost(parts: list[str], keys: list[str]) -> None:
+    text = woven(body(*parts), entries(*keys))
+    assert [key for each in paragraphs(text) if (key := referred(each))] == keys
+    assert sorted(
+        each for each in paragraphs(text) if not referred(each)
+    ) == sorted(each for each in parts if each.isupper())
+    assert woven(text, entries(*keys)) == text
+    assert recognised(spelled_out(text, entries(*keys)), entries(*keys)) == text
+
+
+def test_items_stand_as_they_were_dealt_with_and_one_taken_up_again_says_so() -> None:
+    def at(minute: int) -> datetime:
+        return datetime(2027, 6, 17, 17, minute, tzinfo=UTC)
+
+    def item(number: int, *minutes: int, notes: tuple[NoteFact, ...] = ()) -> ItemFact:
+        votes = tuple(
+            ResolutionFact(id=each, number=each, title="", text="", state=ResolutionState.ADOPTED, instant=at(each))
+            for each in minutes
+        )
+        return ItemFact(id=number, number=number, title="Point", resolutions=votes, notes=notes)
+
+    pause = PauseFact(id=1, from_at=time(19, 15), to_at=time(19, 18), instant=at(15))
+    note = NoteFact(id=1, text="Dit", instant=at(5))
+    found = minutes_entries(
+        meeting(items=(item(1, 20), item(2), item(3, 10, 30, notes=(note,)), item(4)), pauses=(pause,))
+    )
+    assert [each.key for each in found][3:-2] == [
+        "item 2", "item 3", "note 1", "vote 10", "item 1", "pause 1", "vote 20", "item 3 2", "vote 30", "item 4",
+    ]  # fmt: skip
+    again, vote = found[-5:-3]
+    assert (again.blocks, vote.at) == (("## 3. Point (suite)",), time(19, 30))
+
+
+def test_an_hour_typed_near_midnight_is_of_the_nearest_day() -> None:
+    """MEETINGS-17"""
+    late = datetime(2027, 1, 7, 23, 50, 12, tzinfo=ZoneInfo("Europe/Paris"))
+    assert nearest_hour(time(0, 40), late).isoformat() == "2027-01-08T00:40:00+01:00"
+    assert nearest_hour(time(22, 0), nearest_hour(time(0, 40), late)).day == 7
+    assert nearest_hour(time(23, 50), late) == late

@@ -1,0 +1,341 @@
+"""The minutes as a living document, by the hands of who writes them."""
+
+# ruff: noqa: F811  (fixtures are taken by name from the module beside)
+from __future__ import annotations
+
+from datetime import date, time
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QMimeData
+from PySide6.QtGui import QInputMethodEvent
+from PySide6.QtWidgets import QApplication
+
+from secretariat.application import Application
+from secretariat.base.errors import EnvironmentFault
+from secretariat.base.i18n import N_
+from secretariat.meetings.commands import SaveAgendaItem
+from secretariat.meetings.rules import MeetingState, MinutesState
+from secretariat.meetings.rules.subjects import Subject, standard_text
+from secretariat.meetings.voting.records import Resolution
+from secretariat.meetings.writing.rules.entries import typed_only
+from secretariat.meetings.writing.rules.joining import paragraphs
+from secretariat.store.store import Store
+from secretariat.ui.context import UiContext
+from secretariat.ui.meetings.minutes import MinutesView
+from secretariat.ui.meetings.minutes_dialog import FactDialog
+from secretariat.ui.meetings.page import MeetingsPage
+from tests.helpers.seats import elsewhere
+from tests.services.test_decisions import board
+from tests.services.test_minutes_written import flat
+from tests.ui.hands import Hands
+from tests.ui.held_board import Settle, app, asked, clock, context, meeting, page, said, settle, write_up  # noqa: F401
+from tests.ui.looking import assert_accessible, assert_no_cut_text
+from tests.ui.signing import dialog, have_signed, words
+from tests.ui.writing import answer, click_below, look_at, name_officers, shown, write_below
+
+HUGO = "Hugo Delmas quitte"
+
+
+@pytest.fixture
+def view(page: MeetingsPage, settle: Settle) -> MinutesView:
+    page.go("minutes")
+    page.activateWindow()
+    settle()
+    return page.minutes
+
+
+def typed(app: Application, meeting: int) -> list[str]:
+    return [flat(each) for each in paragraphs(typed_only(app.meetings.minutes(meeting).body))]
+
+
+def test_the_minutes_are_there_and_what_is_typed_between_two_facts_is_kept_at_the_pause(
+    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: Hands
+) -> None:
+    """MEETINGS-12: no empty page, no link to find, and opening them records nothing."""
+    assert "La séance est présidée par Mme Alix Renard." in shown(view)
+    assert page.list.isHidden()
+    assert app.meetings.sheet(meeting).minutes_state is MinutesState.NONE
+    assert_accessible(view)
+    assert_no_cut_text(view, allow_elided=True)
+    write_below(view, hands, HUGO, "Il s’excuse.")
+    assert "au vote. Il s’excuse. [15 h 30] ### Deuxième" in flat(app.writing.plain_minutes(meeting))
+    assert view.plan.saved.whole_text().startswith("Enregistré à ")
+    hands.press("Return")
+    hands.type("- un")
+    hands.press("Return", "Ctrl+G")
+    hands.type("deux")
+    hands.press("Esc")
+    assert typed(app, meeting) == ["Il s’excuse.", "- un", "- **deux**"]
+    assert page.list.isVisible()
+
+
+def test_no_key_paste_or_selection_changes_a_fact(
+    view: MinutesView, app: Application, meeting: int, hands: Hands
+) -> None:
+    before, text = shown(view), view.text
+    look_at(view, HUGO)
+    hands.press("Backspace", "Delete", "Ctrl+Backspace", "Ctrl+G", "Home", "Backspace", "Shift+End", "Ctrl+X", "Delete")
+    assert shown(view) == before
+    accent, pasted = QInputMethodEvent(), QMimeData()
+    accent.setCommitString("ê")
+    pasted.setHtml("<b>collé</b>")
+    QApplication.sendEvent(text, accent)
+    hands.press("Delete", "Home", "Backspace")
+    look_at(view, "Envoyer le barème")  # in a table
+    text.insertFromMimeData(pasted)
+    look_at(view, "Résolution 1")
+    hands.type("{{vote 1}} *a*")
+    hands.wait(600)
+    assert typed(app, meeting) == [r"\{{vote 1}} \*a\*", "ê", "**collé**"]
+    hands.press("Ctrl+A", "Delete")
+    hands.wait(600)
+    assert (shown(view), typed(app, meeting)) == (before, [])
+    assert app.writing.plain_minutes(meeting) == app.writing.draft_minutes(meeting)
+    hands.press("Ctrl+Z")
+    hands.wait(600)
+    assert len(typed(app, meeting)) == 3
+
+
+def test_three_letters_name_who_spoke_those_present_first(
+    view: MinutesView, app: Application, meeting: int, hands: Hands
+) -> None:
+    offers = view.actions_.offers.list
+    click_below(view, hands, HUGO)
+    hands.type("del")
+    assert [(each.text, each.detail) for each in offers.offers] == [("Hugo Delmas", "pas là à cette heure")]
+    hands.press("Esc")
+    assert view.isVisible()
+    hands.type(" gue")
+    assert offers.offers[0].detail == "en salle"
+    hands.press("Return")
+    hands.type(" et tan")
+    hands.press("Return")
+    hands.type(", puis tan")
+    hands.press("Return")
+    hands.wait(600)
+    assert typed(app, meeting) == ["del **Mme Guérin** et **Zoé Tanguy** (expert-comptable), puis **Zoé Tanguy**"]
+
+
+def test_a_slash_adds_a_fact_where_the_cursor_is_at_the_hour_of_its_neighbour(
+    view: MinutesView, app: Application, meeting: int, hands: Hands, settle: Settle, context: UiContext, tmp_path: Path
+) -> None:
+    write_below(view, hands, HUGO, "Avant.")
+    hands.press("Return")
+    hands.type("Après, et/ou 1/2.")
+    look_at(view, "Avant.")
+    hands.type(" /s")
+    asking = dialog(FactDialog)
+    assert asking.form.value("from_at") == time(15, 20)
+    assert_accessible(asking)
+    assert_no_cut_text(asking)
+    assert "15 h 30" in flat(words(answer(settle, to_at=time(15, 40)).fault))  # a vote was held meanwhile
+    answer(settle, to_at=time(15, 25))
+    file = tmp_path / "Plan_de_salle.pdf"
+    file.write_bytes(b"%PDF")
+    context.ask_open = lambda *_given: file
+    look_at(view, "Après")
+    hands.type(" /a")
+    look_at(view, "Après")
+    hands.type(" /t")
+    hands.press("Down", "Return")
+    hands.type(" /o")
+    answer(settle, name="Yann Morvan")
+    text = flat(app.writing.plain_minutes(meeting))
+    assert (
+        "Avant. [15 h 20] La séance, suspendue à 15 h 20, reprend à 15 h 25. Après, et/ou 1/2. Aucune question n’est"
+        " posée. Annexe 1 : Plan de salle. [15 h 30]" in text
+    )
+    assert "Yann Morvan" in shown(view)
+    assert view.plan.sections[-1].title == "Annexes"
+
+
+def test_a_fact_is_corrected_in_the_sitting_and_the_votes_after_it_follow(
+    view: MinutesView, app: Application, meeting: int, hands: Hands, settle: Settle
+) -> None:
+    write_below(view, hands, HUGO, "On discute.")
+    look_at(view, HUGO)
+    bar = view.actions_.offers
+    assert bar.correct.text() == "Corriger dans la séance"
+    hands.click(bar.correct)
+    answer(settle, at=time(15, 35))
+    text = shown(view)
+    assert text.index("On discute.") < text.index("Résolution 2") < text.index("quitte la séance à 15 h 35")
+    second = app.voting.resolutions(meeting)[1]
+    assert flat(view.text.page.painted[f"vote {second.id}"].shown.foot or "").startswith("17 présents")
+    look_at(view, "Résolution 2")
+    view.actions_.correct()
+    hands.press("Down", "Return")
+    answer(settle, text="Budget : adopté sous réserve.", amended_by="guérin")
+    assert "Présenté Budget : adopté. Voté Budget : adopté sous réserve." in shown(view)
+    assert flat(view.text.page.painted[f"vote {second.id}"].shown.head).endswith("proposition de Mme Guérin")
+    click_below(view, hands, "Résolution 2")
+    hands.type("/v")
+    answer(settle, title="Motion", text="Le conseil remercie.", for_0=15, against_0=2)
+    assert "Le conseil remercie. 15 pour · 2 contre · 0 abstention M. Hugo" in shown(view)
+
+
+def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
+    view: MinutesView, app: Application, meeting: int, hands: Hands, settle: Settle
+) -> None:
+    """MEETINGS-10, MEETINGS-19"""
+    with app.store.write("No text") as unit:
+        unit.get(Resolution, app.voting.resolutions(meeting)[2].id).text = ""
+    settle()
+    assert view.missing.title.text() == "Il manque 4 choses"
+    assert view.plan.numbers["opening"] == (1, 2, 3)
+    write_below(view, hands, HUGO, "Je m’arrête")
+    hands.press("F4", "Space")
+    hands.type("Convoqués le 1er juin par courriel. Ordre du jour : le budget.")
+    hands.wait(600)
+    hands.press("F4", "Space")
+    assert "prénom" in answer(settle, secretary="personne").form.fields["secretary"].message
+    answer(settle, secretary="carlier")
+    look_at(view, "Je m’arrête")
+    hands.press("F4", "Space")
+    answer(settle, text="Le conseil adopte.")
+    assert (view.missing.title.text(), app.writing.missing(meeting)) == ("Il ne manque rien", ())
+    view.window().activateWindow()
+    hands.press("Alt+Left")
+    hands.type(" ici.")
+    assert "Je m’arrête ici." in shown(view)
+    assert "Mme Inès Carlier assure le secrétariat" in shown(view)
+
+
+def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_there(
+    page: MeetingsPage, app: Application, hands: Hands, settle: Settle
+) -> None:
+    """MEETINGS-12"""
+    past = board(app, date(2027, 5, 11))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=past, title="Budget", subject=Subject.BUDGET))
+    app.voting.make_resolutions(past)
+    app.meetings.end_meeting(past, MeetingState.CLOSED)
+    settle()
+    page.show_record(past)
+    settle()
+    page.go("minutes")
+    page.activateWindow()
+    settle()
+    view, guide = page.minutes, page.minutes.guide
+    assert "Aucune séance enregistrée." in words(view)
+    hands.click(view.begin)
+    assert [each.title for each in view.plan.sections] == ["Ouverture, présences", "Budget", "Clôture et signatures"]
+    guide.go(next(at for at, each in enumerate(guide.missing) if each.usual))
+    assert view.missing.first is not None
+    assert view.missing.first.text() == "Reprendre ce texte"
+    hands.press("Space")
+    assert app.voting.resolutions(past)[0].text == standard_text(Subject.BUDGET, app.meetings.sheet(past).kind)
+    guide.go(next(at for at, each in enumerate(guide.missing) if each.reason[0] == "who attended"))
+    hands.press("Space")
+    assert page.attendance.isVisible()
+    assert guide.bar is not None
+    assert guide.back.isVisible()
+
+
+def test_two_seats_write_at_once_and_only_the_same_paragraph_asks(
+    view: MinutesView, app: Application, meeting: int, hands: Hands, settle: Settle
+) -> None:
+    """MEETINGS-03"""
+
+    def colleague_writes(old: str, new: str) -> None:
+        with elsewhere(app) as other:
+            kept = other.meetings.minutes(meeting).body
+            other.writing.keep_text(meeting, kept, kept.replace(old, new))
+
+    write_below(view, hands, HUGO, "Un.")
+    hands.press("Return")
+    hands.type("Deux ")
+    colleague_writes("Un.", "Zéro.\n\nUn, dit Paul.")
+    hands.wait(600)
+    hands.type("voix")
+    hands.press("Return")
+    hands.wait(600)
+    colleague_writes("Zéro.", "Rien.")
+    app.store.poll()
+    settle()
+    hands.type("Trois")
+    hands.wait(600)
+    assert typed(app, meeting) == ["Rien.", "Un, dit Paul.", "Deux voix", "Trois"]
+    assert view.clash.isHidden()
+    for button, stays in ((view.keep_mine, "Trois ici"), (view.take_theirs, "Trois là ici")):
+        colleague_writes("Trois", "Trois là")
+        hands.type(" ici")
+        hands.wait(600)
+        assert len(typed(app, meeting)) == 5
+        assert_no_cut_text(view.clash)
+        hands.click(button)
+        assert (typed(app, meeting)[3:], view.clash.isHidden()) == ([stays], True)
+
+
+def test_what_the_file_does_not_take_stays_on_this_computer_until_it_does(
+    view: MinutesView, app: Application, meeting: int, hands: Hands, context: UiContext
+) -> None:
+    def cut(*_given: object, **_values: object) -> None:
+        raise EnvironmentFault(N_("Close"))
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Store, "write", cut)
+        write_below(view, hands, HUGO, "Un")
+    assert "Un" in (context.drafts.get(f"minutes:{meeting}") or {})["body"]
+    assert view.plan.saved.whole_text() == "Gardé sur ce poste seulement"
+    hands.type(" mot")
+    hands.wait(600)
+    assert (typed(app, meeting), context.drafts.names()) == (["Un mot"], ())
+
+
+def test_an_older_draft_keeps_its_text_to_the_letter_and_may_follow_the_sitting(
+    page: MeetingsPage, app: Application, meeting: int, hands: Hands, settle: Settle
+) -> None:
+    write_up(app, meeting)
+    old = app.writing.draft_minutes(meeting).replace("## Clôture", "Un  *mot*\nde plus.\n\n* a\n* b\n\n## Clôture")
+    app.writing.keep_text(meeting, app.meetings.minutes(meeting).body, old)
+    page.go("minutes")
+    settle()
+    view = page.minutes
+    look_at(view, HUGO)
+    hands.type(" Bon.")
+    hands.wait(600)
+    assert app.meetings.minutes(meeting).body.replace(" Bon.", "") == old
+    hands.click(view.follow_button)
+    assert typed(app, meeting)[1:] == ["Un *mot* de plus.", "* a * b"]
+    assert view.older.isHidden()
+
+
+def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_taken_back(
+    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: Hands, settle: Settle
+) -> None:
+    """MEETINGS-03: one's own step is nobody else's change."""
+    name_officers(view, settle, "Alix Renard", "Inès Carlier")
+    write_below(view, hands, HUGO, "Un")
+    before = shown(view)
+    have_signed(page, settle)
+    assert "{{" not in app.meetings.minutes(meeting).body
+    assert (shown(view), view.text.isReadOnly(), view.missing.isVisible()) == (before, True, False)
+    app.undo()
+    settle()
+    look_at(view, "au vote.")
+    hands.press("Right", "End")
+    hands.type(" mot")
+    hands.wait(600)
+    assert typed(app, meeting) == ["Un mot"]
+    app.undo()
+    settle()
+    assert "Un mot" not in shown(view)
+
+
+def test_in_a_narrow_window_plan_and_list_open_from_two_buttons(
+    view: MinutesView, page: MeetingsPage, hands: Hands, settle: Settle
+) -> None:
+    page.resize(911, 440)
+    settle()
+    assert (view.plan.isVisible(), view.missing.isVisible(), page.width()) == (False, False, 911)
+    assert view.side_button.text() == "Il manque 3 choses"
+    hands.click(view.plan_button)
+    hands.press("End", "Return")
+    assert (view.text.hasFocus(), view.plan.isVisible()) == (True, False)
+    assert view.text.textCursor().block().text() == "Clôture"
+    hands.press("F4")
+    assert view.missing.isVisible()
+    assert_no_cut_text(view, allow_elided=True)
+    hands.press("Esc")
+    assert (view.isVisible(), view.missing.isVisible()) == (True, False)
