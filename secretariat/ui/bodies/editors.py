@@ -33,9 +33,6 @@ from secretariat.ui.widgets.fields import ComboField, EnumField
 from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.values import CountEdit
 
-# What a seat has and the member of a group has not, with what stands for nothing.
-_OF_SEATS = {"signature": None, "origin": Origin.ELECTED, "lot": None, "replaces_id": None}
-
 
 class MandateEditor(Editor):
     """Gives a ``SaveMandate``; the view runs it."""
@@ -54,7 +51,7 @@ class MandateEditor(Editor):
         signatures = ComboField(
             [(None, _("Does not sign")), *((each, _(SIGNATURE_LABELS[each])) for each in SignaturePower)]
         )
-        form.add(
+        signature = form.add(
             "signature", _("Signature"), signatures, help=_("How the statutes let the person bind the association.")
         )
         form.add("starts_on", _("Since"), DateEdit(Tense.EITHER, today=lambda: self._today), 6, required=True)
@@ -62,10 +59,13 @@ class MandateEditor(Editor):
         form.add("planned_end_on", _("Until (planned)"), planned_end, 6, help=_("Empty: the term of the body"))
         form.add("ended_on", _("Ended on"), DateEdit(Tense.EITHER, today=lambda: self._today), 6)
         form.add("end_reason", _("Reason of the end"), QLineEdit(), 6, help=_("Resignation, end of the employment…"))
-        form.add("origin", _("Origin"), EnumField(Origin, ORIGIN_LABELS), 6)
-        form.add("lot", _("Lot of renewal"), CountEdit(), 6)
         self.replaces = ComboField([(None, "—")])
-        form.add("replaces_id", _("Takes over the seat of"), self.replaces)
+        self._of_seats = (
+            signature,
+            form.add("origin", _("Origin"), EnumField(Origin, ORIGIN_LABELS), 6),
+            form.add("lot", _("Lot of renewal"), CountEdit(), 6),
+            form.add("replaces_id", _("Takes over the seat of"), self.replaces),
+        )
         super().__init__(form, self._command, title=_("New mandate"), verb=_("Record"), drafts=drafts, parent=parent)
         self.body.currentIndexChanged.connect(lambda _at: self._follow_body())
 
@@ -121,15 +121,15 @@ class MandateEditor(Editor):
     def _follow_body(self) -> None:
         """One joins a club, as a « Membre »: nobody is elected to it by lots, nor signs for the association there."""
         self.function.set_options([(each, printed_title(each, kind=self._kind)) for each in Function])
-        for key in _OF_SEATS:
-            is_recorded = self._mandate is not None and getattr(self._mandate, key) not in (None, Origin.ELECTED)
-            self.form.fields[key].setVisible(self._kind not in GROUPS or is_recorded)
+        for key, field in self.form.fields.items():
+            if field in self._of_seats:
+                is_recorded = getattr(self._mandate, key, None) not in (None, Origin.ELECTED)
+                field.setVisible(self._kind not in GROUPS or is_recorded)
 
     def _command(self, values: dict[str, Any]) -> SaveMandate:
         person: PersonChoice | None = values.pop("person")
-        values |= {key: nothing for key, nothing in _OF_SEATS.items() if self.form.fields[key].isHidden()}
         return SaveMandate(
-            **values,
+            **{key: each for key, each in values.items() if not self.form.fields[key].isHidden()},
             person_id=person.person_id if person else None,
             organisation_id=person.organisation_id if person else None,
             mandate_id=self._mandate.id if self._mandate else None,

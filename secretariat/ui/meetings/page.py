@@ -197,7 +197,7 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         """The table of the part that is shown, even an empty one; else the meetings."""
         current = self.right.currentWidget()
         shown = current.shown_list() if isinstance(current, BodiesView) else super().shown_list()
-        shown = shown or next(map(list_of, current.findChildren(RowsView)), None)
+        shown = shown or next(map(list_of, (current or self.view).findChildren(RowsView)), None)
         return shown or ShownList(title=_("Meetings"), columns=list_columns(), rows=self.list.shown_rows())
 
     def export_rows(self) -> None:
