@@ -116,7 +116,7 @@ class NewsletterService(NewsletterLettersActions):
             known = {each.strip() for each in (command.over, command.text, "") if isinstance(each, str)}
             has_both = command.over is not None and block.text.strip() not in known
             if isinstance(command.text, str):
-                block.text = joined(command.over or "", command.text, block.text) if has_both else command.text
+                block.text = joined(command.over or "", command.text, block.text).text if has_both else command.text
             return has_both
 
     def add_block(self, command: AddBlock) -> int:

@@ -13,7 +13,6 @@ from secretariat.base.formats import long_date, time_text
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
 from secretariat.meetings.phrases import OF_MEETING
-from secretariat.meetings.records import Minutes
 from secretariat.meetings.rows import MeetingSheet, MinutesRow
 from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.meetings.writing.rows import MinutesPage
@@ -45,7 +44,7 @@ _QUOTED = 90  # letters
 
 def is_text_only(changes: Changes) -> bool:
     """Whether nothing but the text of minutes changed."""
-    return changes.tables.keys() == {Minutes.__tablename__}
+    return changes.tables.keys() == {"minutes"}
 
 
 class MinutesView(Panel):
@@ -205,7 +204,7 @@ class MinutesView(Panel):
             "info", _("This text does not follow the corrections of the sitting.") if is_older else ""
         )
         self.missing.show_additions(() if is_empty else self.actions_.show_page(page, is_woven=is_woven))
-        self.guide.show_page(page, body, is_signed=is_signed)
+        self.guide.show_page(page, body, is_checked=not (is_signed or is_empty))
         self._show_clash()
         self._say_kept()
         self._lay_out()
@@ -278,11 +277,11 @@ class MinutesView(Panel):
 
     def _lay_out(self) -> None:
         look, is_signed = theme.current(), self.minutes_state in LOCKED_MINUTES
-        is_wide = self.width() >= look.px(_WIDE)
+        is_wide, is_begun = self.width() >= look.px(_WIDE), self._middle.currentIndex() == 0
         self._left.setFixedWidth(look.px(_PLAN) + 1)
         self._side.setFixedWidth(look.px(_SIDE) + 1)
-        self._left.setVisible(is_wide or self._opened is self.plan)
-        self._side.setVisible(is_wide or self._opened is self._side)
+        self._left.setVisible(is_begun and (is_wide or self._opened is self.plan))
+        self._side.setVisible(is_begun and (is_wide or self._opened is self._side))
         self.missing.setVisible(not is_signed)
         self.signed.setVisible(is_signed)
         self.top.set_narrow(not is_wide)
@@ -290,7 +289,7 @@ class MinutesView(Panel):
         self.side_button.setText(_("What comes next") if is_signed else missing_text(count))
         set_icon(self.side_button, "alert" if count else "checkcircle")
         for each, is_shown in ((self.plan_button, True), (self.side_button, True), (self._key, bool(count))):
-            set_shown(each, is_shown and not is_wide)
+            set_shown(each, is_shown and is_begun and not is_wide)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

@@ -88,7 +88,7 @@ class MinutesActions(QObject):
         last = next((each for each in self._text.facts_before() if each.told is not Told.ANNEX), None)
         return facts.Here(
             context=self._context, parent=self._text, page=page, at=self._hour() or self._last_vote() or begun,
-            item_id=last.item_id if last else None, spot=spot_at(place.paragraphs[: place.index + 1]),
+            item_id=last.item_id if last else None, spot=spot_at(place.paragraphs[: place.rank + 1]),
         )  # fmt: skip
 
     def _last_vote(self) -> datetime | None:

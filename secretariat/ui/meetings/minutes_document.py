@@ -25,7 +25,7 @@ class Place(NamedTuple):
     """Where the cursor stands, in words that outlast a new layout: so far into one of these paragraphs."""
 
     paragraphs: tuple[str, ...]
-    index: int
+    rank: int
     offset: int
     ending: str  # the spaces behind a paragraph, which are not kept
 
@@ -111,8 +111,8 @@ class MinutesDocument:
         """The same place now; a paragraph that was only begun is there again."""
         parts = self.parts()
         old, new = place.paragraphs, [source for source, _piece in parts]
-        is_begun = bool(place.index) and not old[place.index]
-        index = max((at for at in range(place.index) if old[at]), default=0) if is_begun else place.index
+        is_begun = bool(place.rank) and not old[place.rank]
+        index = max((at for at in range(place.rank) if old[at]), default=0) if is_begun else place.rank
         for kind, start, stop, first, last in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
             if start <= index < stop:
                 index = first + index - start if kind == "equal" else max(0, min(first + index - start, last - 1))
@@ -124,7 +124,7 @@ class MinutesDocument:
             following = cursor.block().next()
             is_there = following.isValid() and not key_of(following) and not following.text()
             return QTextCursor(following) if is_there else self.open_after(cursor.block())
-        if place.ending and source == old[place.index] and not cursor.block().text().endswith(place.ending):
+        if place.ending and source == old[place.rank] and not cursor.block().text().endswith(place.ending):
             cursor.insertText(place.ending)
         cursor.setPosition(min(piece.start + place.offset, cursor.position()))
         return cursor

@@ -30,7 +30,7 @@ class MinutesGuide(QObject):
         super().__init__(view)
         self._context, self._view = context, view
         self._checks: tuple[Check, ...] = ()
-        self._checked: tuple[MinutesPage, str] | None = None
+        self._checked: tuple[MinutesPage, str, bool] | None = None
         self.missing: list[Check] = []
         self._current: Check | None = None
         self._left_at: Place | None = None
@@ -46,12 +46,12 @@ class MinutesGuide(QObject):
         self._current = self._left_at = self._checked = None
         self.missing = []
 
-    def show_page(self, page: MinutesPage, body: str, *, is_signed: bool) -> None:
-        """Check a text against its facts."""
-        if self._checked is not None and self._checked[0] is page and self._checked[1] == body:
+    def show_page(self, page: MinutesPage, body: str, *, is_checked: bool) -> None:
+        """Check a text against its facts, unless it is signed or not begun."""
+        if self._checked is not None and self._checked[0] is page and self._checked[1:] == (body, is_checked):
             return
-        self._checked = page, body
-        self._checks = () if is_signed else checks(page.facts, body, page.known, page.entries)
+        self._checked = page, body, is_checked
+        self._checks = checks(page.facts, body, page.known, page.entries) if is_checked else ()
         order = {each.key: rank for rank, each in enumerate(page.entries)}
         self._checks = tuple(sorted(self._checks, key=lambda each: order.get(each.key, 0)))
         self.missing = [each for each in self._checks if not each.is_met]
@@ -148,6 +148,6 @@ class MinutesGuide(QObject):
 
 def _put_above(view: QWidget, bar: QWidget) -> None:
     window = view.window()
-    layout = (window.centralWidget() if isinstance(window, QMainWindow) else window).layout()
+    layout = ((window.centralWidget() if isinstance(window, QMainWindow) else None) or window).layout()
     assert isinstance(layout, QBoxLayout)
     layout.insertWidget(layout.count() - 1, bar)

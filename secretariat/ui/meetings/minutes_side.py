@@ -13,6 +13,7 @@ from PySide6.QtWidgets import (
     QAbstractButton,
     QListWidget,
     QPushButton,
+    QSizePolicy,
     QStyle,
     QStyledItemDelegate,
     QStyleOptionViewItem,
@@ -178,6 +179,7 @@ class _MissingLine(QAbstractButton):
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         words = column(label(check.text, "medium", wrap=True), ElidedLabel(check.place, "small"), spacing=0)
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.setLayout(row(_Badge(number), (words, 1), Picture("right"), spacing=10, margins=(2, 6, 2, 6)))
 
     def paintEvent(self, _event: QPaintEvent) -> None:

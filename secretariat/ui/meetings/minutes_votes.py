@@ -72,7 +72,9 @@ def ask_vote(here: Here, fact: ResolutionFact | None = None) -> FactDialog:
         each.resolutions for each in here.page.facts.items if each.id == item.id
     ):
         values |= {"title": item.title, "text": standard_text(item.subject, sheet.meeting.kind)}
-    kept = {each.college: each.tally for each in fact.colleges} or {"": fact.tally} if fact is not None else {}
+    kept = (
+        {each.college: each.tally for each in fact.colleges} or {"": fact.tally or Tally()} if fact is not None else {}
+    )
     tallies = {
         college: Tally() if fact is None or fact.advance_count else kept.get(college) or Tally() for college in colleges
     }

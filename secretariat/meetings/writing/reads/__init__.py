@@ -67,7 +67,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
             id=row.id,
             number=row.position,
             title=row.title,
-            presenter=presenter_text(session, names, row.presenter, meeting.held_on),
+            presenter=presenter_text(names, row.presenter),
             is_late=row.is_late and meeting.convened_on is not None,
             told_on=row.told_on,
             last_sending_on=sheet.meeting.sending.adding_until,

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from datetime import date
+from collections.abc import Iterable, Sequence
+from functools import cached_property
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -12,6 +12,7 @@ from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.i18n import _
 from secretariat.base.text import bare, fold
 from secretariat.bodies.reads import mandate_rows
+from secretariat.bodies.rows import MandateRow
 from secretariat.bodies.rules import FUNCTION_LABELS, BodyKind
 from secretariat.meetings.reads import electors as rolls
 from secretariat.meetings.sitting.rows import SittingSheet
@@ -27,7 +28,7 @@ class Names:
     """The names of everybody that one meeting can mention, read once."""
 
     def __init__(self, session: Session, sheet: SittingSheet) -> None:
-        self._session = session
+        self._session, self._held_on = session, sheet.meeting.held_on
         self._is_assembly = sheet.meeting.kind in ASSEMBLIES
         self._persons = {row.party_id: row.person for row in sheet.movements if row.person}
         self._electors = {each.party_id: each for each in sheet.electors}
@@ -41,6 +42,11 @@ class Names:
         for name, civility, kind in self._parties.values():
             if kind is PartyKind.PERSON:
                 self._civilities.setdefault(bare(name), civility)
+
+    @cached_property
+    def mandates(self) -> Sequence[MandateRow]:
+        """Those of the day of the meeting."""
+        return mandate_rows(self._session, self._held_on)
 
     def of(self, party_id: int) -> Named:
         """« Mme Claire Aubert »; « Abeille Data (Mme Claire Aubert) » for a member that somebody represents."""
@@ -121,14 +127,14 @@ def family_key(name: str) -> str:
     return fold(f"{name.split(' ')[-1]} {name}")
 
 
-def presenter_text(session: Session, names: Names, presenter: str, on: date) -> str:
+def presenter_text(names: Names, presenter: str) -> str:
     """Who presents an item: for a function, who holds it on the day, else the function with its article."""
     function = next((each for each, label in FUNCTION_LABELS.items() if fold(_(label)) == fold(presenter)), None)
     if function is None:
         return presenter
     held = [
         row.person_id
-        for row in mandate_rows(session, on)
+        for row in names.mandates
         if row.is_sitting and row.function is function and row.body_kind in (BodyKind.BOARD, BodyKind.BUREAU)
     ]
     if held:

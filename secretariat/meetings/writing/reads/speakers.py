@@ -23,8 +23,8 @@ def speakers(session: Session, sheet: SittingSheet, names: Names) -> tuple[Speak
     """Each person once, by family name; two who would be called alike keep their first names."""
     stayed: dict[int, list[Stay]] = {}
     for mode in Mode:
-        for party_id, spans in stays(sheet, mode).items():
-            stayed.setdefault(party_id, []).extend(Stay(mode=mode, start=span.start, end=span.end) for span in spans)
+        for party_id, times in stays(sheet, mode).items():
+            stayed.setdefault(party_id, []).extend(Stay(mode=mode, start=each.start, end=each.end) for each in times)
     people: list[tuple[str, str, list[Stay]]] = []
     for row in meeting_reads.attendance_records(session, sheet.meeting.id):
         if row.presence in _MODES and row.party_id is None:

@@ -89,7 +89,7 @@ def checks(
     found = list(_of_meeting(facts, text))
     for item in () if facts.has_failed else facts.all_items:
         for resolution in item.resolutions:
-            found += _of_resolution(resolution, item, "" if is_woven else text, known or Known())
+            found += _of_resolution(resolution, item, facts, "" if is_woven else text, known or Known())
         for election in item.elections:
             found += _of_election(election, item, facts, known)
     is_closed = facts.closed_at is not None
@@ -139,12 +139,15 @@ def is_for_or_against(fact: ResolutionFact) -> bool:
     return not fact.stage.question.letters and fact.election is None
 
 
-def _of_resolution(fact: ResolutionFact, item: ItemFact, typed: str, known: Known) -> Iterator[Check]:
+def _of_resolution(
+    fact: ResolutionFact, item: ItemFact, facts: MeetingFacts, typed: str, known: Known
+) -> Iterator[Check]:
     values = {"number": fact.number}
     asked = Check(
         reason=(N_("the result of resolution {number}"), values), is_met=fact.state not in _TO_VOTE, goal=Goal.VOTE,
         key=key_of(Told.VOTE, fact.id), place=_place(item), subject_id=fact.id,
-        is_required=fact.state is ResolutionState.OPEN,  # else the minutes say that it was not put to the vote
+        # What a sitting left was not put to the vote, and the minutes say so; without a sitting nobody knows.
+        is_required=fact.state is ResolutionState.OPEN or facts.opened_at is None,
     )  # fmt: skip
     if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
         yield replace(
