@@ -19,7 +19,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
 from secretariat.interchange.long_lists import LONG, long_table, rows_of
-from secretariat.interchange.shapes import Table, UnreadableFile
+from secretariat.interchange.shapes import Asked, Row, Table, UnreadableFile, VoteFile
 from secretariat.interchange.statements.shapes import Question, Section, StatementFile, StatementLine, plain_day
 from secretariat.interchange.vcards import VCard, card_of
 
@@ -92,6 +92,19 @@ def open_statement(
         return StatementFile(layout=about["layout"], question=question)
     sections = tuple(map(_section, about.pop("sections")))
     return StatementFile(**about, sections=sections, blocks=map(_block, answer))
+
+
+def open_votes(source: Path | bytes, *, file_name: str = "", progress: Progress | None = None) -> VoteFile:
+    """Read what a voting tool wrote. Raises as :func:`open_file`."""
+    from secretariat.interchange.tables import read_bytes
+
+    data = read_bytes(source, progress) if isinstance(source, Path) else source
+    name = file_name or (source.name if isinstance(source, Path) else "votes.csv")
+    answer = _told(ask("secretariat.interchange.votes:parts", data, progress=progress, file_name=name), name)
+    about = next(answer)
+    questions = tuple(Asked(*each) for each in about.pop("questions", ()))
+    rows = tuple(Row(line, tuple(cells)) for block in answer for line, cells in block)
+    return VoteFile(name=name, content=data, questions=questions, rows=rows, **about)
 
 
 def _section(told: dict[str, Any]) -> Section:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property, partial
 from itertools import chain
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from secretariat.base.errors import Refusal
 
@@ -78,3 +78,32 @@ class Table:
                 if not (empty := [at for at in empty if at not in found]):
                     break
         return found
+
+
+class Asked(NamedTuple):
+    """One question of an election file; ``has_blank`` ballots are counted first, ``grades`` go from the best."""
+
+    text: str
+    answers: Sequence[str]
+    has_blank: bool
+    grades: Sequence[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class VoteFile:
+    """What a voting tool wrote: a table, the ``questions`` of an election, or its ``results``.
+
+    ``tool`` is empty when none is recognised. Every row has as many cells as there are ``headers``, which may stand
+    above other columns than their own when it ``is_shifted``. A result is the votes of each answer, or the ballots of
+    a question by grades, each with a grade from 1 for each answer. ``warnings`` are sentences, already translated.
+    """
+
+    name: str
+    content: bytes = field(repr=False)
+    tool: str = ""
+    headers: Sequence[str] = ()
+    rows: Sequence[Row] = ()
+    is_shifted: bool = False
+    questions: Sequence[Asked] = ()
+    results: Sequence[Sequence[Any]] = ()
+    warnings: Sequence[str] = ()

@@ -63,7 +63,7 @@ READING = re.compile(
 APART = {
     "documents/pictures.py", "interchange/delimited.py", "interchange/sheet_marks.py", "interchange/statements/camt.py",
     "interchange/spreadsheetml.py", "interchange/tables.py", "interchange/vcards.py", "interchange/workbooks.py",
-    "interchange/announcements.py", "interchange/reports.py", "interchange/paper_texts.py",
+    "interchange/announcements.py", "interchange/reports.py", "interchange/votes.py", "interchange/paper_texts.py",
 }  # fmt: skip
 OWN = {
     "base/spool.py": "values written here a moment ago, in a file without a name",

@@ -26,11 +26,12 @@ from PIL import Image
 from sqlalchemy import func, select
 
 from secretariat.application import Application
+from secretariat.base.clock import FixedClock
 from secretariat.base.errors import SecretariatError
 from secretariat.documents.merging import put_behind
 from secretariat.interchange import announcements
 from secretariat.interchange.writers import write_table
-from secretariat.meetings.voting.commands import ImportVotes
+from secretariat.meetings.voting.rules.online.reading import Answers, examine
 from secretariat.members.records import Membership
 from secretariat.newsletter.service.letters import UnknownReader
 from tests.helpers import reports
@@ -39,7 +40,8 @@ from tests.interchange.shapes import HTML, SPREADSHEETML, XLS
 from tests.interchange.statement_samples import CFONB, HELLOASSO, OFX, camt
 from tests.interchange.statement_samples import LISTS as LISTS_OF_BANKS
 from tests.services.import_files import found
-from tests.services.test_voting_import import file_of, online
+from tests.services.online_sample import FILES, online, sample
+from tests.services.online_sample import read as read_votes
 
 COUNT = rounds(12, 2_000)
 pytestmark = pytest.mark.timeout(120 + COUNT)
@@ -196,18 +198,16 @@ def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: s
     tried(kind, STATEMENTS[kind].encode(), read)
 
 
-def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application) -> None:
-    _sample, resolution, numbers = online(app)
-    valid = file_of(f"{numbers['Abeille']};Pour", f"{numbers['Tramontane']};contre")
-
-    times = itertools.count()
+@pytest.mark.parametrize("name", ["limesurvey.csv", "zoom-sondage.csv", "loomio.csv", "belenios-resultat.json"])
+def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
+    held = online(app, clock)
+    ground, times = app.voting.online_ground(held.meeting), itertools.count()
+    valid, others = (FILES / name).read_bytes(), (sample("belenios-emargement.txt"), sample("belenios-election.json"))
 
     def read(data: bytes) -> None:
-        command = ImportVotes(file=data, resolution_id=resolution)
-        if next(times) % 10:
-            app.voting.check_electronic_votes(command)
-        else:
-            app.voting.import_electronic_votes(command)
+        files = (*others, read_votes(data))
+        if examine(ground, files, Answers()).hitch is None and not next(times) % 40:
+            held.take(*files)
             app.undo()
 
     tried("votes", valid, read)

@@ -11,14 +11,15 @@ from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.meetings.preparing.commands import CallSecond
 from secretariat.meetings.rules import Part
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
-from secretariat.meetings.voting.commands import ImportVotes, RecordNamedVotes, SaveResolution
+from secretariat.meetings.voting.commands import RecordNamedVotes, SaveResolution, TakeOnlineVotes
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.words import Choice
 from tests.services.board_sample import at
 from tests.services.meetings_sample import prepare
+from tests.services.online_sample import file_of
 from tests.services.test_minutes_written import flat
 from tests.services.test_voting_colleges import by_college, count
-from tests.services.test_voting_import import file_of, in_session, online
+from tests.services.test_voting_prepare import in_session
 from tests.services.voting_sample import Room, add_resolution, board_in_session, called, set_rule
 
 
@@ -34,10 +35,11 @@ def leave(room: Room, clock: FixedClock, when: datetime, *names: str) -> None:
 
 
 def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: FixedClock) -> None:
-    sample, resolution, numbers = online(app)
-    app.voting.import_electronic_votes(
-        ImportVotes(file=file_of(f"{numbers['Abeille']};Pour"), resolution_id=resolution)
-    )
+    sample = prepare(app)
+    set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
+    resolution = add_resolution(app, sample.meeting_id)
+    file = file_of("Nom;Choix", "Abeille Data;Pour")
+    app.voting.take_online_votes(TakeOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     app.voting.open_vote(resolution)
     app.voting.unanimous(resolution)
@@ -45,7 +47,7 @@ def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: F
     text = written(app, sample.meeting_id)
     assert "2 membres présents en salle, un qui a voté avant la séance, un absent et un sans droit de vote" in text
     assert (
-        "3 voix peuvent s’exprimer : 2 détenues par 2 membres présents et une exprimée avant la séance."
+        "3 voix peuvent s’exprimer : 2 détenues par 2 membres présents et une exprimée en ligne."
         " Cette résolution, mise aux voix, est **adoptée** à l’unanimité (3 voix)."
     ) in text
     assert "pris part au vote" not in text

@@ -11,18 +11,20 @@ from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.meetings.records import RollLine
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
-from secretariat.meetings.voting.commands import ImportVotes, RecordCounts
+from secretariat.meetings.voting.commands import RecordCounts, TakeOnlineVotes
 from secretariat.meetings.voting.rules.colleges import WrongWeights
 from secretariat.meetings.voting.rules.figures import CollegeThen, Counted
 from secretariat.meetings.voting.rules.majority import Tally
+from secretariat.meetings.voting.rules.online.reading import Answers, Reading, examine
 from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
 from secretariat.meetings.voting.service.base import WrongStep
-from secretariat.meetings.voting.service.files import FileRefused
+from secretariat.meetings.voting.service.online import FileRefused
 from secretariat.meetings.voting.service.votes import TooManyVotes
 from secretariat.members.records import College, Membership
 from tests.helpers.remembered import remembered
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.meetings_sample import HELD_ON, prepare
+from tests.services.online_sample import file_of
 from tests.services.voting_sample import add_resolution, set_rule
 
 PLACES = {"Abeille": "Entreprises", "Tramontane": "Entreprises", "Perdue": "Écoles", "Doyenne": "Écoles"}
@@ -131,15 +133,22 @@ def secret_online(app: Application, clock: FixedClock) -> tuple[int, dict[str, s
     return resolution, {name: by_party[sample.members[name]] for name in PLACES}
 
 
+def taking(app: Application, resolution: int, *numbers: str, **totals: Tally) -> TakeOnlineVotes:
+    meeting = app.voting.vote_sheet(resolution).resolution.meeting_id
+    typed = {f"r{resolution}": {college.strip("_"): tally.to_json() for college, tally in totals.items()}}
+    return TakeOnlineVotes(meeting_id=meeting, files=(file_of("Numéro", *numbers),), answers=Answers(totals=typed))
+
+
+def examined(app: Application, command: TakeOnlineVotes) -> Reading:
+    return examine(app.voting.online_ground(command.meeting_id), command.files, command.answers)
+
+
 def test_a_secret_result_file_says_how_many_votes_each_college_brings(app: Application, clock: FixedClock) -> None:
     resolution, numbers = secret_online(app, clock)
-    file = "\n".join(("Numéro", *(numbers[name] for name in ("Tramontane", "Perdue", "Doyenne")), "")).encode()
-    report = app.voting.check_electronic_votes(ImportVotes(file=file, resolution_id=resolution))
-    assert (report.awaits_totals, report.wrong) == (True, ())
-    assert dict(report.votes_by_college) == {"Entreprises": 1, "Écoles": 2}
     totals = {"Entreprises": Tally(for_count=1), "Écoles": Tally(for_count=1, blank_count=1)}
-    command = ImportVotes(file=file, resolution_id=resolution, totals=totals)
-    assert_undoable(app, lambda: app.voting.import_electronic_votes(command))
+    command = taking(app, resolution, *(numbers[name] for name in ("Tramontane", "Perdue", "Doyenne")), **totals)
+    assert examined(app, command).filled[0].votes == {"Entreprises": 1, "Écoles": 2}
+    assert_undoable(app, lambda: app.voting.take_online_votes(command))
     sheet = app.voting.vote_sheet(resolution)
     assert {each.college: each.tally for each in sheet.counts} == totals
     count(app, resolution, Entreprises=Tally(against_count=1))
@@ -150,28 +159,23 @@ def test_a_secret_result_file_says_how_many_votes_each_college_brings(app: Appli
 
 def test_the_totals_of_a_college_are_the_votes_of_its_voters(app: Application, clock: FixedClock) -> None:
     resolution, numbers = secret_online(app, clock)
-    file = "\n".join(("Numéro", numbers["Tramontane"], numbers["Perdue"], "")).encode()
-    for totals, colleges in (
-        ({"Entreprises": Tally(for_count=2)}, ["Entreprises", "Écoles"]),
-        ({"Entreprises": Tally(for_count=1), "Écoles": Tally(null_count=2)}, ["Écoles"]),
-        ({"": Tally(for_count=2)}, ["", "Entreprises", "Écoles"]),
-        ({"Entreprises": Tally(for_count=1), "Écoles": Tally(for_count=1), "Élus": Tally(for_count=1)}, ["Élus"]),
+    for totals, college in (
+        ({"Entreprises": Tally(for_count=2), "Écoles": Tally(for_count=1)}, "Entreprises"),
+        ({"Entreprises": Tally(for_count=1), "Écoles": Tally(null_count=2)}, "Écoles"),
+        ({"_": Tally(for_count=2)}, "Entreprises|Écoles"),
+        ({"Entreprises": Tally(for_count=1), "Écoles": Tally(for_count=1), "Élus": Tally(for_count=1)}, "Élus"),
     ):
-        command = ImportVotes(file=file, resolution_id=resolution, totals=totals)
-        report = app.voting.check_electronic_votes(command)
-        assert [each.reason[1].get("college", "") for each in report.refused] == colleges
         before = tables_of(app.store)
-        with pytest.raises(FileRefused):
-            app.voting.import_electronic_votes(command)
+        with pytest.raises(FileRefused, match=college):
+            app.voting.take_online_votes(taking(app, resolution, numbers["Tramontane"], numbers["Perdue"], **totals))
         assert tables_of(app.store) == before
 
 
-def test_a_voter_of_no_college_is_refused_by_name(app: Application, clock: FixedClock) -> None:
+def test_a_voter_of_no_college_is_left_out_with_the_reason(app: Application, clock: FixedClock) -> None:
     resolution, numbers = secret_online(app, clock)
     with app.store.write("Left") as unit:
         for line in unit.session.query(RollLine):
             if line.number == numbers["Doyenne"]:
                 line.college = ""
-    file = "\n".join(("Numéro", numbers["Doyenne"], numbers["Perdue"], "")).encode()
-    (wrong,) = app.voting.check_electronic_votes(ImportVotes(file=file, resolution_id=resolution)).wrong
-    assert (wrong.line, wrong.voter, wrong.reason[1]) == (2, numbers["Doyenne"], {"name": "Doyenne"})
+    lines = examined(app, taking(app, resolution, numbers["Doyenne"], numbers["Perdue"])).lines
+    assert [line.reasons for line in lines] == [(("in no college that votes", {}),), ()]

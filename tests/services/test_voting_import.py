@@ -1,215 +1,256 @@
-"""Results of electronic votes: checked against the roll line by line, taken whole or not at all."""
+"""Votes cast online are taken in as one action: before, during and after the sitting; a secret stays one."""
 
 from __future__ import annotations
 
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
+from sqlalchemy import select
 
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
-from secretariat.meetings.proxies.commands import RecordProxy
-from secretariat.meetings.records import Meeting
-from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
-from secretariat.meetings.voting.commands import ImportVotes
-from secretariat.meetings.voting.records import NamedVote
+from secretariat.interchange.tables import read_table
+from secretariat.meetings.records import RollLine
+from secretariat.meetings.sitting.commands import CheckOut
+from secretariat.meetings.voting.commands import RecordRound
+from secretariat.meetings.voting.records import BallotMark, NamedVote, OnlineVote
+from secretariat.meetings.voting.rules.elections import CountsDisagree
 from secretariat.meetings.voting.rules.majority import Tally
-from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
-from secretariat.meetings.voting.service.base import NoQuorum, NotInStatutes, WrongStep
-from secretariat.meetings.voting.service.files import FileRefused
-from secretariat.meetings.voting.transfer import NotAVoteFile
+from secretariat.meetings.voting.rules.online.lines import Standing
+from secretariat.meetings.voting.rules.online.reading import Answers, Hitch
+from secretariat.meetings.voting.rules.online.sending import Tool
+from secretariat.meetings.voting.rules.questions import Question
+from secretariat.meetings.voting.rules.words import CountedAs, ElectionKind, ResolutionState, VoteMethod, Way
+from secretariat.meetings.voting.service.base import NoQuorum, NotInStatutes
+from secretariat.meetings.voting.service.online import FileRefused
+from secretariat.meetings.voting.service.wiping import VotesCounted
+from secretariat.store.base import Base
 from tests.helpers.tables import assert_undoable, tables_of
-from tests.services.meetings_sample import HELD_ON, Sample, prepare
-from tests.services.voting_sample import add_resolution, set_rule
+from tests.services.online_sample import Online, counts, file_of, online, sample
+
+BOTH = "Numéro;Rapport moral;Comptes 2025"
+FIRST = "Numéro;Rapport moral"
 
 
-def online(app: Application, **rules: object) -> tuple[Sample, int, dict[str, str]]:
-    """An assembly that votes online too: the sample, a resolution, and numbers by name of those with a vote."""
-    sample = prepare(app)
-    for name, value in {"electronic_vote_allowed": True, "quorum": "1/10", **rules}.items():
-        set_rule(app, name, value, MeetingKind.ORDINARY)
-    resolution = add_resolution(app, sample.meeting_id)
-    by_party = {entry.party_id: entry.number for entry in app.meetings.roll(sample.meeting_id).entries}
-    return sample, resolution, {name: by_party[id_] for name, id_ in sample.members.items() if id_ in by_party}
+def minutes(held: Online) -> str:
+    return held.app.writing.plain_minutes(held.meeting).replace("\u00a0", " ")
 
 
-def file_of(*lines: str, header: str = "Numéro;Choix") -> bytes:
-    return "\n".join((header, *lines, "")).encode()
+def test_all_resolutions_are_one_action_and_join_the_count_of_the_room(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    reading = assert_undoable(app, lambda: held.take(file_of(BOTH, "1;Pour;Contre", "2;Contre;Contre")))
+    assert (reading.voter_count, [box.is_final for box in reading.boxes]) == (2, [False, False])
+    assert app.voting.vote_sheet(held.first).tally == Tally()  # the box stays shut until the vote is opened
+    held.sit(2, 3)  # who voted online and comes all the same votes no second time
+    for resolution, votes in ((held.first, 2), (held.second, 1)):
+        tally = Tally(for_count=votes, against_count=3 - votes)
+        app.voting.open_vote(resolution)
+        app.voting.unanimous(resolution)
+        figures = app.voting.proclaim(resolution)
+        assert (figures.tally, figures.ways[CountedAs.ELECTRONIC].votes) == (tally, 2)
+    assert "Vote en ligne : 2 votants, 2 voix." in minutes(held)
 
 
-def in_session(app: Application, clock: FixedClock, meeting: int, *party_ids: int) -> None:
-    clock.instant += HELD_ON - clock.instant.date() + timedelta(hours=7)
-    for party_id in party_ids:
-        app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=party_id))
-    app.sitting.open_sitting(OpenSitting(meeting_id=meeting))
+def test_a_secret_ballot_leaves_the_same_rows_whoever_chose_what(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    app.voting.set_method(held.first, VoteMethod.SECRET)
+    kept = []
+    for lines in (("2;Pour;Pour", "1;Contre;Contre"), ("1;Pour;Contre", "2;Contre;Pour")):
+        held.take(file_of(BOTH, *lines))
+        with app.store.read() as unit:
+            file = unit.session.scalars(select(OnlineVote)).one()
+            marks = list(unit.session.scalars(select(BallotMark.party_id).order_by(BallotMark.id)))
+            named = set(unit.session.scalars(select(NamedVote.resolution_id)))
+            attached = unit.session.execute(select(Base.metadata.tables["attachment"].c.content)).all()
+            kept.append((file.digest, marks, named, attached))
+        app.undo()
+    assert kept[0] == kept[1]
+    ((content,),) = attached
+    assert [row.cells[4:] for row in read_table(content).rows] == [("A voté", "Contre"), ("A voté", "Pour")]
+    assert named == {held.second}
 
 
-def test_an_open_vote_online_keeps_names_and_joins_the_count(app: Application, clock: FixedClock) -> None:
-    sample, resolution, numbers = online(app)
-    file = file_of(f"{numbers['Abeille']};Pour", f"{numbers['Tramontane']};contre")
-    command = ImportVotes(file=file, resolution_id=resolution)
-    report = assert_undoable(app, lambda: app.voting.import_electronic_votes(command))
-    assert (report.voter_count, report.votes, report.tallies) == (2, 2, {"": Tally(for_count=1, against_count=1)})
-    in_session(app, clock, sample.meeting_id, sample.members["Perdue"])
-    app.voting.open_vote(resolution)
-    app.voting.unanimous(resolution)
-    sheet = app.voting.vote_sheet(resolution)
-    assert (sheet.votes_present, sheet.difference) == (3, 0)
-    figures = app.voting.proclaim(resolution)
-    assert figures.ways[CountedAs.ELECTRONIC].votes == 2
-    assert figures.tally == Tally(for_count=2, against_count=1)
+def test_a_secret_column_that_is_not_read_is_not_attached_either(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    file = file_of(BOTH, "1;Abstention;Pour")
+    held.take(file, meanings={"column|1": ""})
+    assert app.voting.online_file(app.voting.online_ground(held.meeting).taken[0].id) == file.content
+    app.undo()
+    app.voting.set_method(held.first, VoteMethod.SECRET)
+    held.take(file, meanings={"column|1": ""})
+    assert b"Abstention" not in app.voting.online_file(app.voting.online_ground(held.meeting).taken[0].id)
 
 
-def test_a_secret_vote_online_keeps_totals_and_marks_only(app: Application, clock: FixedClock) -> None:
-    sample, resolution, numbers = online(app)
-    app.voting.set_method(resolution, VoteMethod.SECRET)
-    named = ImportVotes(file=file_of(f"{numbers['Abeille']};Pour"), resolution_id=resolution)
-    with pytest.raises(FileRefused):
-        app.voting.import_electronic_votes(named)
-    file = file_of(f"{numbers['Abeille']};1", f"{numbers['Tramontane']};1", header="N° adhérent;Voix")
-    totals = {"": Tally(for_count=2)}
-    command = ImportVotes(file=file, resolution_id=resolution, totals=totals)
-    assert_undoable(app, lambda: app.voting.import_electronic_votes(command))
-    sheet = app.voting.vote_sheet(resolution)
-    assert (sheet.tally, sheet.voted_votes) == (Tally(), 2)  # the box stays shut until the vote is opened
-    in_session(app, clock, sample.meeting_id, sample.members["Perdue"])
-    app.voting.open_vote(resolution)
-    sheet = app.voting.vote_sheet(resolution)
-    assert (sheet.tally, sheet.difference) == (Tally(for_count=2), 1)
-    assert all(row.choice is None for row in sheet.voters)
-    with app.store.read() as unit:
-        assert unit.session.query(NamedVote).count() == 0
+def test_totals_are_those_of_the_voters_and_may_follow_their_list(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    voters, before = sample("belenios-emargement.txt"), tables_of(app.store)
+    with pytest.raises(FileRefused, match="4 voix"):
+        held.take(voters, totals={f"r{held.first}": {"": {"for_count": 4}}})
+    with pytest.raises(FileRefused, match="qui a voté"):
+        held.take(sample("ag-vote-resultats.csv"))
+    assert tables_of(app.store) == before
+    assert (held.take(voters).voter_count, app.voting.online_ground(held.meeting).polls[0].counted) == (5, ())
+    reading = assert_undoable(app, lambda: held.take(sample("ag-vote-resultats.csv")))
+    ground = app.voting.online_ground(held.meeting)
+    assert (counts(reading), len(ground.taken), len(ground.polls[0].cast)) == ([(3, 1, 1), (2, 3, 0)], 1, 5)
 
 
-def test_totals_are_those_of_the_voters(app: Application) -> None:
-    _sample, resolution, numbers = online(app)
-    file = file_of(numbers["Abeille"], header="Numéro")
-    for totals in ({"": Tally(for_count=2)}, {}):
-        report = app.voting.check_electronic_votes(ImportVotes(file=file, resolution_id=resolution, totals=totals))
-        assert [each.line for each in report.refused] == [0]
-        assert not report.is_sound
+def test_totals_alone_are_the_vote_of_those_who_sit(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    held.sit(1, 2, 3, 4, 5)
+    for _twice in range(2):
+        held.take(sample("ag-vote-resultats.csv"))
+    app.voting.open_vote(held.first)
+    assert app.voting.proclaim(held.first).tally == Tally(for_count=3, against_count=1, abstention_count=1)
 
 
-def test_each_line_is_checked_and_nothing_is_taken_with_a_wrong_one(app: Application) -> None:
-    sample, resolution, numbers = online(app)
-    app.voting.recuse(resolution, sample.members["Doyenne"], "Fournisseur")
-    file = file_of(
-        f"{numbers['Abeille']};Pour;1",
-        f"{numbers['Abeille']};Contre;1",
-        "9999;Pour;1",
-        f"{numbers['Tramontane']};Pour;5",
-        f"{numbers['Perdue']};Peut-être;1",
-        f"{numbers['Brume']};Pour;1",
-        f"{numbers['Doyenne']};Pour;1",
-        header="Numéro;Choix;Voix",
-    )
-    command = ImportVotes(file=file, resolution_id=resolution)
-    report = app.voting.check_electronic_votes(command)
-    assert [each.line for each in report.refused] == [3, 4, 5, 6, 7, 8]
-    assert len({each.reason[0] for each in report.refused}) == 5
+def test_each_line_that_is_not_counted_says_why(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    app.voting.recuse(held.first, held.members[4], "Fournisseur")
+    held.take(file_of(FIRST, "2;Pour"))
+    with app.store.write("Dues") as unit:
+        line = unit.session.scalars(select(RollLine).filter_by(party_id=held.members[3])).one()
+        line.may_vote, line.votes, line.reasons = False, 0, [["dues not paid", {}]]
     before = tables_of(app.store)
+    file = file_of(FIRST, "1;Pour", "1;Contre", "2;Contre", "3;Pour", "4;Pour", "9999;Pour")
+    reading = held.examine(file)
+    assert " ".join(line.standing.name for line in reading.lines) == "REPLACED COUNTED ASIDE NO_RIGHT ASIDE UNKNOWN"
+    assert all(line.reasons for line in reading.lines if line.standing in (Standing.ASIDE, Standing.NO_RIGHT))
     with pytest.raises(FileRefused):
-        app.voting.import_electronic_votes(command)
+        held.take(file)
     assert tables_of(app.store) == before
 
 
-def test_a_voter_has_one_channel(app: Application, clock: FixedClock) -> None:
-    sample, resolution, numbers = online(app)
-    command = ImportVotes(file=file_of(f"{numbers['Abeille']};Pour"), resolution_id=resolution)
-    app.voting.import_electronic_votes(command)
+def test_a_file_is_not_taken_twice_but_may_be_replaced(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    held.take(file_of(BOTH, "1;Pour;Pour", "2;Pour;Pour"))
     with pytest.raises(FileRefused):
-        app.voting.import_electronic_votes(command)
-    # Who voted online and comes all the same votes no second time; who is in the sitting votes there.
-    in_session(app, clock, sample.meeting_id, sample.members["Abeille"], sample.members["Tramontane"])
-    assert app.voting.vote_sheet(resolution).votes_present == 2
-    with pytest.raises(FileRefused) as refusal:
-        app.voting.import_electronic_votes(
-            ImportVotes(file=file_of(f"{numbers['Tramontane']};Pour"), resolution_id=resolution)
-        )
-    assert refusal.value.values["count"] == 1
+        held.take(file_of(BOTH, "1;Pour;Pour"))
+    assert_undoable(app, lambda: held.take(file_of(FIRST, "1;Contre"), replaces=True))
+    polls = app.voting.online_ground(held.meeting).polls
+    assert [poll.counted[0].tally for poll in polls] == [Tally(against_count=1), Tally(for_count=2)]
+    assert [len(poll.cast) for poll in polls] == [1, 2]
 
 
-@pytest.mark.parametrize("prevails", [True, False])
-def test_a_vote_online_and_a_pouvoir_never_count_both(app: Application, clock: FixedClock, prevails: bool) -> None:
-    sample, resolution, numbers = online(app, advance_vote_prevails=prevails)
-    abeille, tramontane = sample.members["Abeille"], sample.members["Tramontane"]
-    app.proxies.record(RecordProxy(meeting_id=sample.meeting_id, giver_id=abeille, holder_id=tramontane))
-    in_session(app, clock, sample.meeting_id, tramontane)
-    assert app.voting.vote_sheet(resolution).votes_present == 2
-    command = ImportVotes(file=file_of(f"{numbers['Abeille']};Contre"), resolution_id=resolution)
-    report = app.voting.check_electronic_votes(command)
-    assert report.is_sound is prevails
-    if not prevails:
-        return
-    assert report.fallen_proxies == ("Abeille Data",)
-    app.voting.import_electronic_votes(command)
-    sheet = app.voting.vote_sheet(resolution)
-    assert sheet.votes_present == 2
-    assert {row.party_id: row.way for row in sheet.voters} == {
-        abeille: CountedAs.ELECTRONIC,
-        tramontane: CountedAs.ROOM,
-    }
+@pytest.mark.parametrize(("prevails", "tally"), [(True, (2, 1, 0)), (False, (3, 0, 0))])
+def test_a_holder_votes_with_the_pouvoirs_and_nobody_counts_twice(
+    app: Application, clock: FixedClock, prevails: bool, tally: tuple[int, ...]
+) -> None:
+    held = online(app, clock, advance_vote_prevails=prevails)
+    held.give(1, 3)
+    held.give(2, 3)
+    reading = held.take(file_of(FIRST, "1;Contre", "3;Pour"))
+    assert (counts(reading), list(reading.fallen)) == ([tally], [held.members[1]] * prevails)
+    held.sit(3)
+    app.voting.open_vote(held.first)
+    assert app.voting.proclaim(held.first).votes_present == 3
 
 
-def test_statutes_that_know_no_electronic_vote_refuse_it(app: Application) -> None:
-    _sample, resolution, numbers = online(app, electronic_vote_allowed=False)
+def test_only_the_channels_of_the_statutes_are_taken(app: Application, clock: FixedClock) -> None:
+    held, file = online(app, clock, electronic_vote_allowed=False, postal_vote_allowed=True), file_of(FIRST, "1;Pour")
     with pytest.raises(NotInStatutes):
-        app.voting.check_electronic_votes(
-            ImportVotes(file=file_of(f"{numbers['Abeille']};Pour"), resolution_id=resolution)
-        )
-
-
-def test_votes_by_post_are_taken_where_the_statutes_provide_for_them(app: Application) -> None:
-    sample, resolution, numbers = online(app)
-    file = file_of(f"{numbers['Abeille']};Pour")
-    command = ImportVotes(file=file, resolution_id=resolution, counted_as=CountedAs.POSTAL)
-    with pytest.raises(NotInStatutes):
-        app.voting.import_electronic_votes(command)
-    set_rule(app, "postal_vote_allowed", True, MeetingKind.ORDINARY)
-    app.voting.import_electronic_votes(command)
-    (row,) = app.voting.vote_sheet(resolution).voters
-    assert (row.party_id, row.way, row.choice) == (sample.members["Abeille"], CountedAs.POSTAL, None)
+        held.take(file)
+    held.take(file, counted_as=CountedAs.POSTAL)
+    (row,) = app.voting.vote_sheet(held.first).voters
+    assert (row.way, row.choice) == (CountedAs.POSTAL, None)
     with pytest.raises(ValueError, match="in advance"):
-        ImportVotes(file=file, resolution_id=resolution, counted_as=CountedAs.ROOM)
+        Answers(counted_as=CountedAs.ROOM)
 
 
-def test_a_file_without_voters_is_refused(app: Application) -> None:
-    _sample, resolution, _numbers = online(app)
-    with pytest.raises(NotAVoteFile):
-        app.voting.check_electronic_votes(
-            ImportVotes(file=file_of("Lyon;3", header="Ville;Taille"), resolution_id=resolution)
-        )
+def test_where_only_elections_are_voted_online_a_resolution_is_left_out(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock, advance_for_elections_only=True)
+    held.election("Lucie Vannier")
+    reading = held.take(file_of(f"{FIRST};Élection du conseil", "1;Pour;Lucie Vannier"))
+    assert ([poll.number for poll in reading.barred], [box.poll.number for box in reading.filled]) == ([1], [None])
 
 
 def test_a_vote_that_is_over_takes_no_file(app: Application, clock: FixedClock) -> None:
-    _sample, resolution, numbers = online(app)
-    app.voting.withdraw_resolution(resolution)
-    with pytest.raises(WrongStep):
-        app.voting.import_electronic_votes(
-            ImportVotes(file=file_of(f"{numbers['Abeille']};Pour"), resolution_id=resolution)
-        )
-    with pytest.raises(ValueError, match="one resolution or"):
-        ImportVotes(file=b"")
+    held = online(app, clock)
+    app.voting.withdraw_resolution(held.first)
+    with pytest.raises(FileRefused):
+        held.take(file_of(FIRST, "1;Pour"))
 
 
+@pytest.mark.parametrize(("advance", "represented", "counted"), [(False, True, 1), (True, True, 4), (True, False, 3)])
 def test_votes_cast_in_advance_make_the_quorum_only_where_the_statutes_say_so(
-    app: Application, clock: FixedClock
+    app: Application, clock: FixedClock, advance: bool, represented: bool, counted: int
 ) -> None:
-    sample, resolution, numbers = online(app, quorum="3/5")
-    lines = [f"{numbers[name]};Pour" for name in ("Abeille", "Tramontane")]
-    app.voting.import_electronic_votes(ImportVotes(file=file_of(*lines), resolution_id=resolution))
-    in_session(app, clock, sample.meeting_id, sample.members["Perdue"])
-    assert app.sitting.moment(sample.meeting_id).quorum.counted == 1
+    """MEETINGS-04."""
+    held = online(app, clock, quorum="1/4", quorum_counts_advance=advance, quorum_counts_represented=represented)
+    held.give(7, 1)
+    told = held.take(file_of(FIRST, "1;Pour", "2;Pour")).quorum
+    held.sit(3)
+    assert told is not None
+    assert app.sitting.moment(held.meeting).quorum.counted == told.counted + 1 == counted
+    if not advance:
+        with pytest.raises(NoQuorum):
+            app.voting.open_vote(held.first)
+
+
+def test_an_election_begins_with_what_was_cast_online(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock, quorum="1/4", quorum_counts_advance=True)
+    election, (lucie, hugo, omar) = held.election("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
+    header = "Numéro,Élection du conseil"
+    assert_undoable(app, lambda: held.take(file_of(header, "1,Lucie Vannier;Omar Sablier", "2,Omar Sablier")))
+    with pytest.raises(VotesCounted):
+        app.voting.set_election_kind(election, ElectionKind.APPROVAL)
+    held.sit(3)
+    round_id = app.voting.open_round(election)
+    held.take(file_of(header, "1,Hugo Pelletan;Omar Sablier", "2,Omar Sablier", "4,Blanc"), replaces=True)
+    (row,) = app.voting.election(election).round_rows
+    assert (row.ballot_count, row.online_ballots, row.blank_count, row.voted_votes) == (3, 3, 1, 3)
+    assert row.votes == {lucie: 0, hugo: 1, omar: 2}
+    with pytest.raises(CountsDisagree, match="en ligne"):
+        app.voting.record_round(RecordRound(round_id=round_id, ballot_count=1, votes={hugo: 1}))
+    app.voting.record_round(RecordRound(round_id=round_id, ballot_count=4, blank_count=1, votes={hugo: 2, omar: 2}))
+    assert set(app.voting.close_round(round_id).elected) == {hugo, omar}
+
+
+def test_after_the_sitting_the_file_decides(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    election, _ids = held.election("Lucie Vannier", "Hugo Pelletan", "Omar Sablier", tie_break=None)
+    held.sit(1, 8)
+    app.sitting.close_sitting(held.meeting)
+    clock.instant += timedelta(days=7)
+    file = file_of(
+        "Heure,Numéro,Rapport moral,Comptes 2025,Élection du conseil", "21/05/2026 10:00,1,Pour,Contre,Lucie Vannier",
+        "22/05/2026 10:00,2,Pour,Contre,Lucie Vannier;Hugo Pelletan", "26/05/2026 10:00,3,Contre,Pour,Omar Sablier",
+    )  # fmt: skip
+    assert held.examine(file).hitch is Hitch.ASKS
+    assert_undoable(app, lambda: held.take(file, meanings={f"tie|e{election}": "lot"}))
+    rows = app.voting.resolutions(held.meeting)
+    assert [row.state for row in rows] == [ResolutionState.ADOPTED, ResolutionState.REJECTED]
+    assert rows[0].figures is not None
+    assert rows[0].figures.votes_present == 3
+    assert sum(each.mandate_id is not None for each in app.voting.election(election).candidates) == 2
+    text = minutes(held)
+    assert "2 membres présents en salle et 6 absents" in text
+    assert "main levée" not in text
+    assert "Vote en ligne du 21 mai au 26 mai : 3 votants, 3 voix. Ces votes ont été relevés après la séance" in text
+
+
+def test_after_the_sitting_nothing_is_decided_without_the_quorum(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock, quorum="1/2", quorum_counts_advance=True)
+    held.sit(1, 2, 3, 4)
+    app.sitting.check_out(CheckOut(meeting_id=held.meeting, party_id=held.members[4]))
+    clock.instant += timedelta(minutes=5)
+    app.sitting.close_sitting(held.meeting)
+    before = tables_of(app.store)
     with pytest.raises(NoQuorum):
-        app.voting.open_vote(resolution)
-    with app.store.write("Statutes") as unit:
-        meeting = unit.get(Meeting, sample.meeting_id)
-        assert meeting.statutes is not None
-        meeting.statutes = {**meeting.statutes, "quorum_counts_advance": True}
-    quorum = app.sitting.moment(sample.meeting_id).quorum
-    assert (quorum.counted, quorum.advance, quorum.room) == (3, 2, 1)
-    app.voting.open_vote(resolution)
-    app.voting.unanimous(resolution)
-    assert app.voting.proclaim(resolution).quorum.counted == 3
-    assert "2 votants par anticipation" in app.writing.draft_minutes(sample.meeting_id).replace("\u00a0", " ")
+        held.take(file_of(FIRST, "1;Pour"))
+    assert tables_of(app.store) == before
+    held.take(file_of(FIRST, "1;Pour", "5;Pour"))
+
+
+def test_a_vote_that_starts_again_forgets_its_file(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    held.take(file_of(FIRST, "1;Pour"))
+    app.voting.set_question(held.first, Question(way=Way.VERSIONS, proposals=("Un", "Deux")), starts_again=True)
+    assert app.voting.online_ground(held.meeting).taken == ()
+
+
+@pytest.mark.parametrize("tool", list(Tool))
+def test_each_tool_has_its_voters_file(app: Application, clock: FixedClock, tmp_path: Path, tool: Tool) -> None:
+    held, target = online(app, clock), tmp_path / "voters.csv"
+    assert app.voting.write_voters(held.meeting, tool, target) == target.read_bytes().count(b"@") == 8

@@ -148,6 +148,7 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "CallMissingDialog": lambda window: window.go_to(MissingCall()),
     "ExtractDialog": on_meeting(lambda page, sheet: page.actions_of.papers.ask_extract(sheet)),
     "CandidatesDialog": on_meeting(lambda page, sheet: page.actions_of.edit_election(sheet.agenda[-1])),
+    "OnlineDesk": on_meeting(lambda page, _sheet: page.actions_of.open_online()),
     "SecondCallDialog": on_meeting(second_call),
     "ApproveDialog": on_meeting(lambda page, sheet: ApproveDialog(page.context, page, sheet, (), print).open()),
     "SignDialog": on_meeting(lambda page, sheet: SignDialog(page.context, page, sheet, ("Léa",), (), print).open()),

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
-from pathlib import Path
 from typing import Any
 
 from secretariat.association.rules import TieBreak
@@ -13,12 +12,12 @@ from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.fields import FieldCheck
 from secretariat.base.i18n import N_
 from secretariat.bodies.rules import BodyKind
+from secretariat.interchange.shapes import VoteFile
 from secretariat.meetings.rules import Part
-from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.figures import Counted
-from secretariat.meetings.voting.rules.majority import MajorityRule, Tally
+from secretariat.meetings.voting.rules.majority import MajorityRule
+from secretariat.meetings.voting.rules.online.reading import Answers
 from secretariat.meetings.voting.rules.questions import Question
-from secretariat.meetings.voting.rules.result_file import VoteColumns
 from secretariat.meetings.voting.rules.words import Choice, CountedAs, ElectionKind, VoteMethod
 
 
@@ -107,27 +106,12 @@ class MarkVoted:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ImportVotes:
-    """The result file of an electronic vote, or of one by post: who voted, and for an open vote how.
+class TakeOnlineVotes:
+    """What a voting tool wrote, read by ``open_votes``: its votes, or its list of voters and its result."""
 
-    ``totals`` by college (empty name where there are none) are those of a secret vote, whose file names choices for
-    nobody; of an election's round only who voted is imported, its counts are recorded with the round. ``columns`` None
-    leaves it to the program to understand the file.
-    """
-
-    file: Path | bytes
-    file_name: str = ""
-    resolution_id: int | None = None
-    round_id: int | None = None
-    totals: Mapping[str, Tally] = field(default_factory=dict)
-    counted_as: CountedAs = CountedAs.ELECTRONIC
-    columns: VoteColumns | None = None
-
-    def __post_init__(self) -> None:
-        if self.counted_as not in ADVANCE:
-            raise ValueError("only votes cast in advance come from a file")
-        if (self.resolution_id is None) == (self.round_id is None):
-            raise ValueError("votes belong to one resolution or to one round")
+    meeting_id: int
+    files: tuple[VoteFile, ...]
+    answers: Answers = field(default_factory=Answers)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,7 +13,6 @@ from secretariat.meetings.voting.rules.deciding import Scales
 from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures, WayFigures
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally
 from secretariat.meetings.voting.rules.questions import Question, Stage
-from secretariat.meetings.voting.rules.result_file import VoteColumns
 from secretariat.meetings.voting.rules.round_figures import RoundFigures
 from secretariat.meetings.voting.rules.words import (
     Choice,
@@ -141,6 +140,8 @@ class RoundRow:
     voted_count: int
     voted_votes: int
     figures: RoundFigures | None
+    online_ballots: int = 0
+    """How many of the ballots were cast online or by post: the counts include them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -195,43 +196,3 @@ class ElectionRow:
     needs_next: bool
     ends_on: date | None
     term_months: int | None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RefusedLine:
-    """A line of a result file that cannot be taken, and why; ``line`` 0 is the file as a whole."""
-
-    line: int
-    voter: str
-    reason: Reason
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class VoteFileReport:
-    """What a result file would bring; it is taken as a whole, when no line is refused.
-
-    ``votes_by_college`` are those of its voters (one empty name where votes are not counted by college);
-    ``awaits_totals`` tells that the file names nobody's choice, and that the totals of the vote are still to give.
-    ``headers`` are those of its columns and ``columns`` how they were understood; ``left_out`` counts the lines about
-    somebody who did not vote, or about another resolution.
-    """
-
-    voter_count: int
-    votes: int
-    votes_by_college: Mapping[str, int]
-    awaits_totals: bool
-    tallies: Mapping[str, Tally]
-    fallen_proxies: tuple[str, ...]
-    refused: tuple[RefusedLine, ...]
-    headers: tuple[str, ...]
-    columns: VoteColumns
-    left_out: int
-
-    @property
-    def is_sound(self) -> bool:
-        return not self.refused
-
-    @property
-    def wrong(self) -> tuple[RefusedLine, ...]:
-        """What stands in the way, but that totals are still to give."""
-        return tuple(each for each in self.refused if each.line or not self.awaits_totals)

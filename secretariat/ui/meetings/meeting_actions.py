@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import mimetypes
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -25,11 +25,13 @@ from secretariat.meetings.rows import AgendaRow, DocumentRow, MeetingSheet
 from secretariat.meetings.rules import MeetingState, Part, awaits_closing
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rows import ResolutionRow
+from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.store.attachments import LARGEST
 from secretariat.ui.act import act
 from secretariat.ui.handing import open_file
 from secretariat.ui.meetings.meeting_papers import MeetingPapers
 from secretariat.ui.meetings.resolution_editor import ResolutionEditor
+from secretariat.ui.online.opening import open_desk
 from secretariat.ui.printing import preview_print
 from secretariat.ui.widgets.plain import PlainMenu
 from secretariat.ui.written import pdf_kinds, say_written, write_file
@@ -213,6 +215,8 @@ class MeetingActions:
         menu.addAction(_("Electoral roll"), lambda: page.go(MeetingStep.ROLL))
         menu.addAction(_("Register of convocations"), lambda: page.go(MeetingStep.REGISTER))
         menu.addAction(_("Attendance"), lambda: page.go(MeetingStep.ATTEND))
+        if self.takes_online():
+            menu.addAction(_("Online vote…"), lambda: self.open_online())
         menu.addAction(_("Minutes"), lambda: page.go(MeetingStep.MINUTES))
         menu.addAction(_("Decisions of the meeting"), lambda: page.go(MeetingStep.DECISIONS))
         menu.addAction(_("Follow up a decision…"), lambda: page.go(MeetingStep.FOLLOW))
@@ -237,6 +241,18 @@ class MeetingActions:
         if second is not None and second.meeting_id is None:
             menu.addAction(_("Call a second meeting…"), self.call_second)
         return menu
+
+    def takes_online(self) -> bool:
+        """Whether votes of the meeting shown may come in a file."""
+        sheet = self._sheet
+        is_held = sheet is not None and sheet.state not in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        return sheet is not None and is_held and bool(ways_in_advance(sheet.statutes))
+
+    def open_online(self, files: Sequence[Path] = ()) -> None:
+        """Open the desk of online votes: on the voters' file until the day of the meeting, then on the votes."""
+        if (sheet := self._sheet) is not None:
+            prepares = not files and sheet.held_on > sheet.today
+            open_desk(self._page, self._page.context, sheet.id, files, prepares=prepares)
 
     def open_menu(self, at: QWidget) -> None:
         self.menu().popup(at.mapToGlobal(at.rect().bottomLeft()))

@@ -43,6 +43,7 @@ from secretariat.ui.meetings.roll import RollView
 from secretariat.ui.meetings.seals import SealsView
 from secretariat.ui.meetings.sheet import MeetingView
 from secretariat.ui.meetings.words import is_of_today
+from secretariat.ui.online.opening import VoteDrops
 from secretariat.ui.page import Page
 from secretariat.ui.scans import TakesScans
 from secretariat.ui.shown_list import ShownList, list_of
@@ -291,6 +292,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
             self.right.setCurrentWidget(self.proxies)
         elif step is MeetingStep.SITTING or (step in (MeetingStep.ATTEND, MeetingStep.VOTE) and is_of_today(sheet)):
             self.context.go_to(Sitting(sheet.id))
+        elif step is MeetingStep.VOTE and self.actions_of.takes_online():
+            self.actions_of.open_online()
         elif step is MeetingStep.ATTEND:
             self.attendance.open_meeting(sheet)
             self.right.setCurrentWidget(self.attendance)
@@ -364,6 +367,7 @@ def connect(page: MeetingsPage) -> None:
     page.list.seals_asked.connect(page.show_seals)
     page.list.menu_asked.connect(page.open_menu_at)
     view = page.view
+    VoteDrops(view, page.actions_of.open_online, page.actions_of.takes_online)
     view.main_asked.connect(page.go)
     view.step_asked.connect(page.go)
     view.papers_asked.connect(page.actions_of.open_papers)

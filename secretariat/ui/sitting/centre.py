@@ -15,7 +15,6 @@ from secretariat.ui.sitting.election import ElectionView
 from secretariat.ui.sitting.opening import ClosedCard, OpeningCard, TalkCard
 from secretariat.ui.sitting.reading import Read
 from secretariat.ui.sitting.recusal import RecusalPanel, SecrecyPanel
-from secretariat.ui.sitting.result_file import ResultFilePanel
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.sitting.vote import VoteView
 from secretariat.ui.widgets.basics import add_page
@@ -32,16 +31,14 @@ class Centre(QStackedWidget):
         super().__init__(parent)
         self.opening, self.closed, self.talk = OpeningCard(), ClosedCard(), TalkCard()
         self.vote, self.election = VoteView(), ElectionView()
-        self.recusal, self.result_file, self.secrecy = RecusalPanel(), ResultFilePanel(), SecrecyPanel()
-        self.asides = (self.recusal, self.result_file, self.secrecy)
+        self.recusal, self.secrecy = RecusalPanel(), SecrecyPanel()
+        self.asides = (self.recusal, self.secrecy)
         self._columns: dict[QWidget, ScrollColumn] = {}
-        self._holders: dict[QWidget, Panel] = {}
         for part in (self.opening, self.vote, self.election, self.talk, self.closed):
             holder = Panel("window", margins=(24, 16, 24, 12), spacing=12)
             if part is self.vote:
                 holder.add(*self.asides)
             holder.add(part, None)
-            self._holders[part] = holder
             self._columns[part] = ScrollColumn(holder)
             add_page(self, self._columns[part])
         self._drafts = drafts
@@ -63,9 +60,7 @@ class Centre(QStackedWidget):
         return isinstance(self.currentWidget(), AddingEditor)
 
     def bring(self, part: QWidget) -> None:
-        """Show a part; votes cast in advance are taken in before the opening and beside a vote."""
-        if part in (self.opening, self.vote):
-            self._holders[part].content.insertWidget(0, self.result_file)
+        """Show a part."""
         if self.currentWidget() is not self._columns[part]:
             self.setCurrentWidget(self._columns[part])
 
@@ -77,10 +72,9 @@ class Centre(QStackedWidget):
         """Entrée: what the part shown does; false when it does nothing."""
         if self.is_adding:
             return True
-        for aside in (self.result_file, self.secrecy):
-            if (self.is_on(self.vote) or self.is_on(self.opening)) and not aside.isHidden():
-                aside.act()
-                return True
+        if self.is_on(self.vote) and not self.secrecy.isHidden():
+            self.secrecy.act()
+            return True
         for part in (self.opening, self.vote, self.election, self.talk, self.closed):
             if self.is_on(part):
                 part.act()

@@ -11,6 +11,7 @@ from secretariat.bodies.rows import MandateRow
 from secretariat.bodies.rules import Function
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.sitting.commands import OpenSitting
+from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.ui.scans import read_codes
 from secretariat.ui.sitting import words
 from secretariat.ui.sitting.agenda import Point
@@ -18,7 +19,6 @@ from secretariat.ui.sitting.finder import Finder
 from secretariat.ui.sitting.officer_names import half_names, whole_names
 from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.sitting.resolution import plain_text
-from secretariat.ui.sitting.result_file import ways_in_advance
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.widgets.basics import KeyCap, Pill, button, column, label, row, spaced
 from secretariat.ui.widgets.fields import FieldRow
@@ -32,7 +32,7 @@ class OpeningCard(Card):
     open_asked = Signal(object)
     failed_asked = Signal(object)
     officers_given = Signal(object)
-    advance_asked = Signal(object)  # the button, for the choice of the resolution
+    advance_asked = Signal()
     left = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -67,9 +67,7 @@ class OpeningCard(Card):
         self.failed = button(_("Record that the quorum fails"), icon="x", large=True, on=self._fail)
         self.keep = button(_("Record the officers"), "primary", large=True, on=self._give_officers)
         self.back = button(_("Back"), "quiet", on=self.left.emit)
-        self.advance = button(
-            _("Take in the votes cast in advance…"), icon="upload", on=lambda: self.advance_asked.emit(self.advance)
-        )
+        self.advance = button(_("Take in the votes"), icon="download", on=self.advance_asked.emit)
         self.add(self.title, self.said, grid, self.strip, self.unsent, row(self.advance, None),
                  row(self.open, KeyCap(pgettext("key", "Enter")), 8, self.failed, self.keep, self.back, None))
         self.chair.picked.connect(self._choose_chair)

@@ -15,6 +15,7 @@ from secretariat.base.i18n import _, pgettext
 from secretariat.meetings.rules import Part
 from secretariat.meetings.sitting.rules import Moment
 from secretariat.meetings.voting.rows import VoteSheet
+from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.meetings.voting.rules.words import CHOICE_LABELS, Choice, ResolutionState, VoteMethod
 from secretariat.ui.pause import pause
 from secretariat.ui.sitting.boxes import CountsPanel
@@ -22,7 +23,6 @@ from secretariat.ui.sitting.entry import Outlook, Place, VoteEntry, state_words
 from secretariat.ui.sitting.places import PlacesTable
 from secretariat.ui.sitting.recusal import method_menu
 from secretariat.ui.sitting.resolution import ResolutionCard
-from secretariat.ui.sitting.result_file import ways_in_advance
 from secretariat.ui.sitting.voters import VotersCard
 from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, label, named_line, row
 from secretariat.ui.widgets.chips import Segment

@@ -2,24 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import partial
+from collections.abc import Callable, Sequence
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from PySide6.QtWidgets import QWidget
-
-from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
-from secretariat.meetings.voting.commands import ImportVotes, MarkVoted, RecordCounts, RecordNamedVotes, RecordRound
-from secretariat.meetings.voting.rows import ResolutionRow
-from secretariat.meetings.voting.rules.words import Choice, CountedAs, ResolutionState, VoteMethod
+from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, RecordRound
+from secretariat.meetings.voting.rules.electorate import ways_in_advance
+from secretariat.meetings.voting.rules.online.polls import poll_key
+from secretariat.meetings.voting.rules.words import Choice, VoteMethod
 from secretariat.ui.act import act
+from secretariat.ui.online.opening import open_desk
 from secretariat.ui.sitting.election import ElectionView
 from secretariat.ui.sitting.election_words import vacant_text
 from secretariat.ui.sitting.entry import VoteEntry
-from secretariat.ui.sitting.result_file import ways_in_advance
 from secretariat.ui.spelling import way_back
-from secretariat.ui.widgets.plain import PlainMenu
 
 if TYPE_CHECKING:
     from secretariat.ui.sitting.page import SittingPage
@@ -120,65 +117,19 @@ class VoteActions:
         voting = self._app.voting
         self._do(lambda: voting.mark_voted(command) if is_on else voting.unmark_voted(command))
 
-    def ask_advance(self, at: QWidget) -> None:
-        """Before the opening: choose the resolution on which votes were cast in advance; they count for the quorum."""
-        page, voting = self._page, self._app.voting
-        meeting_id = page.meeting_id
+    def take_online(self, files: Sequence[Path] = ()) -> None:
+        """Open the desk of online votes over the sitting; a column that names no vote is about the one in hand."""
+        page, point = self._page, self._page.point()
+        in_hand = ""
+        if point is not None and page.live is not None and page.live.is_open:
+            held = point.resolution or point.election
+            in_hand = poll_key(held.id, is_election=point.resolution is None) if held is not None else ""
+        page.vote.keep_now()
+        open_desk(page, self._context, page.meeting_id, files, in_hand=in_hand).finished.connect(page.take_focus)
 
-        def work() -> tuple[ResolutionRow, ...]:
-            voting.make_resolutions(meeting_id)
-            return voting.resolutions(meeting_id)
-
-        def choose(resolutions: tuple[ResolutionRow, ...]) -> None:
-            menu = PlainMenu(page)
-            for each in resolutions:
-                if each.state is ResolutionState.PENDING:
-                    text = f"{each.number}. {each.title}".replace("&", "&&")
-                    menu.addAction(text).triggered.connect(partial(self._import_chosen, each.id))
-            if menu.isEmpty():
-                self._context.notify(_("No resolution waits for a vote: add one to the agenda."), kind="refused")
-            else:
-                menu.popup(at.mapToGlobal(at.rect().bottomLeft()))
-
-        self._do(work, then=choose)
-
-    def _import_chosen(self, resolution_id: int, _checked: bool = False) -> None:
-        self.import_votes(resolution_id)
-
-    def import_votes(self, resolution_id: int) -> None:
-        """Choose the result file of votes cast in advance, and show what it holds before anything is taken."""
-        page = self._page
-        path = self._context.ask_open(page, _("Import the result…"), [(_("Tables"), "*.csv *.xlsx *.xls *.ods *.txt")])
-        ways = self._ways()
-        if path is not None and ways:
-            self.check_result(
-                ImportVotes(file=path, file_name=path.name, resolution_id=resolution_id, counted_as=ways[0])
-            )
-
-    def check_result(self, command: ImportVotes) -> None:
-        """Show every line that is refused, and what the others bring."""
-        panel, ways = self._page.centre.result_file, self._ways()
-        self._do(
-            lambda: self._app.voting.check_electronic_votes(command),
-            then=lambda report: panel.show_report(command, report, ways=ways),
-        )
-
-    def take_result(self, command: ImportVotes) -> None:
-        """Take a checked file as a whole; what changed meanwhile is shown line by line again."""
-        panel = self._page.centre.result_file
-
-        def refused(refusal: Refusal) -> None:
-            self._context.notify(str(refusal), kind="refused")
-            self.check_result(command)
-
-        act(
-            self._context, lambda _p: self._app.voting.import_electronic_votes(command),
-            on_done=lambda _report: panel.leave(), on_refused=refused, owner=self._page,
-        )  # fmt: skip
-
-    def _ways(self) -> tuple[CountedAs, ...]:
-        live = self._page.live
-        return ways_in_advance(live.sheet.statutes) if live is not None else ()
+    def takes_online(self) -> bool:
+        """Whether the statutes know votes that come in a file."""
+        return self._page.live is not None and bool(ways_in_advance(self._page.live.sheet.statutes))
 
     # Elections
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from secretariat.ui.online.opening import VoteDrops
+
 if TYPE_CHECKING:
     from secretariat.ui.sitting.page import SittingPage
 
@@ -27,7 +29,7 @@ def connect(page: SittingPage) -> None:
     page.opening.open_asked.connect(actions.open_sitting)
     page.opening.failed_asked.connect(actions.record_failure)
     page.opening.officers_given.connect(actions.change_officers)
-    page.opening.advance_asked.connect(actions.ask_advance)
+    page.opening.advance_asked.connect(actions.take_online)
     page.opening.left.connect(page.show_point)
     page.closed.left.connect(actions.write_minutes)
     page.closed.second_asked.connect(actions.convene_again)
@@ -42,11 +44,7 @@ def connect(page: SittingPage) -> None:
     page.recusal.given.connect(actions.recuse)
     page.recusal.taken_back.connect(actions.unrecuse)
     page.recusal.left.connect(page.take_focus)
-    results = page.centre.result_file
-    results.given.connect(actions.take_result)
-    results.checked_again.connect(actions.check_result)
-    results.other_asked.connect(lambda: page.vote.ask_file())
-    results.left.connect(page.take_focus)
+    VoteDrops(page, actions.take_online, actions.takes_online)
     page.centre.secrecy.given.connect(actions.ask_secret)
     page.centre.secrecy.left.connect(page.take_focus)
     vote = page.vote
@@ -62,7 +60,7 @@ def connect(page: SittingPage) -> None:
     vote.not_put_asked.connect(actions.not_put)
     vote.method_asked.connect(actions.set_method)
     vote.recuse_asked.connect(lambda _id: page.recusal.begin())
-    vote.import_asked.connect(actions.import_votes)
+    vote.import_asked.connect(lambda _id: actions.take_online())
     vote.named.connect(actions.name_vote)
     vote.marked.connect(actions.mark_vote)
     actions.connect_election(page.election)

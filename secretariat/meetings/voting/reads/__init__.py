@@ -25,6 +25,8 @@ from secretariat.meetings.voting.records import (
     Election,
     ElectionRound,
     NamedVote,
+    OnlineBox,
+    OnlineVote,
     Recusal,
     Resolution,
     VoteCount,
@@ -102,7 +104,7 @@ def with_advance(session: Session, sheet: SittingSheet) -> SittingSheet:
 
 
 def voted_in_advance(session: Session, meeting_id: int) -> frozenset[int]:
-    """Who voted online or by post in one vote of a meeting at least."""
+    """Who voted online or by post in one vote of a meeting at least; through a pouvoir, where that counts."""
     of_meeting = select(Resolution.id).where(Resolution.meeting_id == meeting_id)
     rounds = select(ElectionRound.id).join(Election, Election.id == ElectionRound.election_id)
     named = select(NamedVote.party_id).where(NamedVote.resolution_id.in_(of_meeting), NamedVote.counted_as.in_(ADVANCE))
@@ -113,7 +115,14 @@ def voted_in_advance(session: Session, meeting_id: int) -> frozenset[int]:
     )
     earlier = session.scalars(select(Resolution.earlier).where(Resolution.meeting_id == meeting_id))
     before = (party_id for held in earlier for each in held or () for party_id in each["advance"])
-    return frozenset((*session.scalars(named), *session.scalars(marked), *before))
+    found = {*session.scalars(named), *session.scalars(marked), *before}
+    boxes = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
+    lists = session.scalars(boxes.where(OnlineVote.meeting_id == meeting_id))
+    cast = {(party_id, by) for voters in lists for party_id, _votes, by in voters}
+    carried = {party_id for party_id, by in cast if party_id != by}
+    if carried and meeting_reads.statutes_of(session, session.get_one(Meeting, meeting_id)).quorum_counts_represented:
+        return frozenset(found | carried | {by for _party_id, by in cast})
+    return frozenset(found - carried | {by for _party_id, by in cast})
 
 
 def resolution_records(session: Session, meeting_id: int) -> list[Resolution]:

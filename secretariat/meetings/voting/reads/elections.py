@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 
@@ -21,9 +22,17 @@ from secretariat.dues.reads import standings
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import Reason
-from secretariat.meetings.voting.records import BallotMark, Candidate, CandidateVotes, Election, ElectionRound
+from secretariat.meetings.voting.records import (
+    BallotMark,
+    Candidate,
+    CandidateVotes,
+    Election,
+    ElectionRound,
+    OnlineBox,
+)
 from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
-from secretariat.meetings.voting.rules.elections import Contender, keeps_seat, seats_left
+from secretariat.meetings.voting.rules.elections import Contender, RoundCount, keeps_seat, seats_left
+from secretariat.meetings.voting.rules.online.totals import round_count
 from secretariat.meetings.voting.rules.round_figures import RoundFigures
 from secretariat.meetings.voting.rules.words import ElectionKind, RoundState
 from secretariat.members.records import Membership, Party
@@ -110,12 +119,19 @@ def round_rows(session: Session, election_id: int) -> tuple[RoundRow, ...]:
                 each,
                 votes={row.candidate_id: row.votes for row in counted},
                 against={row.candidate_id: row.against for row in counted if row.against},
+                online_ballots=online_count(session, each).ballot_count,
                 voted_count=voted_count,
                 voted_votes=voted_votes,
                 figures=RoundFigures.from_json(each.figures) if each.figures else None,
             )
         )
     return tuple(rows)
+
+
+def online_count(session: Session, round_: ElectionRound) -> RoundCount:
+    """What was cast online or by post for a round."""
+    query = select(OnlineBox.counts).filter_by(election_id=round_.election_id, number=round_.number)
+    return round_count(sum((Counter(each.get("", {})) for each in session.scalars(query)), Counter()))
 
 
 def votes_records(session: Session, round_id: int) -> list[CandidateVotes]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
+from secretariat.association.rules import Statutes
 from secretariat.meetings.sitting.rules import Elector, Mode, Moment
 from secretariat.meetings.voting.rules.majority import Bases
 from secretariat.meetings.voting.rules.words import CountedAs
@@ -12,6 +13,12 @@ from secretariat.meetings.voting.rules.words import CountedAs
 ADVANCE = (CountedAs.ELECTRONIC, CountedAs.POSTAL)
 """The channels of those who vote without taking part in the sitting."""
 _WAYS = {Mode.ROOM: CountedAs.ROOM, Mode.REMOTE: CountedAs.REMOTE}
+
+
+def ways_in_advance(statutes: Statutes) -> tuple[CountedAs, ...]:
+    """Those of the channels that the statutes provide for (AG-29)."""
+    allowed = (statutes.electronic_vote_allowed, statutes.postal_vote_allowed)
+    return tuple(way for way, is_allowed in zip(ADVANCE, allowed, strict=True) if is_allowed)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,9 +75,9 @@ def electorate_of(
     """
     voted = {party_id: way for party_id, way in (cast or {}).items() if party_id in moment.electors}
     if not advance_prevails:
-        voted = {
-            party_id: way for party_id, way in voted.items() if way not in ADVANCE or party_id not in moment.represented
-        }
+        # A holder who voted in advance did so with the pouvoirs.
+        waiting = {giver for giver, holder in moment.represented.items() if voted.get(holder) not in ADVANCE}
+        voted = {party_id: way for party_id, way in voted.items() if way not in ADVANCE or party_id not in waiting}
     gone = {party_id for party_id, way in voted.items() if way is not CountedAs.PROXY}
     ways: dict[int, CountedAs] = {party_id: _WAYS[mode] for party_id, mode in moment.present.items()}
     holders = {

@@ -4,16 +4,14 @@ from __future__ import annotations
 
 from secretariat.meetings.voting.service.counts import CountActions
 from secretariat.meetings.voting.service.elections import ElectionActions
-from secretariat.meetings.voting.service.files import ImportActions
+from secretariat.meetings.voting.service.online import OnlineActions
 from secretariat.meetings.voting.service.resolutions import ResolutionActions
-from secretariat.meetings.voting.service.rounds import RoundActions
 from secretariat.meetings.voting.service.secrecy import SecrecyActions
-from secretariat.meetings.voting.service.votes import VoteActions
 from secretariat.meetings.voting.service.ways import WayActions
 
 
 class VotingService(
-    ResolutionActions, SecrecyActions, VoteActions, CountActions, ElectionActions, RoundActions, ImportActions,
+    ResolutionActions, SecrecyActions, CountActions, ElectionActions, OnlineActions,
     WayActions,
 ):  # fmt: skip
     """Everything about votes; the parts stand beside it."""

@@ -97,12 +97,7 @@ class VotingPart(MeetingsPart):
         if unit.session.scalar(paused.limit(1)) is not None:
             raise NotInSession(N_("The sitting of “{title}” is suspended: resume it first."), title=meeting.title)
         moment = self._moment(unit, meeting, part, at, item_id)
-        if not moment.quorum.is_reached:
-            raise NoQuorum(
-                N_("The quorum does not hold: {counted} of the {threshold} needed. Nothing can be voted now."),
-                counted=moment.quorum.counted,
-                threshold=moment.quorum.threshold or 0,
-            )
+        refuse_without_quorum(moment)
         return moment
 
     def _voters(self, unit: WriteUnit, meeting: Meeting, resolution: Resolution, at: datetime) -> Electorate:
@@ -128,6 +123,16 @@ class VotingPart(MeetingsPart):
         """Who may vote in a round at an instant."""
         moment = self._moment(unit, meeting, Part.ORDINARY, at)
         return reads.electorate(unit.session, meeting, moment, round_id=round_.id)
+
+
+def refuse_without_quorum(moment: Moment) -> None:
+    """Raise :class:`NoQuorum`, with its figures."""
+    if not moment.quorum.is_reached:
+        raise NoQuorum(
+            N_("The quorum does not hold: {counted} of the {threshold} needed. Nothing can be voted now."),
+            counted=moment.quorum.counted,
+            threshold=moment.quorum.threshold or 0,
+        )
 
 
 def no_voter(unit: WriteUnit, party_id: int) -> NotAVoter:

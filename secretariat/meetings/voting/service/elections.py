@@ -18,13 +18,14 @@ from secretariat.meetings.records import Meeting
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.reads import elections as election_reads
+from secretariat.meetings.voting.reads.online import election_boxes
 from secretariat.meetings.voting.records import Candidate, Election, Resolution
 from secretariat.meetings.voting.rows import ElectionRow
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState
 from secretariat.meetings.voting.service.base import VotingPart, WrongStep
 from secretariat.meetings.voting.service.resolutions import give_way
 from secretariat.meetings.voting.service.together import drop_vote, follow_kind
-from secretariat.meetings.voting.service.wiping import cast_on
+from secretariat.meetings.voting.service.wiping import COUNTED, VotesCounted, cast_on
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
@@ -64,7 +65,10 @@ class ElectionActions(VotingPart):
             if command.election_id is None:
                 meeting = self._locked(unit, command.meeting_id)
             else:
-                meeting, _election = self._prepared_election(unit, command.election_id)
+                meeting, known = self._prepared_election(unit, command.election_id)
+                is_other_ballot = (command.kind or known.kind, command.seats) != (known.kind, known.seats)
+                if is_other_ballot and election_boxes(unit.session, known.id, 1):
+                    raise VotesCounted(COUNTED)
             statutes = meeting_reads.statutes_of(unit.session, meeting)
             if command.agenda_item_id is not None:
                 give_way(unit, meeting.id, command.agenda_item_id)

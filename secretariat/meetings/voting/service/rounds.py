@@ -13,6 +13,7 @@ from secretariat.base.i18n import N_
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import MeetingState, Part
+from secretariat.meetings.sitting.rules import Moment
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.reads import elections as election_reads
@@ -35,6 +36,7 @@ from secretariat.meetings.voting.rules.together import joined
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState, RoundState
 from secretariat.meetings.voting.service.base import VotingPart, WrongInstant, WrongStep
 from secretariat.meetings.voting.service.ending import end_election
+from secretariat.meetings.voting.service.pouring import pour_waiting, refuse_fewer
 from secretariat.meetings.voting.service.votes import AnotherVoteOpen, quorum_then
 from secretariat.store.units import ReadUnit, WriteUnit
 
@@ -69,7 +71,9 @@ class RoundActions(VotingPart):
                 raise WrongStep(N_("“{title}” needs no further round: close the election."), title=election.title)
             if not election_reads.standing(candidates):
                 raise NobodyStands(N_("Nobody stands in “{title}”: record the candidates first."), title=election.title)
-            return unit.add(ElectionRound(election_id=election_id, number=len(known) + 1, opened_at=when)).id
+            round_ = unit.add(ElectionRound(election_id=election_id, number=len(known) + 1, opened_at=when))
+            pour_waiting(unit, round_)
+            return round_.id
 
     def record_round(self, command: RecordRound) -> None:
         """Keep what came out of the box; it may be typed again until the round is closed."""
@@ -120,29 +124,35 @@ class RoundActions(VotingPart):
             if when < round_.opened_at:
                 raise WrongInstant(N_("This minute is before the vote was opened: correct it."))
             moment = self._moment_with_quorum(unit, meeting, Part.ORDINARY, when)
-            voters = reads.electorate(unit.session, meeting, moment, round_id=round_id)
-            self._check_round(unit, meeting, election, round_, _count(unit, round_), when)
-            outcome = self._outcome(unit, meeting, election, round_)
-            if outcome.tie is not None:
-                names = [unit.get(Candidate, id_).name for id_ in outcome.tie.contender_ids]
-                raise LotNeeded(
-                    N_("{names} have as many votes for the last seats: draw lots among them."), names=", ".join(names)
-                )
-            figures = made_from(
-                RoundFigures,
-                outcome,
-                at=when,
-                opened_at=round_.opened_at,
-                ways=ways_of(voters),
-                votes_present=voters.votes,
-                quorum=quorum_then(moment.quorum),
-                expressed=_count(unit, round_).expressed,
-                seats=len(outcome.elected) + outcome.vacant,
+            return self._close_round(unit, meeting, election, round_, moment, when)
+
+    def _close_round(
+        self, unit: WriteUnit, meeting: Meeting, election: Election, round_: ElectionRound, moment: Moment,
+        when: datetime,
+    ) -> RoundFigures:  # fmt: skip
+        voters = reads.electorate(unit.session, meeting, moment, round_id=round_.id)
+        self._check_round(unit, meeting, election, round_, _count(unit, round_), when)
+        outcome = self._outcome(unit, meeting, election, round_)
+        if outcome.tie is not None:
+            names = [unit.get(Candidate, id_).name for id_ in outcome.tie.contender_ids]
+            raise LotNeeded(
+                N_("{names} have as many votes for the last seats: draw lots among them."), names=", ".join(names)
             )
-            for candidate_id in outcome.elected:
-                unit.get(Candidate, candidate_id).elected_in = round_.number
-            round_.state, round_.closed_at, round_.figures = RoundState.CLOSED, when, figures.to_json()
-            return figures
+        figures = made_from(
+            RoundFigures,
+            outcome,
+            at=when,
+            opened_at=round_.opened_at,
+            ways=ways_of(voters),
+            votes_present=voters.votes,
+            quorum=quorum_then(moment.quorum),
+            expressed=_count(unit, round_).expressed,
+            seats=len(outcome.elected) + outcome.vacant,
+        )
+        for candidate_id in outcome.elected:
+            unit.get(Candidate, candidate_id).elected_in = round_.number
+        round_.state, round_.closed_at, round_.figures = RoundState.CLOSED, when, figures.to_json()
+        return figures
 
     def draw_lot(self, round_id: int, order: Sequence[int] = ()) -> tuple[int, ...]:
         """Keep the order in which candidates with as many votes were drawn, or draw it; the order."""
@@ -222,6 +232,7 @@ class RoundActions(VotingPart):
         runners = heads_of_lists(contenders) if election.kind is ElectionKind.LIST else contenders
         if not {*count.votes, *count.against} <= {each.id for each in runners}:
             raise CountsDisagree(N_("Votes are counted for somebody who does not stand in this round: correct them."))
+        refuse_fewer(unit, round_, count)
         at = round_ended_at(unit.session, meeting, round_, count.ballot_count, at, self._today(unit))
         present = self._round_voters(unit, meeting, round_, at).votes
         check_count(count, election.kind, seats_left(election.seats, candidates), votes_present=present)

@@ -11,7 +11,7 @@ from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import Meeting
-from secretariat.meetings.sitting.rules import QuorumNow
+from secretariat.meetings.sitting.rules import Moment, QuorumNow
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.reads.instants import vote_ended_at
 from secretariat.meetings.voting.reads.sheets import excess_of, missing_of, over_marked, undecided, vote_sheet
@@ -85,16 +85,7 @@ class VoteActions(VotingPart):
                     raise AnotherVoteOpen(
                         N_("The vote on resolution {number} is open: proclaim its result first."), number=other.number
                     )
-            is_late = resolution.id in reads.late_resolutions(unit.session, (resolution,))
-            if is_late and meeting.kind in ASSEMBLIES and not resolution.explanation:
-                raise NotOnAgenda(
-                    N_(
-                        "Resolution {number} was not on the agenda that was sent, and only what was on it is voted, "
-                        "save the dismissal of officers. Write in the resolution why it is put to the vote."
-                    ),
-                    number=resolution.number,
-                )
-            refuse_unfit(unit, resolution)
+            refuse_unannounced(unit, meeting, resolution)
             resolution.state, resolution.opened_at = ResolutionState.OPEN, when
 
     def recuse(self, resolution_id: int, party_id: int, reason: str = "") -> None:
@@ -143,59 +134,66 @@ class VoteActions(VotingPart):
         with self._store.write("") as unit:
             meeting, resolution = self._resolution(unit, resolution_id, *_OPEN, version=version)
             when = at or vote_ended_at(unit.session, meeting, resolution, unit.now, self._today(unit))
-            since = next((each.at for each in reversed(reads.earlier_of(resolution))), resolution.opened_at)
+            since = _begun_at(resolution)
             if since is not None and when < since:
                 raise WrongInstant(N_("This minute is before the vote was opened: correct it."))
             moment = self._moment_with_quorum(unit, meeting, resolution.part, when, resolution.agenda_item_id)
-            voters = reads.electorate(unit.session, meeting, moment, resolution_id=resolution_id)
-            counted = reads.counts(unit.session, resolution_id)
-            tally = sum((each.tally for each in counted), Tally())
-            self._check_counts(unit, meeting, resolution, voters, counted, explanation)
-            rule = reads.rule_then(unit.session, resolution, voters, when)
-            if casting is not None and not resolution.has_casting_vote:
-                raise NoCastingVote(N_("The statutes give the chair no casting vote: a tie is a rejection."))
-            if casting is not None and not rule.has_casting_vote:
-                raise NoCastingVote(
-                    N_(
-                        "Whoever chairs takes no part in this vote and has no casting vote: say who chairs now, or the"
-                        " tie is a rejection."
-                    )
+            return self._proclaim(unit, meeting, resolution, moment, when, casting, explanation)
+
+    def _proclaim(
+        self, unit: WriteUnit, meeting: Meeting, resolution: Resolution, moment: Moment, when: datetime,
+        casting: Choice | None, explanation: str = "",
+    ) -> Figures:  # fmt: skip
+        resolution_id, since = resolution.id, _begun_at(resolution)
+        voters = reads.electorate(unit.session, meeting, moment, resolution_id=resolution_id)
+        counted = reads.counts(unit.session, resolution_id)
+        tally = sum((each.tally for each in counted), Tally())
+        self._check_counts(unit, meeting, resolution, voters, counted, explanation)
+        rule = reads.rule_then(unit.session, resolution, voters, when)
+        if casting is not None and not resolution.has_casting_vote:
+            raise NoCastingVote(N_("The statutes give the chair no casting vote: a tie is a rejection."))
+        if casting is not None and not rule.has_casting_vote:
+            raise NoCastingVote(
+                N_(
+                    "Whoever chairs takes no part in this vote and has no casting vote: say who chairs now, or the"
+                    " tie is a rejection."
                 )
-            chosen = reads.casting_of(unit.session, meeting.id, resolution_id, when) or casting
-            decision = reads.decision(unit.session, meeting, resolution, rule, counted, voters, chosen)
-            if decision.awaits_casting:
-                said, values = undecided(decision)
-                raise ChairUndecided(said, **values)
-            is_cast = decision.is_tie and rule.has_casting_vote
-            figures = made_from(
-                Figures,
-                decision,
-                at=when,
-                opened_at=since,
-                ways=ways_of(voters),
-                votes_present=voters.votes,
-                quorum=quorum_then(moment.quorum),
-                tally=tally,
-                by_way=reads.by_way(counted),
-                rule=rule,
-                score=fraction_text(decision.score),
-                casting=chosen if is_cast else None,
-                recused=tuple(
-                    made_from(RecusedThen, row)
-                    for row in reads.recusal_rows(unit.session, resolution_id)
-                ),
-                explanation=explanation.strip(),
             )
-            if decision.ranking is not None and decision.ranking.staying:
-                unit.label(N_("Resolution {number}: round closed"), number=resolution.number)
-                go_on(unit, resolution, figures)
-                return figures
-            message = N_("Resolution {number} adopted") if decision.is_adopted else N_("Resolution {number} rejected")
-            unit.label(message, number=resolution.number)
-            resolution.state = ResolutionState.ADOPTED if decision.is_adopted else ResolutionState.REJECTED
-            resolution.closed_at, resolution.figures = when, figures.to_json()
-            elect_together(unit, meeting, resolution)
+        chosen = reads.casting_of(unit.session, meeting.id, resolution_id, when) or casting
+        decision = reads.decision(unit.session, meeting, resolution, rule, counted, voters, chosen)
+        if decision.awaits_casting:
+            said, values = undecided(decision)
+            raise ChairUndecided(said, **values)
+        is_cast = decision.is_tie and rule.has_casting_vote
+        figures = made_from(
+            Figures,
+            decision,
+            at=when,
+            opened_at=since,
+            ways=ways_of(voters),
+            votes_present=voters.votes,
+            quorum=quorum_then(moment.quorum),
+            tally=tally,
+            by_way=reads.by_way(counted),
+            rule=rule,
+            score=fraction_text(decision.score),
+            casting=chosen if is_cast else None,
+            recused=tuple(
+                made_from(RecusedThen, row)
+                for row in reads.recusal_rows(unit.session, resolution_id)
+            ),
+            explanation=explanation.strip(),
+        )
+        if decision.ranking is not None and decision.ranking.staying:
+            unit.label(N_("Resolution {number}: round closed"), number=resolution.number)
+            go_on(unit, resolution, figures)
             return figures
+        message = N_("Resolution {number} adopted") if decision.is_adopted else N_("Resolution {number} rejected")
+        unit.label(message, number=resolution.number)
+        resolution.state = ResolutionState.ADOPTED if decision.is_adopted else ResolutionState.REJECTED
+        resolution.closed_at, resolution.figures = when, figures.to_json()
+        elect_together(unit, meeting, resolution)
+        return figures
 
     def _check_counts(
         self,
@@ -219,6 +217,25 @@ class VoteActions(VotingPart):
         )
         if missing is not None and not explanation.strip():
             raise CountsDiffer(missing[0], **missing[1])
+
+
+def refuse_unannounced(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> None:
+    """Raise :class:`NotOnAgenda`, or ``ListUnfit``, for what cannot be put to the vote."""
+    is_late = resolution.id in reads.late_resolutions(unit.session, (resolution,))
+    if is_late and meeting.kind in ASSEMBLIES and not resolution.explanation:
+        raise NotOnAgenda(
+            N_(
+                "Resolution {number} was not on the agenda that was sent, and only what was on it is voted, "
+                "save the dismissal of officers. Write in the resolution why it is put to the vote."
+            ),
+            number=resolution.number,
+        )
+    refuse_unfit(unit, resolution)
+
+
+def _begun_at(resolution: Resolution) -> datetime | None:
+    """When the round that is voted began."""
+    return next((each.at for each in reversed(reads.earlier_of(resolution))), resolution.opened_at)
 
 
 def quorum_then(quorum: QuorumNow) -> QuorumThen:

@@ -11,11 +11,13 @@ from secretariat.base.i18n import N_
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.reads import elections as election_reads
 from secretariat.meetings.voting.reads.instants import vote_ended_at
+from secretariat.meetings.voting.reads.online import election_boxes
 from secretariat.meetings.voting.reads.sheets import vote_sheet
-from secretariat.meetings.voting.records import BallotMark, Election
+from secretariat.meetings.voting.records import BallotMark, Election, OnlineBox
 from secretariat.meetings.voting.rules.questions import Question
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState, RoundState
 from secretariat.meetings.voting.service.base import VotingPart, WrongStep
+from secretariat.meetings.voting.service.pouring import drop_boxes
 from secretariat.meetings.voting.service.together import follow_kind
 from secretariat.meetings.voting.service.wiping import COUNTED, VotesCounted, ask, cast_on, wipe
 from secretariat.store.units import WriteUnit
@@ -85,6 +87,10 @@ def _give_up(unit: WriteUnit, election: Election, *, starts_again: bool) -> None
         if cast_on(unit, resolution.id) and not starts_again:
             raise VotesCounted(COUNTED)
         wipe(unit, resolution)
+        drop_boxes(unit, OnlineBox.resolution_id, resolution.id)
+    if election_boxes(unit.session, election.id, 1) and not starts_again:
+        raise VotesCounted(COUNTED)
+    drop_boxes(unit, OnlineBox.election_id, election.id)
     for round_ in election_reads.round_records(unit.session, election.id):
         marks = unit.session.scalars(select(BallotMark).where(BallotMark.round_id == round_.id)).all()
         cast = (*election_reads.votes_records(unit.session, round_.id), *marks)

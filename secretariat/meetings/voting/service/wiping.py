@@ -5,12 +5,13 @@ from __future__ import annotations
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.meetings.voting import reads
-from secretariat.meetings.voting.records import Resolution
+from secretariat.meetings.voting.records import OnlineBox, Resolution
 from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.figures import Figures
 from secretariat.meetings.voting.rules.questions import Question
 from secretariat.meetings.voting.rules.words import VoteMethod, Way
 from secretariat.meetings.voting.service.base import WrongStep
+from secretariat.meetings.voting.service.pouring import drop_boxes
 from secretariat.store.base import Record
 from secretariat.store.units import WriteUnit
 
@@ -53,6 +54,7 @@ def ask(unit: WriteUnit, resolution: Resolution, question: Question, *, starts_a
         if (resolution.earlier or cast_on(unit, resolution.id)) and not starts_again:
             raise VotesCounted(COUNTED)
         wipe(unit, resolution)
+        drop_boxes(unit, OnlineBox.resolution_id, resolution.id)
         resolution.earlier = None
     if question.way is not Way.FOR_AGAINST and resolution.method is VoteMethod.ROLL_CALL and not resolution.earlier:
         resolution.method = VoteMethod.SHOW_OF_HANDS

@@ -22,6 +22,7 @@ from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.sitting.rules import Mode, Moment
 from secretariat.meetings.voting.reads import voted_in_advance, with_advance
+from secretariat.meetings.voting.reads.online import online_sentences, voted_after
 from secretariat.meetings.writing.reads.naming import Names, family_key, presenter_text
 from secretariat.meetings.writing.reads.timeline import Timeline
 from secretariat.meetings.writing.reads.votes import Votes
@@ -48,7 +49,9 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
     names = Names(session, sheet)
     timeline = Timeline(sheet, names)
     minutes = meeting_reads.minutes_row(session, meeting.id)
-    opening = sheet.moment(sheet.opened_at) if sheet.opened_at is not None and sheet.movements else None
+    later = voted_after(session, meeting.id, sheet.opened_at)
+    at_first = replace(sheet, advance=sheet.advance - later)
+    opening = at_first.moment(sheet.opened_at) if sheet.opened_at is not None and sheet.movements else None
     attended = list(meeting_reads.attendance_records(session, meeting.id))
     quorum = _quorum(sheet, opening, attended)
     votes = Votes(session, meeting, sheet, names, timeline, quorum)
@@ -105,7 +108,8 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         chair=typed_chair or names.chair(first),
         secretary=names.typed(first.secretary or last.secretary or minutes.secretary),
         tellers=sheet.tellers,
-        attendance=_attendance(sheet, names, opening, attended, voted_in_advance(session, meeting.id)),
+        attendance=_attendance(sheet, names, opening, attended, voted_in_advance(session, meeting.id) - later),
+        online=online_sentences(session, meeting, sheet.closed_at),
         quorum=quorum,
         has_failed=has_failed,
         notes=notes(None),

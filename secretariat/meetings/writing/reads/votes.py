@@ -188,6 +188,7 @@ class Votes:
                 way.people_count for name, way in figures.ways.items() if name in (CountedAs.ROOM, CountedAs.REMOTE)
             ),
             vote_count=figures.votes_present,
+            postal_count=sum(way.votes for name, way in figures.ways.items() if name is CountedAs.POSTAL),
             advance_count=sum(way.votes for name, way in figures.ways.items() if name in ADVANCE),
             recused=tuple((self._names.of(each.party_id), each.reason) for each in figures.recused),
             not_voting=self._not_voting(record, at),

@@ -121,7 +121,8 @@ class ResolutionFact:
     """A text put to the vote: its rule, what the room was worth, the count and what it decided.
 
     ``fraction`` None is the simple majority. ``quorum`` is told again when ``has_new_quorum``, with its rule when that
-    is another one too. ``advance_count`` of the votes were cast before the sitting. ``stage`` is what was voted
+    is another one too. ``advance_count`` of the votes came in a file, ``postal_count`` of them
+    by post. ``stage`` is what was voted
     last; ``rounds`` are those between proposals, with their figures; ``election`` is that of the list it elects.
     """
 
@@ -151,6 +152,7 @@ class ResolutionFact:
     present_count: int = 0
     vote_count: int = 0
     advance_count: int = 0
+    postal_count: int = 0
     movements: tuple[MovementFact, ...] = ()
     recused: tuple[tuple[Named, str], ...] = ()
     not_voting: tuple[Named, ...] = ()
@@ -322,6 +324,8 @@ class MeetingFacts:
     last_secretary: Named | None = None
     annexes: tuple[AnnexFact, ...] = ()
     time_zone: str = "Europe/Paris"
+    online: tuple[str, ...] = ()
+    """A sentence for each file of votes that was taken in."""
 
     @property
     def all_items(self) -> tuple[ItemFact, ...]:

@@ -127,7 +127,7 @@ def attendance_blocks(facts: MeetingFacts) -> list[str]:
     """Figures of those who were there, lists of names where the body is small, and who holds whose pouvoirs."""
     there = facts.attendance
     if not there.is_recorded and facts.quorum is None:
-        return []
+        return list(facts.online)
     blocks = [heading(_("Attendance and quorum"))]
     blocks += _attendance_names(there) if there.lists_names else _attendance_figures(there)
     if there.pouvoirs:
@@ -147,7 +147,7 @@ def attendance_blocks(facts: MeetingFacts) -> list[str]:
         )
     if facts.quorum is not None:
         blocks.append(quorum_text(facts.quorum, facts))
-    return blocks
+    return [*blocks, *facts.online]
 
 
 def _attendance_figures(there: AttendanceFact) -> list[str]:

@@ -130,7 +130,10 @@ def _voters(fact: ResolutionFact) -> list[str]:
         votes = ngettext("One vote can be cast", "{count} votes can be cast", fact.vote_count)
         held = fact.vote_count - fact.advance_count
         parts = [ngettext("one held by {people}", "{count} held by {people}", held, people=people)] if held else []
-        parts.append(ngettext("one cast before the sitting", "{count} cast before the sitting", fact.advance_count))
+        if online := fact.advance_count - fact.postal_count:
+            parts.append(ngettext("one cast online", "{count} cast online", online))
+        if fact.postal_count:
+            parts.append(ngettext("one cast by post", "{count} cast by post", fact.postal_count))
         return [_("{votes}: {parts}.", votes=votes, parts=enumeration(parts))]
     if not people:
         return [ngettext("One vote can be cast.", "{count} votes can be cast.", fact.vote_count)]

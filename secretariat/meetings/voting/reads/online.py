@@ -1,0 +1,190 @@
+"""What the files of voting tools are held against, and what they brought."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.association.rules.codes import token_code
+from secretariat.base.fields import made_from
+from secretariat.base.i18n import N_
+from secretariat.meetings import reads as meeting_reads
+from secretariat.meetings.reads.electors import roll_sheet
+from secretariat.meetings.reads.recipients import recipients
+from secretariat.meetings.records import Meeting
+from secretariat.meetings.sitting import reads as sitting_reads
+from secretariat.meetings.sitting.rows import SittingSheet
+from secretariat.meetings.voting import reads
+from secretariat.meetings.voting.reads import elections as election_reads
+from secretariat.meetings.voting.records import Election, OnlineBox, OnlineVote
+from secretariat.meetings.voting.rules.elections import seats_left
+from secretariat.meetings.voting.rules.electorate import electorate_of
+from secretariat.meetings.voting.rules.online.people import People
+from secretariat.meetings.voting.rules.online.polls import OVER, Ground, Poll, Reached, Seats, Taken, poll_key
+from secretariat.meetings.voting.rules.online.telling import online_sentence
+from secretariat.meetings.voting.rules.words import CountedAs, ElectionKind, ResolutionState, RoundState, VoteMethod
+from secretariat.members.reads import contacts
+from secretariat.members.records import Party
+from secretariat.store.statements import records_with
+
+_TOKEN_LENGTH = 15  # that of LimeSurvey's own
+
+
+def online_votes(session: Session, meeting_id: int) -> list[OnlineVote]:
+    """The files that were taken for a meeting, from the first."""
+    return records_with(session, OnlineVote.meeting_id, meeting_id, OnlineVote.id)
+
+
+def online_sentences(session: Session, meeting: Meeting, closed_at: datetime | None) -> tuple[str, ...]:
+    """What the minutes say of each file that named voters, for a sitting that was closed at that instant."""
+    zone = ZoneInfo(meeting.time_zone)
+    return tuple(
+        online_sentence(made_from(Taken, each, polls=frozenset(), waiting={}), meeting.held_on, zone, closed_at)
+        for each in online_votes(session, meeting.id)
+        if each.voter_count
+    )
+
+
+def voted_after(session: Session, meeting_id: int, at: datetime | None) -> frozenset[int]:
+    """Those whose first vote came in a file that was taken in after an instant."""
+    later, sooner = set[int](), set[int]()
+    for file in online_votes(session, meeting_id) if at is not None else ():
+        own = later if at is not None and file.taken_at > at else sooner
+        own.update(each[0] for box in boxes_of(session, file.id) for each in box.voters)
+    return frozenset(later - sooner)
+
+
+def election_boxes(session: Session, election_id: int, number: int) -> list[tuple[OnlineBox, CountedAs]]:
+    """What came for one round of an election, and by which channel."""
+    query = select(OnlineBox, OnlineVote.counted_as).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
+    query = query.where(OnlineBox.election_id == election_id, OnlineBox.number == number)
+    return [(box, way) for box, way in session.execute(query.order_by(OnlineBox.id))]
+
+
+def ground_of(session: Session, meeting: Meeting, *, now: datetime, today: date) -> Ground:
+    """The votes of a meeting, its voters by all that may name them, and the files that were taken."""
+    sitting = reads.with_advance(session, sitting_reads.sitting_sheet(session, meeting, now=now, today=today))
+    roll = roll_sheet(session, meeting, sitting.statutes, today)
+    ids = {each.party_id for each in sitting.electors}
+    reached = {
+        row.id: made_from(Reached, row, token=_token(sitting, row.id))
+        for row in recipients(session, meeting, roll, today=today, with_candidates=False)
+        if row.id in ids
+    }
+    own = session.execute(select(Party.id, Party.email).where(Party.email != ""))
+    people = People(
+        signs=[
+            *((each.party_id, each.number) for each in sitting.electors),
+            *((party_id, each.token) for party_id, each in reached.items()),
+            *((party_id, each.email) for party_id, each in reached.items()),
+            *((party_id, email) for party_id, email in own if party_id in ids),
+            *((each.organisation_id, each.email) for each in contacts(session, today) if each.organisation_id in ids),
+        ],
+        names=[(each.party_id, text) for each in sitting.electors for text in (each.name, each.representative)],
+    )
+    polls = (*_resolutions(session, meeting, sitting), *_elections(session, meeting, sitting))
+    remembered: dict[str, dict[str, str]] = {}
+    elsewhere = {}
+    query = select(OnlineVote, Meeting.title).join(Meeting, Meeting.id == OnlineVote.meeting_id)
+    for file, title in session.execute(query.order_by(OnlineVote.id)):
+        is_ours = file.meeting_id == meeting.id
+        if file.layout:
+            # That a column held nothing for another meeting says nothing of this one.
+            remembered[file.layout] = {key: said for key, said in file.meanings.items() if said or is_ours}
+        if not is_ours:
+            elsewhere[file.digest] = title
+    return Ground(
+        sitting=sitting,
+        polls=polls,
+        people=people,
+        reached=reached,
+        taken=tuple(_taken(session, each, polls) for each in online_votes(session, meeting.id)),
+        remembered=remembered,
+        elsewhere=elsewhere,
+        is_past=meeting.held_on < today,
+    )
+
+
+def _token(sitting: SittingSheet, party_id: int) -> str:
+    """Nobody can guess it without the association's key, and it need not be kept."""
+    return token_code(sitting.codes.key, f"VOTE|{sitting.meeting.reference}|{party_id}")[:_TOKEN_LENGTH]
+
+
+def _resolutions(session: Session, meeting: Meeting, sitting: SittingSheet) -> Iterator[Poll]:
+    moment = sitting.moment()
+    for row in reads.resolution_rows(session, meeting.id):
+        is_barred = sitting.statutes.advance_for_elections_only and row.election_id is None
+        bar = N_("the statutes let only elections be voted this way") if is_barred else ""
+        recused = frozenset(each.party_id for each in row.recused)
+        cast = {party_id: each.counted_as for party_id, each in reads.named_votes(session, row.id).items()}
+        marks = reads.ballot_marks(session, resolution_id=row.id)
+        cast |= {party_id: each.counted_as for party_id, each in marks.items()}
+        yield Poll(
+            id=row.id,
+            title=row.title,
+            number=row.number,
+            round=row.stage.number,
+            stage=row.stage,
+            scales=reads.scales_of(session, meeting, row.rule, electorate_of(moment, recused)),
+            is_secret=row.method is VoteMethod.SECRET,
+            bar=bar if row.state in (ResolutionState.PENDING, ResolutionState.OPEN) else OVER,
+            is_running=row.state is ResolutionState.OPEN,
+            is_online_only=row.method is VoteMethod.ELECTRONIC,
+            recused=recused,
+            cast=cast,
+            counted=reads.counts(session, row.id),
+        )
+
+
+def _elections(session: Session, meeting: Meeting, sitting: SittingSheet) -> Iterator[Poll]:
+    statutes = meeting_reads.statutes_of(session, meeting)
+    for election in records_with(session, Election.meeting_id, meeting.id, Election.id):
+        if election.kind is ElectionKind.TOGETHER:
+            continue
+        candidates = election_reads.candidate_records(session, election.id)
+        rounds = election_reads.round_rows(session, election.id)
+        is_running = bool(rounds) and rounds[-1].state is RoundState.OPEN
+        number = len(rounds) + (not is_running)
+        contenders = election_reads.standing(candidates)
+        is_due = bool(contenders) and not election.is_closed and election_reads.needs_next(election, candidates, rounds)
+        cast = {each[0]: way for box, way in election_boxes(session, election.id, number) for each in box.voters}
+        if is_running:
+            marks = reads.ballot_marks(session, round_id=rounds[-1].id)
+            cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
+        yield Poll(
+            id=election.id,
+            title=election.title,
+            round=number,
+            seats=made_from(
+                Seats,
+                election,
+                seats=seats_left(election.seats, candidates),
+                is_first_absolute=statutes.first_round_is_absolute,
+                contenders=contenders,
+                organisations={each.id: each.organisation for each in candidates},
+            ),
+            is_secret=election.is_secret,
+            bar="" if is_running or is_due else OVER if election.is_closed or rounds else N_("nobody stands yet"),
+            is_running=is_running,
+            cast=cast,
+        )
+
+
+def key_of(box: OnlineBox) -> str:
+    """The key of the poll of a box."""
+    return poll_key(box.election_id or box.resolution_id or 0, is_election=box.election_id is not None)
+
+
+def boxes_of(session: Session, online_vote_id: int) -> list[OnlineBox]:
+    return records_with(session, OnlineBox.online_vote_id, online_vote_id, OnlineBox.id)
+
+
+def _taken(session: Session, file: OnlineVote, polls: Sequence[Poll]) -> Taken:
+    rounds = {poll.key: poll.round for poll in polls if poll.is_open}
+    boxes = [box for box in boxes_of(session, file.id) if rounds.get(key_of(box)) == box.number]
+    waiting = {party_id: by for box in boxes if not box.counts for party_id, _votes, by in box.voters}
+    return made_from(Taken, file, polls=frozenset(map(key_of, boxes)), waiting=waiting)

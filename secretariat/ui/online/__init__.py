@@ -1,0 +1,1 @@
+"""The desk for the files of online voting tools (pictures 30)."""

@@ -1,0 +1,33 @@
+"""The two sides of the desk: the work at the left, cards at the right; one at a time where the window is narrow."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QWidget
+
+from secretariat.ui.widgets.basics import line, row
+from secretariat.ui.widgets.panels import Panel, ScrollColumn
+
+_WIDTH = 332
+
+
+class Sides(QWidget):
+    """Fill ``work`` and ``cards``."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.work = Panel("surface", margins=(26, 12, 16, 12), spacing=10)
+        self.cards = Panel("window", margins=(16, 14), spacing=12)
+        self._edge, self._scroller = line(vertical=True), ScrollColumn(self.cards)
+        self.is_narrow = False
+        self.setLayout(row((self.work, 1), self._edge, self._scroller, spacing=0))
+        self.arrange(is_narrow=False, shows_cards=True)
+
+    def arrange(self, *, is_narrow: bool, shows_cards: bool) -> None:
+        self.is_narrow = is_narrow
+        self.work.content.setContentsMargins(*((20, 6, 20, 6) if is_narrow else (26, 12, 16, 12)))
+        self.work.content.setSpacing(6 if is_narrow else 10)
+        self._scroller.setMinimumWidth(0 if is_narrow else _WIDTH)
+        self._scroller.setMaximumWidth(16_777_215 if is_narrow else _WIDTH)
+        self._scroller.setVisible(shows_cards)
+        self._edge.setVisible(shows_cards and not is_narrow)
+        self.work.setHidden(shows_cards and is_narrow)

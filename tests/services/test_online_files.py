@@ -1,0 +1,249 @@
+"""What the files of voting tools mean: the totals that a person counts, and nothing that was not understood."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.base.clock import FixedClock
+from secretariat.interchange.foreign import open_votes
+from secretariat.interchange.shapes import UnreadableFile
+from secretariat.meetings.voting.commands import SaveResolution
+from secretariat.meetings.voting.rules.online.columns import Role
+from secretariat.meetings.voting.rules.online.lines import SET_ASIDE, Standing
+from secretariat.meetings.voting.rules.online.reading import Hitch, Reading
+from secretariat.meetings.voting.rules.online.sending import Tool, invited, questions_text, voters_text
+from secretariat.meetings.voting.rules.questions import Question
+from secretariat.meetings.voting.rules.words import ElectionKind, VoteMethod, Way
+from tests.services.online_sample import FILES, Online, counts, file_of, online, read, sample
+
+RECORDS = "belenios-emargement.txt"
+# The files, the tool, what one choice is needed for, and the totals of the resolutions that they are about.
+TOOLS: list[tuple[tuple[str, ...], str, str, list[tuple[int, ...]]]] = [
+    (("limesurvey.csv",), "LimeSurvey", "", [(4, 1, 1), (3, 2, 1)]),
+    (("limesurvey-codes.csv",), "LimeSurvey", "words", [(3, 1, 1), (2, 3, 0)]),
+    ((RECORDS, "belenios-resultat.json", "belenios-election.json"), "Belenios", "", [(3, 1, 1), (2, 2, 0)]),
+    (("framadate.csv",), "Framadate", "who", [(4, 2, 0), (3, 3, 0)]),
+    (("framadate-virgule.csv",), "Framadate", "who", [(4, 2, 0), (3, 3, 0)]),
+    (("google-forms.csv",), "Google Forms", "", [(4, 0, 1), (3, 1, 1)]),
+    (("microsoft-forms-en.csv",), "Microsoft Forms", "", [(3, 2, 1)]),
+    (("microsoft-forms-fr.csv",), "Microsoft Forms", "", [(3, 2, 1)]),
+    (("zoom-sondage.csv",), "Zoom", "who", [(3, 1, 1)]),
+    (("ag-vote-votes.csv",), "AG-Vote", "", [(3, 1, 1), (2, 3, 0)]),
+    ((RECORDS, "ag-vote-resultats.csv"), "AG-Vote", "", [(3, 1, 1), (2, 3, 0)]),
+    (("nextcloud-forms.csv",), "Nextcloud Forms", "aside", [(2, 1, 1), (2, 1, 0)]),
+    (("loomio.csv",), "Loomio", "", [(3, 1, 1)]),
+    (("framaforms.tsv",), "Framaforms", "", [(3, 1, 0), (1, 2, 1)]),
+    (("tally.csv",), "Tally", "", [(1, 3, 0), (3, 0, 1)]),
+    (("decidim.csv",), "Decidim", "", [(2, 0, 1), (1, 2, 0)]),
+    ((RECORDS, "helios-result.json", "helios-election.json"), "Helios", "", [(4, 1, 0), (2, 2, 1)]),
+]
+
+
+@pytest.fixture
+def target(tmp_path: Path, empty_file: Path) -> str:
+    """A file: what words mean is the same on a server."""
+    return str(shutil.copy(empty_file, tmp_path / "test.secretariat"))
+
+
+@pytest.fixture
+def held(app: Application, clock: FixedClock) -> Online:
+    return online(app, clock)
+
+
+def proposed(reading: Reading) -> dict[str, Any]:
+    return {ask.key: ask.proposal for ask in reading.asks}
+
+
+def standings(reading: Reading) -> list[Standing]:
+    return [line.standing for line in reading.lines]
+
+
+@pytest.mark.parametrize(("names", "tool", "choice", "totals"), TOOLS, ids=[each[0][-1] for each in TOOLS])
+def test_each_file_enters_by_one_choice_at_most(
+    held: Online, names: tuple[str, ...], tool: str, choice: str, totals: list[tuple[int, ...]]
+) -> None:
+    """MEETINGS-05."""
+    if "ag-vote-votes.csv" in names:
+        held.give(7, 3)
+    files = [sample(name) for name in names]
+    first = held.examine(*files)
+    assert files[-1].tool == tool
+    unknown = [line for line in first.waiting if line.standing is not Standing.UNCLEAR]
+    assert (bool(first.asks), len(unknown)) == (choice == "words", int(choice in ("who", "aside")))
+    people = {line.id: held.members[5] if choice == "who" else SET_ASIDE for line in unknown}
+    assert choice != "who" or first.waiting[0].alike == held.members[5]
+    assert counts(held.take(*files, meanings=proposed(first), people=people)) == totals
+    kept = [poll.counted for poll in held.app.voting.online_ground(held.meeting).polls if poll.counted]
+    assert [(one.tally.for_count, one.tally.against_count, one.tally.abstention_count) for (one,) in kept] == totals
+
+
+def test_no_sample_is_left_out_and_the_process_apart_reads_the_same() -> None:
+    tried = {name for names, *_rest in TOOLS for name in names}
+    assert {each.name for each in FILES.iterdir()} - tried == {"README.md", "membres.csv"}
+    for name in ("zoom-sondage.csv", "belenios-election.json"):
+        assert open_votes(FILES / name) == sample(name)
+
+
+@pytest.mark.parametrize(
+    "header", ["A voté", "Voté", "Voted", "A participé", "Émargement", "Participation", "A voté résolution 1", "Votant"]
+)
+def test_a_list_of_who_voted_never_becomes_a_vote(held: Online, header: str) -> None:
+    """MEETINGS-01."""
+    reading = held.examine(file_of(f"Numéro;Nom;{header}", "0001;Lucie;Oui", "0002;Hugo;Non", "0003;Inès;Oui"))
+    assert (reading.takes_totals, reading.voter_count, counts(reading)) == (True, 2, [])
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("lucie.vannier@exemple.example", "hugo.pelletan@exemple.example"),
+        ("ID;First name;Last name;Email;Voted;Weight", "0001;L;V;;true;1", "0002;H;P;;true;1", "0003;I;D;;false;1"),
+        ("Nom;Date du vote", "Lucie Vannier;12/05/2026", "Hugo Pelletan;12/05/2026", "Omar Sablier;"),
+        ('"2026-05-12 10:03:10.000" "0001"', '"2026-05-12 11:03:10.000" "0002"'),
+    ],
+)
+def test_other_lists_say_who_voted_and_not_how(held: Online, lines: tuple[str, ...]) -> None:
+    reading = held.examine(file_of(*lines))
+    assert (reading.takes_totals, reading.voter_count, counts(reading), reading.hitch) == (True, 2, [], None)
+
+
+def test_each_resolution_has_its_own_column(held: Online) -> None:
+    """MEETINGS-02."""
+    file = file_of("Numéro;Vote résolution 2;Vote résolution 1", "0001;Contre;Pour", "2;Contre;Approuve")
+    assert counts(held.examine(file)) == [(2, 0, 0), (0, 2, 0)]
+    signs = file_of("Text option,Rapport moral,Comptes 2025", "Lucie Vannier,✔,❌", "Brasserie du Gué,✔,✔")
+    assert counts(held.examine(signs)) == [(2, 0, 0), (1, 1, 0)]
+
+
+@pytest.mark.parametrize(
+    ("header", "cell"),
+    [("Choix", "Pour"), ("Vote", "Oui"), ("Résolution 7", "Pour"), ("Résolution 1 : comptes 2025", "Pour"),
+     ("Voulez-vous la lettre ?", "Oui")],
+)  # fmt: skip
+def test_a_column_that_names_no_vote_for_sure_is_asked(held: Online, header: str, cell: str) -> None:
+    file = file_of(f"Numéro;{header}", f"0001;{cell}")
+    reading = held.examine(file)
+    assert (reading.hitch, [ask.text for ask in reading.asks], counts(reading)) == (Hitch.ASKS, [header], [])
+    assert counts(held.examine(file, meanings={"column|1": f"r{held.second}"})) == [(1, 0, 0)]
+
+
+def test_a_plain_choice_is_on_the_vote_in_hand_and_a_day_is_no_choice(held: Online) -> None:
+    file = file_of("Numéro;Date du vote;Choix", "1;12/05/2026;Pour", "2;12/05/2026;Je m'abstiens")
+    reading = held.examine(file, in_hand=f"r{held.second}")
+    assert reading.columns.meanings == (Role.NUMBER, Role.TIME, f"r{held.second}")
+    assert counts(reading) == [(1, 0, 1)]
+
+
+def test_the_rank_of_an_answer_is_no_member_number(held: Online) -> None:
+    file = file_of("ID,Start time,Email,Rapport moral", *(f"{rank},5/12/26 10:00,anonymous,Pour" for rank in (1, 2)))
+    reading = held.examine(file)
+    assert (reading.hitch, counts(reading)) == (Hitch.COLUMNS, [])
+
+
+def test_a_word_that_is_not_understood_is_asked_once_and_remembered(held: Online) -> None:
+    file = file_of("Numéro;Rapport moral", "0001;Pour", "0002;Si nécessaire", "0003;Contre")
+    reading = held.examine(file)
+    assert (counts(reading), proposed(reading)) == ([(1, 1, 0)], {"word||Si nécessaire": None})
+    held.take(file, meanings={"word||Si nécessaire": "abstention_count"})
+    assert counts(held.examine(file, replaces=True)) == [(1, 1, 1)]
+    assert held.examine(file, replaces=True, forgets=True).asks
+
+
+def test_the_last_hour_counts_wherever_its_line_stands(held: Online) -> None:
+    file = file_of("Heure;Numéro;Rapport moral", "13/05/2026 09:00;1;Contre", "12/05/2026 21:00;0001;Pour")
+    assert standings(held.examine(file)) == [Standing.COUNTED, Standing.REPLACED]
+    assert counts(held.examine(file, people={2: SET_ASIDE})) == [(1, 0, 0)]
+    assert counts(held.examine(file_of("Numéro;Rapport moral", "1;Contre", "1;Pour"))) == [(1, 0, 0)]
+
+
+def test_a_number_and_an_address_of_two_people_or_another_weight_are_asked(held: Online) -> None:
+    file = file_of("Numéro;Courriel;Voix;Rapport moral", "1;hugo.pelletan@exemple.example;1;Pour", "3;;5;Pour")
+    assert standings(held.examine(file)) == [Standing.UNKNOWN, Standing.WEIGHT]
+    assert counts(held.examine(file, people={3: held.members[3]})) == [(1, 0, 0)]
+
+
+def test_lines_that_wait_are_left_out_only_if_they_change_nothing(held: Online) -> None:
+    for resolution in (held.first, held.second):
+        held.app.voting.set_method(resolution, VoteMethod.ELECTRONIC)
+    lines = ("Nom;Rapport moral;Comptes 2025", "Lucie Vannier;Pour;Pour", "Hugo Pelletan;Pour;Pour", "X;Pour;Pour")
+    assert (held.examine(file_of(*lines)).hitch, held.examine(file_of(*lines)).aside_count) == (None, 1)
+    reading = held.examine(file_of(*lines, "Omar Sablier;Pour;Contre"))
+    assert (reading.hitch, [poll.number for poll in reading.swayed]) == (Hitch.LINES, [2])
+
+
+def test_the_list_of_another_assembly_is_taken_on_the_users_word_only(held: Online) -> None:
+    file = file_of("2025-05-12T10:03:10 0001", "2025-05-12T11:03:10 0002")
+    assert held.examine(file).hitch is Hitch.ELSEWHERE
+    assert held.examine(file, is_confirmed=True).hitch is None
+
+
+def test_a_result_without_its_questions_is_not_guessed(held: Online) -> None:
+    reading = held.examine(sample(RECORDS), sample("belenios-resultat.json"))
+    assert (reading.hitch, len(reading.asks), counts(reading)) == (Hitch.ASKS, 6, [])
+    other = read(b'{"result": [[1, 2, 2]]}')
+    assert held.examine(sample(RECORDS), other, sample("belenios-election.json")).hitch is Hitch.FILE
+    with pytest.raises(UnreadableFile):
+        read(b'{"result": [[1, -2]]}')
+
+
+def test_titles_that_a_comma_cut_beyond_mending_are_asked(held: Online) -> None:
+    reading = held.examine(file_of(",Rapport moral, Comptes 2025,Divers,", '"Lucie Vannier","Oui","Non",'))
+    assert (len(reading.asks), counts(reading)) == (2, [])
+
+
+def test_names_come_in_one_cell_or_in_a_column_each_and_too_many_void_a_ballot(held: Online) -> None:
+    _election, (lucie, hugo, omar) = held.election("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
+    together = file_of(
+        "Numéro,Élection du conseil", "1,Lucie Vannier;Hugo Pelletan", '2,"Pelletan Hugo, Omar Sablier"', "3,Blanc",
+        "4,Lucie Vannier;Hugo Pelletan;Omar Sablier",
+    )  # fmt: skip
+    apart = file_of("Numéro;Lucie Vannier;Hugo Pelletan;Omar Sablier", "1;X;X;", "2;;X;X", "3;Non;Non;Non", "4;1;1;1")
+    wanted = {str(lucie): 1, str(hugo): 2, str(omar): 1, "blank_count": 1, "null_count": 1, "ballot_count": 4}
+    assert [held.examine(file).boxes[0].whole for file in (together, apart)] == [wanted, wanted]
+
+
+def test_the_questions_that_leave_are_known_when_they_come_back(held: Online) -> None:
+    voting = held.app.voting
+    voting.set_question(held.first, Question(way=Way.VERSIONS, proposals=("Rennes", "Brest", "Vannes")))
+    voting.set_question(held.second, Question(way=Way.MENTIONS, proposals=("Un", "Deux", "Trois")))
+    voting.save_resolution(SaveResolution(meeting_id=held.meeting, title="Budget (2026)"))
+    _election, (lucie, hugo) = held.election("Lucie Vannier", "Hugo Pelletan", kind=ElectionKind.APPROVAL)
+    blocks = [block.splitlines() for block in questions_text(voting.online_ground(held.meeting).polls).split("\n\n")]
+    columns = [["Numéro", "1", "2"], *(block[:3] for block in blocks)]
+    reading = held.examine(file_of(*("\t".join(line) for line in zip(*columns, strict=True))))
+    assert [dict(box.whole) for box in reading.boxes] == [
+        {"A": 1, "B": 1},
+        dict.fromkeys(("A1", "B1", "C1", "A2", "B2", "C2"), 1),
+        {"for_count": 1, "against_count": 1},
+        {str(lucie): 1, str(hugo): 1, f"-{lucie}": 1, f"-{hugo}": 1, "ballot_count": 2},
+    ]
+
+
+def test_the_grades_of_belenios_are_counted_as_it_does(held: Online) -> None:
+    question = Question(way=Way.MENTIONS, proposals=("Un", "Deux", "Trois")).checked()
+    held.app.voting.set_question(held.first, question)
+    value = {"question": "Rapport moral", "answers": question.proposals}
+    asked = {"value": value, "extra": {"grades": question.mentions}}
+    ballots = [[1, 2, 5], [2, 2, 5], [0, 0, 0], [1, 0, 3], [1, 3, 4]]
+    files = (read(json.dumps(each).encode()) for each in ({"questions": [asked]}, {"result": [ballots]}))
+    (box,) = held.take(sample(RECORDS), *files).filled
+    assert box.whole == {"A1": 2, "A2": 1, "B2": 2, "B3": 1, "C4": 1, "C5": 2, "blank_count": 1, "null_count": 1}
+
+
+def test_the_voters_file_carries_the_pouvoirs_and_comes_back_recognised(held: Online) -> None:
+    held.give(7, 3)
+    rows = invited(held.app.voting.online_ground(held.meeting))
+    lines = voters_text(Tool.BELENIOS, rows).splitlines()
+    assert len(lines) == 7
+    assert lines[:2] == ["ines.dortignac@exemple.example,0003,2", "lucie.vannier@exemple.example,0001,1"]
+    header, first, *others = (line.split(",") for line in voters_text(Tool.LIMESURVEY, rows).splitlines())
+    assert header == ["firstname", "lastname", "email", "token", "attribute_1"]
+    assert (first[:2], first[4], len({first[3], *(each[3] for each in others)})) == (["Inès", "Dortignac"], "2", 7)
+    assert counts(held.examine(file_of("token;Rapport moral", f"{first[3]};Pour"))) == [(2, 0, 0)]
+    assert voters_text(Tool.FORM, rows).count("@") == len(voters_text(Tool.BALOTILO, rows).splitlines()) - 1 == 7

@@ -1,0 +1,225 @@
+"""The desk of online votes over a sitting (pictures 30, 30b, 30c)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QLabel, QWidget
+
+from secretariat.application import Application
+from secretariat.base.clock import FixedClock
+from secretariat.base.i18n import set_language
+from secretariat.meetings.voting.rules.majority import Tally
+from secretariat.meetings.voting.rules.online.sending import Tool
+from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
+from secretariat.store.store import Store
+from secretariat.ui.jobs import JobRunner
+from secretariat.ui.online.desk import OnlineDesk
+from secretariat.ui.theme import Theme
+from tests.helpers.tables import tables_of
+from tests.services.online_sample import EVENING, FILES, online
+from tests.ui.held_assembly import come, rule
+from tests.ui.looking import assert_accessible, assert_no_cut_text
+from tests.ui.online_desk import drop, open_desk, press, record
+from tests.ui.test_sitting import Held, holding
+
+ENTER, DELETE = Qt.Key.Key_Return, Qt.Key.Key_Delete
+
+
+@pytest.fixture
+def held(tmp_path: Path, runner: JobRunner, look: Theme) -> Iterator[Held]:
+    """The sitting of the eight members, before it is opened; they are called by their numbers."""
+    set_language("fr")
+    clock = FixedClock(EVENING)
+    app = Application(Store.create(tmp_path / "a.secretariat", clock=clock, actor="Camille Morel", seat="s"))
+    sample = online(app, clock)
+    clock.instant = EVENING
+    people = {str(number): party_id for number, party_id in sample.members.items()}
+    for made in holding(Held(app, clock, sample.meeting, people), runner, look, []):
+        yield made
+        if (desk := open_desk()) is not None:
+            desk.accept()
+
+
+def written(folder: Path, *lines: str) -> Path:
+    file = folder / "scrutin.csv"
+    file.write_text("\n".join((*lines, "")), encoding="utf-8")
+    return file
+
+
+def kept(held: Held) -> list[tuple[int, int, int]]:
+    polls = held.app.voting.online_ground(held.meeting).polls
+    tallies = [sum((each.tally for each in poll.counted), Tally()) for poll in polls if poll.counted]
+    return [(each.for_count, each.against_count, each.abstention_count) for each in tallies]
+
+
+def texts(part: QWidget) -> str:
+    return " ".join(" ".join(each.text().split()) for each in part.findChildren(QLabel) if each.isVisibleTo(part))
+
+
+def voted_online(held: Held, method: VoteMethod = VoteMethod.ELECTRONIC) -> None:
+    for row in held.app.voting.resolutions(held.meeting):
+        held.app.voting.set_method(row.id, method)
+    held.settle()
+
+
+def is_sound(desk: OnlineDesk) -> None:
+    assert_accessible(desk)
+    assert_no_cut_text(desk, allow_elided=True)
+
+
+@pytest.mark.parametrize(
+    ("name", "keys", "totals"),
+    [
+        ("google-forms.csv", (), [(4, 0, 1), (3, 1, 1)]),
+        ("framadate-virgule.csv", (ENTER,), [(4, 2, 0), (3, 3, 0)]),
+        ("limesurvey-codes.csv", (ENTER,), [(3, 1, 1), (2, 3, 0)]),
+        ("nextcloud-forms.csv", (DELETE,), [(2, 1, 1), (2, 1, 0)]),
+        ("zoom-sondage.csv", ("f", "kerm", ENTER), [(3, 1, 1)]),
+    ],
+)
+def test_a_file_enters_by_a_drop_and_one_choice(
+    held: Held, name: str, keys: tuple[Qt.Key | str, ...], totals: list[tuple[int, int, int]]
+) -> None:
+    """MEETINGS-05."""
+    desk = drop(held.page, held.settle, FILES / name)
+    is_sound(desk)
+    assert not keys or not record(desk, held.settle)
+    press(desk, held.settle, *keys, ENTER)  # one Entrée too many records nothing
+    assert (kept(held), "masqué jusqu’au vote en séance" in texts(desk.taking.result)) == ([], True)
+    assert record(desk, held.settle)
+    assert kept(held) == totals
+    held.app.undo()
+    assert kept(held) == []
+
+
+def test_the_result_stands_there_at_once_unless_a_line_may_change_it(held: Held, tmp_path: Path) -> None:
+    voted_online(held)
+    desk = drop(held.page, held.settle, FILES / "framadate.csv")
+    assert "Cette ligne ne change aucun résultat" in texts(desk.taking.bar)
+    assert "4 pour, 1 contre, 0 abstention 2 requises" in texts(desk.taking.result)
+    drop(desk, held.settle, written(tmp_path, "Nom;Rapport moral", "Lucie Vannier;Pour", "Yann K.;Contre"))
+    assert "peut changer : Résolution 1" in texts(desk.taking.bar)
+    assert "pour" not in texts(desk.taking.result)
+    press(desk, held.settle, ENTER)
+    assert "1 pour, 1 contre" in texts(desk.taking.result)
+    assert desk.main.text() == "Enregistrer 2 votes"
+
+
+@pytest.mark.parametrize("size", [(911, 485), (1366, 720)])
+def test_a_list_of_who_voted_asks_for_the_totals(held: Held, tmp_path: Path, size: tuple[int, int]) -> None:
+    """MEETINGS-01."""
+    held.page.resize(*size)
+    desk = drop(held.page, held.settle, written(tmp_path, "Numéro;A voté", "0001;Oui", "0002;Non", "3;Oui", "4;Oui"))
+    is_sound(desk)
+    press(desk, held.settle, "2", ENTER, "r", ENTER, ENTER, "1")
+    assert "3 sur 3" in texts(desk.taking.totals)
+    assert "reste 2 voix" in texts(desk.taking.totals)
+    assert not record(desk, held.settle)
+    press(desk, held.settle, "r")
+    assert record(desk, held.settle)
+    assert kept(held) == [(2, 1, 0), (1, 2, 0)]
+
+
+def test_the_result_file_fills_the_totals_of_a_secret_ballot(held: Held) -> None:
+    voted_online(held, VoteMethod.SECRET)
+    desk = drop(held.page, held.settle, FILES / "belenios-emargement.txt")
+    assert "qui a voté, pas comment" in texts(desk.taking.note)
+    assert desk.said.whole_text().startswith("Scrutin secret")
+    drop(desk, held.settle, FILES / "belenios-resultat.json", FILES / "belenios-election.json")
+    assert not desk.taking.totals.fields  # the room votes later
+    assert record(desk, held.settle)
+    assert kept(held) == [(3, 1, 1), (2, 2, 0)]
+
+
+def test_the_meaning_of_a_column_is_chosen_above_it(held: Held, tmp_path: Path) -> None:
+    """MEETINGS-02."""
+    desk = drop(held.page, held.settle, written(tmp_path, "ID;Vote A;Vote B", "1;Pour;Contre", "2;Pour;Pour"))
+    assert "Aucune colonne ne dit qui vote" in texts(desk.taking.note)
+    assert not record(desk, held.settle)
+    assert desk.focusWidget() is desk.taking.lines.combos[0]
+    meanings = "Qui\u00a0: numéro", "Résolution 2", "Résolution 1"
+    for combo, text in zip(desk.taking.lines.combos, meanings, strict=True):
+        combo.setCurrentIndex(combo.findText(text))
+        combo.activated.emit(combo.currentIndex())
+    assert record(desk, held.settle)
+    assert kept(held) == [(1, 1, 0), (2, 0, 0)]
+
+
+def test_votes_cast_in_advance_open_the_sitting_and_are_not_taken_twice(held: Held) -> None:
+    """MEETINGS-04."""
+    rule(held, quorum="1/2", quorum_counts_advance=True, postal_vote_allowed=True)
+    come(held, "8")
+    assert not held.page.opening.open.isEnabled()
+    held.page.context.ask_open = lambda *_args, **_more: FILES / "google-forms.csv"
+    held.page.opening.advance.click()
+    held.settle()
+    desk = open_desk()
+    assert desk is not None
+    press(desk, held.settle, ENTER)
+    assert desk.taking.way.isVisible()
+    QTest.keyClick(desk.main, ENTER, Qt.KeyboardModifier.ControlModifier)
+    assert record(desk, held.settle)
+    assert held.page.opening.open.isEnabled()
+    desk = drop(held.page, held.settle, FILES / "limesurvey.csv")
+    assert "Déjà relevé le 20 mai : 5 votes" in texts(desk.taking.note)
+    desk.taking.note.action.click()
+    assert record(desk, held.settle)
+    assert kept(held) == [(4, 1, 1), (3, 2, 1)]
+
+
+def test_i_takes_a_plain_choice_for_the_vote_in_hand(held: Held, tmp_path: Path) -> None:
+    second = held.app.voting.resolutions(held.meeting)[1].id
+    come(held, "1", "2")
+    held.page.opening.open.click()
+    held.settle()
+    held.app.voting.open_vote(second)
+    held.page.choose_point(f"resolution:{second}")
+    held.settle()
+    held.page.setFocus()
+    held.key(Qt.Key.Key_I)
+    desk = open_desk()
+    assert desk is not None
+    assert record(drop(desk, held.settle, written(tmp_path, "Numéro;Choix", "1;Pour", "2;Contre")), held.settle)
+    (count,) = held.app.voting.vote_sheet(second).counts
+    assert (count.counted_as, count.tally) == (CountedAs.ELECTRONIC, Tally(for_count=1, against_count=1))
+
+
+def test_no_file_is_offered_where_the_statutes_know_no_vote_in_advance(held: Held) -> None:
+    rule(held, electronic_vote_allowed=False)
+    come(held, "1")
+    assert held.page.opening.advance.isHidden()
+    with pytest.raises(AssertionError):
+        drop(held.page, held.settle, FILES / "google-forms.csv")
+
+
+def test_a_wrong_file_is_told_where_it_was_dropped(held: Held, tmp_path: Path) -> None:
+    before = tables_of(held.app.store)
+    desk = drop(held.page, held.settle, written(tmp_path, "%PDF-1.7"))
+    assert "PDF" in texts(desk.refusal)
+    assert not desk.main.isEnabled()
+    assert tables_of(held.app.store) == before
+
+
+def test_the_voters_and_the_questions_leave_by_a_copy_or_a_file(held: Held, tmp_path: Path) -> None:
+    held.page.opening.advance.click()
+    held.settle()
+    desk = open_desk()
+    assert desk is not None
+    desk.parts.choose("prepare")
+    held.settle()
+    is_sound(desk)
+    assert desk.preparing.copy_voters.text() == "Copier les 8 lignes"
+    desk.preparing.copy_voters.click()
+    assert QGuiApplication.clipboard().text().startswith("lucie.vannier@exemple.example,0001,1\n")
+    desk.preparing.copy_questions.click()
+    assert "Comptes 2025\nPour\nContre\nAbstention" in QGuiApplication.clipboard().text()
+    desk.preparing.tools[Tool.LIMESURVEY].click()
+    held.page.context.ask_save = lambda _parent, _title, name, _kinds: tmp_path / name
+    assert not record(desk, held.settle)
+    assert next(tmp_path.glob("*.csv")).read_text("utf-8").startswith("firstname,lastname,email,token,attribute_1\n")
