@@ -47,13 +47,13 @@ def list_register(context: CommandContext, arguments: Any) -> None:
     """``register list``."""
     rows = context.app.register.entries()
     if arguments.json:
-        say_rows(rows, "number kind reference title held_on sealed_at previous fingerprint pdf_digest")
+        say_rows(rows, "number kind reference title held_on sealed_at previous fingerprint printed pdf_digest")
         return
     say_table(
-        (_("Number"), _("Kind"), _("Reference"), _("Title"), _("Date"), _("Fingerprint")),
+        (_("Number"), _("Kind"), _("Reference"), _("Title"), _("Date"), _("Fingerprint on its pages")),
         [
             (row.number, _(row.kind.label), row.reference, row.title, short_date(row.held_on),
-             row.fingerprint[:16])
+             row.printed[:16])
             for row in rows
         ],
     )  # fmt: skip

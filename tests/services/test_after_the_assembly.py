@@ -24,6 +24,7 @@ from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.voting.commands import Counted, RecordCounts
 from secretariat.meetings.voting.rules.majority import Tally
+from secretariat.meetings.writing.commands import CorrectVote
 from secretariat.store.attachments import keep
 from secretariat.store.faults import ChangedSince
 from tests.documents.papers import flat, texts
@@ -111,6 +112,20 @@ def test_a_rejected_resolution_approves_nothing(app: Application, clock: FixedCl
     app.voting.record_counts(RecordCounts(resolution_id=resolution, counts=(Counted(tally=against),)))
     app.voting.proclaim(resolution)
     assert app.register.approval(meeting).state is MinutesState.SIGNED
+
+
+def test_an_approval_follows_the_correction_of_its_vote(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    app.register.sign(meeting)
+    following, resolution = first_vote(app, clock)
+    against = (Counted(tally=Tally(against_count=app.voting.vote_sheet(resolution).votes_present)),)
+    app.voting.unanimous(resolution)
+    app.voting.proclaim(resolution)
+    app.sitting.close_sitting(following)
+    correction = CorrectVote(meeting_id=following, resolution_id=resolution, at=clock.now(), counts=against)
+    app.writing.correct_vote(correction)
+    waiting = app.register.approval(meeting)
+    assert (waiting.state, waiting.approved_on) == (MinutesState.SIGNED, None)
 
 
 def test_minutes_that_were_approved_as_a_draft_are_so_once_signed(app: Application, clock: FixedClock) -> None:

@@ -293,6 +293,7 @@ def test_the_register_is_printed_with_its_fingerprints(app: Application, clock: 
     page = flat(page)
     for row in app.register.entries():
         assert row.fingerprint in page.replace(" ", "")
+        assert row.printed in page.replace(" ", "")
         assert row.reference in page
     assert "Registre des procès-verbaux" in page
     assert "Rectificatif" in page

@@ -65,6 +65,10 @@ def _bank(window: MainWindow) -> None:
     window.go_to(BankLines())
 
 
+def _signed_minutes(window: MainWindow) -> None:
+    window.go_to(OneMeeting(an_app(window).register.entries()[0].meeting_id, MeetingStep.MINUTES))
+
+
 def _at(step: MeetingStep) -> Way:
     return lambda window: window.go_to(OneMeeting(assembly(an_app(window)), step))
 
@@ -92,6 +96,7 @@ SCREENS: dict[str, Way] = {
     "mail": lambda window: window.go_to(Mail()),
     "letter": lambda window: window.go_to(WeeklyLetter()),
     "seals": lambda window: window.go_to(MinutesRegister()),
+    "signed minutes": _signed_minutes,
     **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
 }  # fmt: skip
 

@@ -15,7 +15,10 @@ from secretariat.meetings.rules import MeetingState, MinutesState
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SealRow:
-    """One line of the register; fingerprints and the digest of the PDF are 64 hexadecimal digits."""
+    """One line of the register; fingerprints and the digest of the PDF are 64 hexadecimal digits.
+
+    ``printed`` is the fingerprint at the foot of its pages: that of the signature, or formerly that of the seal.
+    """
 
     id: int
     number: int
@@ -27,6 +30,7 @@ class SealRow:
     sealed_at: datetime
     previous: str
     fingerprint: str
+    printed: str
     pdf_digest: str
 
 

@@ -141,7 +141,7 @@ class SignDialog(_StepDialog):
     ) -> None:  # fmt: skip
         self._is_barred, count = any(each.is_required for each in missing), len(missing)
         is_asked = sheet.state in (MeetingState.DRAFT, MeetingState.CONVENED) and sheet.held_on <= sheet.today
-        lines = min(count, _LISTED) + (0 if self._is_barred else 2 * bool(count) + 2 * is_asked)
+        lines = min(count, _LISTED) + (-2 if self._is_barred else 2 * is_asked)
         super().__init__(
             context, parent, _("Have the minutes signed"), sheet, _("Sign all the same") if missing else _("Sign"),
             lambda app, values: app.register.sign(sheet.id, values["on"], is_held=values.get("is_held", False)),

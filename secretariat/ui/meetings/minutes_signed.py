@@ -128,13 +128,14 @@ class SignedPanel(Panel):
                     detail = _("to the prefecture: it was due by {date}", date=when)
                     tone = "bad" if is_due else "neutral"
                 if self._may_record:
-                    buttons.append(self._button("declared", _("Declared"), partial(self._declare, sheet), kind="link"))
+                    declare = partial(self._declare, sheet)
+                    buttons.append(self._button("declared", _("It is done"), declare, kind="link"))
             self._task("bank", tone, title, detail, *buttons)
 
     def _show_sending(self, sheet: MeetingSheet, left: Afterwards) -> None:
         if left.reader_count:
             title = _("Send the minutes to the members") if sheet.kind in ASSEMBLIES else _("Send the minutes")
-            detail = ngettext("{count} reader", "{count} readers", left.reader_count)
+            detail = ngettext("{count} recipient", "{count} recipients", left.reader_count)
             if left.sent_count:
                 detail = _("written to {count} of {total}", count=left.sent_count, total=left.reader_count)
             send = self._link("send", _("Send"), SendingMinutes(sheet.id), "send", "secondary")

@@ -34,7 +34,7 @@ from secretariat.ui.widgets.plain import PlainMenu
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 
-_ROOMY = 700
+_ROOMY = 780
 
 
 def _columns(zone: Callable[[], ZoneInfo]) -> tuple[Column, ...]:
@@ -47,8 +47,9 @@ def _columns(zone: Callable[[], ZoneInfo]) -> tuple[Column, ...]:
                stretch=2, second=_held),
         Column(key="kind", title=lambda: pgettext("register", "Kind"), text=lambda row: _(KIND_LABELS[row.kind]),
                kind="pill", width=128, tone=lambda row: "warn" if row.kind is SealKind.ERRATUM else "info"),
-        Column(key="fingerprint", title=lambda: _("Fingerprint"), text=lambda row: grouped(row.fingerprint[:SHORTEST]),
-               width=156, kind="muted", tip=lambda row: grouped(row.fingerprint), is_sortable=False),
+        Column(key="fingerprint", title=lambda: _("Fingerprint"), text=lambda row: grouped(row.printed[:SHORTEST]),
+               second=lambda row: _("seal: {fingerprint}", fingerprint=grouped(row.fingerprint[:SHORTEST])),
+               width=196, kind="two_lines", tip=lambda row: grouped(row.printed), is_sortable=False),
     )  # fmt: skip
 
 
@@ -85,8 +86,7 @@ class SealsView(MeetingPart):
         self.search = SearchField(_("Meeting, number, fingerprint…"), widths=(248, 280))
         self.model = RowsModel(
             _columns(lambda: self._zone),
-            search=lambda seal: search_key(str(seal.number), seal.title, seal.reference, grouped(seal.fingerprint),
-                                           seal.fingerprint),
+            search=lambda row: search_key(str(row.number), row.title, row.reference, row.printed, row.fingerprint),
         )
         self.table = RowsView(self.model, row_height=46, name=_("Register of minutes"))
         nothing = EmptyState("lock", _("Nothing is sealed yet"), _("Signed minutes are entered here when sealed."))
@@ -173,7 +173,8 @@ class SealsView(MeetingPart):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self.table.layout_of_columns.set_shown("sealed", self.width() >= _ROOMY)
+        for key in ("sealed", "kind"):
+            self.table.layout_of_columns.set_shown(key, self.width() >= _ROOMY)
 
     def _menu(self, place: QPoint, lines: Any) -> None:
         if not lines:
@@ -181,6 +182,6 @@ class SealsView(MeetingPart):
         seal: SealRow = lines[0]
         menu = PlainMenu(self)
         menu.addAction(_("Open the archived PDF"), self.open_pdf)
-        menu.addAction(_("Copy the fingerprint"), lambda: QGuiApplication.clipboard().setText(seal.fingerprint))
+        menu.addAction(_("Copy the fingerprint"), lambda: QGuiApplication.clipboard().setText(seal.printed))
         menu.addAction(_("Show the meeting"), lambda: self._context.go_to(OneMeeting(seal.meeting_id)))
         menu.popup(place)

@@ -41,7 +41,7 @@ def minutes_line(state: MinutesState) -> str:
         MinutesState.NONE: _("Minutes to write"),
         MinutesState.DRAFT: _("Minutes being written"),
         MinutesState.SIGNED: _("Minutes signed"),
-        MinutesState.APPROVED: _("Minutes approved"),
+        MinutesState.APPROVED: pgettext("short", "Minutes approved"),
         MinutesState.SEALED: _("Minutes sealed"),
     }[state]
 

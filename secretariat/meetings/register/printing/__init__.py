@@ -50,11 +50,12 @@ def register_listing(
         letterhead=letterhead(association, logo),
         title=_("Register of minutes"),
         columns=(
-            Column(title=_("No."), width=10.0),
+            Column(title=_("No."), width=9.0),
             Column(title=_("Sealed on"), width=20.0),
-            Column(title=_("Kind"), width=28.0),
-            Column(title=_("Meeting"), width=56.0),
-            Column(title=_("Fingerprint (SHA-256)"), width=56.0),
+            Column(title=_("Kind"), width=25.0),
+            Column(title=_("Meeting"), width=40.0),
+            Column(title=_("Fingerprint on its pages"), width=38.0),
+            Column(title=_("Fingerprint of the seal"), width=38.0),
         ),
         rows=tuple(
             (
@@ -62,6 +63,7 @@ def register_listing(
                 short_date(row.sealed_at.astimezone(zone).date()),
                 _(row.kind.label),
                 f"{row.title}, {date_text(row.held_on)} · {row.reference}",
+                grouped(row.printed),
                 grouped(row.fingerprint),
             )
             for row in rows

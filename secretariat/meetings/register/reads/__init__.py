@@ -22,12 +22,16 @@ _SEALS, _SIGNED = select(Seal).options(defer(Seal.content)), select(SignedPaper)
 
 def seal_rows(session: Session, meeting_id: int | None = None) -> tuple[SealRow, ...]:
     """The register in the order of numbers."""
-    query = _SEALS.add_columns(Meeting.reference, Meeting.held_on).join(Meeting, Meeting.id == Seal.meeting_id)
+    query = (
+        _SEALS.add_columns(Meeting.reference, Meeting.held_on, SignedPaper.fingerprint)
+        .join(Meeting, Meeting.id == Seal.meeting_id)
+        .outerjoin(SignedPaper, SignedPaper.pdf_digest == Seal.pdf_digest)
+    )
     if meeting_id is not None:
         query = query.where(Seal.meeting_id == meeting_id)
     return tuple(
-        made_from(SealRow, seal, reference=reference, held_on=held_on)
-        for seal, reference, held_on in session.execute(query.order_by(Seal.number))
+        made_from(SealRow, seal, reference=reference, held_on=held_on, printed=signed or seal.fingerprint)
+        for seal, reference, held_on, signed in session.execute(query.order_by(Seal.number))
     )
 
 
