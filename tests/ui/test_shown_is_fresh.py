@@ -89,7 +89,8 @@ def _today(app: Application) -> date:
     return app.clock.today(str(app.zone))
 
 
-UNTOUCHED = {"scales", "attend", "register", "seals", "minutes", "backups", "hours"}  # no action above concerns them
+# No action above concerns them.
+UNTOUCHED = {"scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours"}
 
 
 def shown(screen: QWidget) -> list[str]:
