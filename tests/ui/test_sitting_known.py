@@ -75,10 +75,10 @@ def test_people_arrive_by_video_at_a_meeting_that_has_no_room(typist: Typist) ->
 def test_who_joined_that_evening_is_put_on_the_roll_at_the_door(typist: Typist) -> None:
     door = typist.page.presence.door
     typist.enter("abei")
-    late = join(typist.app, "Tardive", date(2027, 6, 17))
     assert door.newcomers.isHidden()
     typist.enter("tardi")
     assert door.newcomers.isVisible()
+    late = join(typist.app, "Tardive", date(2027, 6, 17))
     door.newcomers.click()
     settle(typist.main)
     typist.enter("tardi")

@@ -219,9 +219,7 @@ class DoorPanel(Panel):
 
     def _offer_newcomers(self) -> None:
         """Who is not found at an assembly may have joined that evening."""
-        live = self._live
-        is_frozen = live is not None and live.sheet.version is not None
-        self.newcomers.setVisible(live is not None and is_frozen and live.sheet.meeting.kind in ASSEMBLIES)
+        self.newcomers.setVisible(self._live is not None and self._live.sheet.meeting.kind in ASSEMBLIES)
 
     def _offer_correction(self) -> None:
         """Below the answers, for the current one when it has no vote."""
