@@ -9,11 +9,16 @@ import pytest
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
+from secretariat.base.clock import FixedClock
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.preparing.rules import Step
 from secretariat.meetings.rules import Ballot, Part
 from secretariat.meetings.rules.subjects import Subject, own_words, subject_of
+from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
+from tests.services.board_sample import at
 from tests.services.meetings_sample import assembly, prepare
+
+THERE = ("Abeille", "Tramontane", "Perdue")
 
 
 def add(app: Application, **changes: object) -> int:
@@ -102,3 +107,21 @@ def test_the_usual_election_is_as_secret_as_the_statutes_say(app: Application, i
     )  # fmt: skip
     agenda = app.meetings.sheet(app.meetings.save_meeting(assembly(with_typical_agenda=True))).agenda
     assert [item.ballot for item in agenda if item.subject is Subject.ELECTION] == [ballot]
+
+
+def test_what_was_not_voted_stands_once_on_the_usual_agenda_of_next_year(app: Application, clock: FixedClock) -> None:
+    """The election stood there twice: carried over, and as every year."""
+    sample = prepare(app)
+    first = app.meetings.save_meeting(assembly(with_typical_agenda=True))
+    resolutions = app.voting.make_resolutions(first)
+    clock.instant = at(18, 30)
+    app.sitting.check_in_all(first, [CheckIn(meeting_id=first, party_id=sample.members[each]) for each in THERE])
+    app.sitting.open_sitting(OpenSitting(meeting_id=first))
+    for step in (app.voting.open_vote, app.voting.unanimous, app.voting.proclaim):
+        step(resolutions[0])
+    app.sitting.close_sitting(first)
+    second = app.meetings.save_meeting(assembly(held_on=date(2028, 6, 15), with_typical_agenda=True))
+    titles = [item.title for item in app.meetings.sheet(second).agenda]
+    assert len(titles) == len(set(titles))
+    assert {"Comptes 2026", "Comptes 2027", "Élection d’administrateurs"} <= set(titles)
+    assert app.preparing.offers(second) == ()

@@ -83,3 +83,15 @@ def test_who_joined_that_evening_is_put_on_the_roll_at_the_door(typist: Typist) 
     settle(typist.main)
     typist.enter("tardi")
     assert late in typist.app.sitting.moment(typist.sample.meeting_id).present
+
+
+def test_what_succeeded_is_the_last_thing_said_and_stays_in_sight(typist: Typist) -> None:
+    """MEETINGS-22: a message of success was overwritten at once, by what the same key went on to record."""
+    notice = typist.main.overlay.notice.text
+    typist.enter("abei", "tram", "perd")
+    typist.page.opening.open.click()
+    settle(typist.main)
+    assert notice.text().startswith("Séance ouverte")
+    typist.press(Qt.Key.Key_P, Qt.Key.Key_R, ENTER)
+    assert typist.page.point().resolution.number == 2
+    assert notice.text() == "Résolution 1 adoptée"

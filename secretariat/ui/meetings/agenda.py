@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -26,6 +27,7 @@ from secretariat.meetings.preparing.rows import AgendaOffer
 from secretariat.meetings.preparing.rules.templates import OFFER_LABELS
 from secretariat.meetings.rows import AgendaRow, MeetingSheet
 from secretariat.meetings.rules import Ballot, MeetingState, Part
+from secretariat.meetings.rules.subjects import own_words
 from secretariat.ui import draw, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.meetings import words
@@ -126,7 +128,9 @@ class AgendaList(QListWidget):
         self._is_fixed, self._is_mixed = is_fixed, is_mixed
         self.setDragEnabled(not is_fixed)
         self.clear()
-        for found in items:
+        for each in items:
+            # Once the meeting is over, « L’assemblée approuve… » would be read as what it decided.
+            found = replace(each, details=own_words(each.details)) if is_fixed else each
             item = QListWidgetItem()
             item.setData(_ROLE, found)
             said = ", ".join(part for part in (str(found.position), found.title, detail_of(found)) if part)

@@ -278,7 +278,7 @@ class QuorumCard(Card):
         needed = quorum.threshold or 0
         self.legend.set_parts([part for part in said if part.value])
         self.legend.setVisible(bool(there))
-        self.heading.text.setText(_("Quorum") if there else _("Quorum to reach"))
+        self.heading.text.setText(_("Quorum") if there or quorum.threshold is None else _("Quorum to reach"))
         self.article.setText(_("{article} of the statutes", article=quorum.article) if quorum.article else "")
         figure, caption = (
             (str(there), _("there, {needed} required", needed=needed))

@@ -195,6 +195,10 @@ def _insert(unit: WriteUnit, meeting: Meeting, chosen: Sequence[AgendaOffer], ev
     }
     items = meeting_reads.agenda_records(unit.session, meeting.id)
     for offer in sorted(chosen, key=lambda each: order[each.kind]):
+        same = next((each for each in items if each.title == offer.title and each.carried_from_id is None), None)
+        if offer.item_id is not None and same is not None:  # what was not voted last year comes back every year
+            same.carried_from_id = offer.item_id
+            continue
         item = made_from(
             AgendaItem,
             offer,

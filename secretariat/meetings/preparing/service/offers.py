@@ -36,12 +36,10 @@ _LOOKED_BACK = timedelta(days=3 * 366)
 
 def offers(session: Session, meeting: Meeting) -> tuple[AgendaOffer, ...]:
     """What earlier meetings leave to this one, in the order of the agenda: minutes, decisions, items, co-options."""
-    return (
-        *_approvals(session, meeting),
-        *_follow_up(session, meeting),
-        *_carried(session, meeting),
-        *_ratifications(session, meeting),
-    )
+    approvals, ratifications = _approvals(session, meeting), _ratifications(session, meeting)
+    waiting = {each.about for each in (*approvals, *ratifications)}
+    carried = (each for each in _carried(session, meeting) if each.about not in waiting)
+    return (*approvals, *_follow_up(session, meeting), *carried, *ratifications)
 
 
 def end_votes(unit: WriteUnit, meeting: Meeting) -> None:
