@@ -33,6 +33,9 @@ from secretariat.mailing.rules import MessageState
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import MeetingState, MinutesState
 from secretariat.meetings.sitting.commands import OpenSitting
+from secretariat.meetings.voting.commands import SaveResolution
+from secretariat.meetings.voting.rules import words as question_words
+from secretariat.meetings.voting.rules.questions import Question
 from secretariat.members.rules import Channel, State
 from secretariat.store.store import Store
 from secretariat.ui.bodies.person_field import PersonField
@@ -253,7 +256,7 @@ def in_identity(window: MainWindow) -> None:
     fill(form.fields["tagline"].control, date.today(), 0)
 
 
-def in_a_sitting(window: MainWindow) -> None:
+def a_sitting(window: MainWindow) -> SittingPage:
     app = window.context.app
     assert app is not None
     meeting = next(row for row in app.meetings.meetings() if row.kind == "bureau")
@@ -263,7 +266,17 @@ def in_a_sitting(window: MainWindow) -> None:
     settle(window)
     page = window.current_page()
     assert isinstance(page, SittingPage)
-    page.actions_of.begin_resolution()
+    return page
+
+
+def the_versions(window: MainWindow) -> None:
+    page = a_sitting(window)
+    if not any(point.resolution for point in page.points):
+        page.app.voting.save_resolution(SaveResolution(meeting_id=page.meeting_id, title="Horaires"))
+        settle(window)
+    point = next(each for each in page.points if each.resolution)
+    assert point.resolution is not None
+    page.ways.write_texts(point.resolution, Question(way=question_words.Way.VERSIONS, proposals=("Ici", "Là")))
 
 
 # By tab, what opens each form; the file that makes the form.
@@ -309,7 +322,8 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     ],
     "meetings, fact": [("meetings/minutes_dialog.py", a_fact)],
     "meetings, second": [("meetings/second_call.py", a_second_call)],
-    "meetings, sitting": [("sitting/adding.py", in_a_sitting)],
+    "meetings, sitting": [("sitting/adding.py", lambda window: a_sitting(window).actions_of.begin_resolution())],
+    "meetings, versions": [("meetings/question.py", the_versions)],
     "mail": [("mailing/redo.py", a_refused_address)],
     "mail, letter": [("newsletter/tenders.py", a_tender)],
     "home": [

@@ -21,7 +21,9 @@ from secretariat.meetings.voting.rules.words import (
     ResolutionState,
     RoundState,
     VoteMethod,
+    Way,
 )
+from secretariat.members.rules import Gender
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -165,6 +167,7 @@ class CandidateRow:
     elected_in: int | None
     mandate_id: int | None
     warnings: tuple[Reason, ...]
+    gender: Gender
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -196,3 +199,20 @@ class ElectionRow:
     needs_next: bool
     ends_on: date | None
     term_months: int | None
+
+    @property
+    def standing(self) -> tuple[CandidateRow, ...]:
+        """Those who have not withdrawn."""
+        return tuple(each for each in self.candidates if each.withdrawn_at is None)
+
+    @property
+    def fits_seats(self) -> bool:
+        """Whether one vote could elect them all."""
+        return 1 < len(self.standing) <= self.seats
+
+    @property
+    def way(self) -> Way:
+        """Which of the five it is; names on a ballot stand in the place of the first."""
+        if self.kind in (ElectionKind.TOGETHER, ElectionKind.LIST):
+            return Way.WHOLE_LIST
+        return Way.EACH if self.kind is ElectionKind.APPROVAL else Way.FOR_AGAINST

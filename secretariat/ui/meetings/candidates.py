@@ -8,7 +8,7 @@ from typing import Any
 
 from PySide6.QtCore import QSize
 from PySide6.QtGui import QIntValidator
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from secretariat.base.dates import Tense
 from secretariat.base.errors import Refusal
@@ -18,6 +18,7 @@ from secretariat.bodies.rows import BodyRow, PersonChoice
 from secretariat.bodies.rules import BodyKind
 from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.rows import AgendaRow, MeetingSheet
+from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.rows import CandidateRow, ElectionRow
 from secretariat.meetings.voting.rules.words import ELECTION_KIND_LABELS, ElectionKind
@@ -26,7 +27,7 @@ from secretariat.ui.act import act, send
 from secretariat.ui.bodies.person_field import PersonField
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
-from secretariat.ui.widgets.basics import boxed, button, clear, column, fill, icon_button, label, named, row
+from secretariat.ui.widgets.basics import boxed, button, clear, column, fill, icon_button, label, named, named_line, row
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.form import Form
@@ -49,19 +50,27 @@ class _Read:
 class CandidatesDialog(SheetDialog):
     """Everything that is recorded here is recorded at once; the election itself with its first candidate."""
 
-    def __init__(self, context: UiContext, parent: QWidget, sheet: MeetingSheet, item: AgendaRow) -> None:
+    def __init__(
+        self, context: UiContext, parent: QWidget, sheet: MeetingSheet, item: AgendaRow,
+        kind: ElectionKind | None = None,
+    ) -> None:  # fmt: skip
+        """``kind`` is that of a new election, else what the statutes say."""
         super().__init__(parent, _("Election and candidates"), item.title, size=_SIZE)
         self._context, self._app, self._sheet, self._item = context, context.opened, sheet, item
         self._election: ElectionRow | None = None
         self._is_shown = False
+        self._kind = kind or (ElectionKind.APPROVAL if sheet.statutes.candidates_approved else ElectionKind.SEVERAL)
         self.form = Form()
         seats = QLineEdit()
         seats.setValidator(QIntValidator(1, _MOST_SEATS, seats))
-        self.form.add("body_id", _("Body"), ComboField(), 6)
+        self.form.add("body_id", _("Body"), body := ComboField(), 6)
         self.form.add("seats", _("Seats to fill"), seats, 3, required=True)
         self.form.add("rounds", _("Rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 3)
         kinds = [(each, _(ELECTION_KIND_LABELS[each])) for each in ElectionKind]
-        self.form.add("kind", _("Ballot papers"), ComboField(kinds))
+        self.form.add("kind", _("Way of voting"), way := ComboField(kinds), 6)
+        self.form.add("is_secret", _("Secret ballot"), QCheckBox(_("Yes")), 3)
+        terms = [(12 * count, ngettext("{count} year", "{count} years", count)) for count in range(1, 7)]
+        self.form.add("term_months", _("Mandates of"), ComboField([(0, _("no set length")), *terms]), 3)
         self.fault = ResultStrip("bad", "")
         self.count = label("", "group")
         holder = QWidget()
@@ -69,14 +78,24 @@ class CandidatesDialog(SheetDialog):
         holder.setLayout(self._rows)
         self.person = named(PersonField(), _("Candidate"))
         self.received = named(DateEdit(Tense.PAST, sheet.today, today=lambda: sheet.today), _("Received on"), most=140)
+        self.list_name = named_line(_("Name of the list"), most=150)
+        for each in (body, way):
+            each.currentIndexChanged.connect(lambda _at: self._follow())
         self.add = button(_("Add"), icon="plus", on=self.add_candidate)
         self.person.returnPressed.connect(self.add_candidate)
-        fill(self.body, self.form, self.count, (ScrollColumn(holder), 1), row(self.person, self.received, self.add),
-             self.fault)
+        fill(self.body, self.form, self.count, (ScrollColumn(holder), 1),
+             row(self.list_name, self.person, self.received, self.add), self.fault)
         self.record = self.add_button(_("Record"), "primary", icon="check", on=self.save)
         self.form.submitted.connect(self.save)
         context.feed.changed.connect(self._changed)
         self._read()
+
+    def _follow(self) -> None:
+        """A body that is still to make is given its term; rival lists have names; one vote has no rounds."""
+        kind = self.form.value("kind")
+        self.form.fields["term_months"].setVisible(isinstance(self.form.value("body_id"), BodyKind))
+        self.form.fields["rounds"].setEnabled(kind is not ElectionKind.TOGETHER)
+        self.list_name.setVisible(kind is ElectionKind.LIST)
 
     # Reading
 
@@ -100,16 +119,22 @@ class CandidatesDialog(SheetDialog):
         is_first, self._is_shown, self._election = not self._is_shown, True, found.election
         election, body = found.election, self.form.fields["body_id"].control
         assert isinstance(body, ComboField)
-        body.set_options([(each.id, each.name) for each in found.bodies if each.kind is not BodyKind.ASSEMBLY])
+        known = [(each.id, each.name) for each in found.bodies if each.kind is not BodyKind.ASSEMBLY]
+        lacking = [kind for kind in (BodyKind.BOARD, BodyKind.BUREAU) if all(e.kind is not kind for e in found.bodies)]
+        body.set_options([*known, *((kind, _("{body} (to be made)", body=_(kind.label))) for kind in lacking)])
         self.person.set_choices(found.people)
         if election is not None:
             typed = self.form.edited()
             self.form.set_values({key: getattr(election, key) for key in self.form.fields})
-            self.form.set_typed({} if is_first else typed)
+            is_made = isinstance(typed.get("body_id"), str)  # the body, with the election
+            self.form.set_typed({} if is_first else {k: v for k, v in typed.items() if k != "body_id" or not is_made})
         elif is_first:
             board = next((each.id for each in found.bodies if each.kind is BodyKind.BOARD), None)
             seats = str(max(1, found.open_seats.get(board or 0, 1)))
-            self.form.set_values({"body_id": board, "seats": seats, "rounds": 2, "kind": ElectionKind.SEVERAL})
+            is_secret = self._sheet.statutes.elections_are_secret or self._item.ballot is Ballot.SECRET
+            self.form.set_values({"body_id": board or BodyKind.BOARD, "seats": seats, "rounds": 2, "kind": self._kind,
+                                  "is_secret": is_secret, "term_months": 0})  # fmt: skip
+        self._follow()
         if is_first:
             self.keep_typed(self._context.drafts, f"election:{self._item.id}", self.form)
             self.person.setFocus()
@@ -126,6 +151,7 @@ class CandidatesDialog(SheetDialog):
             filter(
                 None,
                 (
+                    candidate.list_name,
                     candidate.organisation,
                     _("received on {date}", date=short_date(received)) if received is not None else "",
                     reasons_text(candidate.warnings),
@@ -169,17 +195,23 @@ class CandidatesDialog(SheetDialog):
             self.fault.set_result("bad", str(refusal))
             return
         voting = self._app.voting
+        list_name = self.list_name.text().strip() if election_command.kind is ElectionKind.LIST else ""
+        before = self._election.candidates if self._election is not None else ()
         candidate = SaveCandidate(
             election_id=0,  # known once the election is recorded
             person_id=chosen.person_id if chosen is not None else None,
             organisation_id=chosen.organisation_id if chosen is not None else None,
             name="" if chosen is not None else typed,
             received_on=received_on,
+            list_name=list_name,
+            position=sum(each.list_name == list_name for each in before) if list_name else 0,
         )
+
+        is_changed = self._election is not None and self._election.kind is not election_command.kind
 
         def work(given: tuple[SaveElection, SaveCandidate]) -> int:
             election, stands = given
-            known = None if closes else election.election_id
+            known = None if closes or is_changed else election.election_id
             return voting.save_candidate(replace(stands, election_id=known or voting.save_election(election)))
 
         def added(_id: int) -> None:
@@ -214,7 +246,8 @@ class CandidatesDialog(SheetDialog):
             rounds=values["rounds"],
             mandate_ends_on=election.mandate_ends_on if election is not None else None,
             lot=election.lot if election is not None else None,
-            is_secret=election.is_secret if election is not None else None,
+            is_secret=values["is_secret"],
+            term_months=values["term_months"] or None,
             tie_break=election.tie_break if election is not None else None,
             election_id=election.id if election is not None else None,
             version=election.version if election is not None else None,

@@ -14,8 +14,10 @@ from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.meetings.voting.rules.majority import MajorityRule
+from secretariat.meetings.voting.rules.questions import Question
 from secretariat.meetings.voting.rules.words import METHOD_LABELS, VoteMethod
 from secretariat.ui.drafts import Drafts
+from secretariat.ui.meetings.question import add_question, question_of, question_values
 from secretariat.ui.widgets.editor import Editor
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.form import Form
@@ -34,6 +36,7 @@ class ResolutionEditor(Editor):
         form = Form()
         form.add("title", _("Title"), QLineEdit(), required=True)
         form.add("text", _("Text of the resolution"), QPlainTextEdit())
+        add_question(form)
         form.add("method", _("How it is voted"), ComboField([(each, _(METHOD_LABELS[each])) for each in VoteMethod]), 6)
         form.add("fraction", _("Majority"), ComboField(majorities()), 6)
         form.add(
@@ -73,6 +76,8 @@ class ResolutionEditor(Editor):
                 "article": rule.article,
                 "explanation": resolution.explanation,
             }
+        values |= question_values(resolution.question if resolution is not None else Question())
+        self.form.fields["way"].setVisible(resolution is None or resolution.election_id is None)
         self.begin(values, title=_("Resolution"), draft_name=f"resolution:{item.id}")
         self._follow(values["fraction"])
 
@@ -102,6 +107,7 @@ class ResolutionEditor(Editor):
             part=item.part,
             method=VoteMethod(values["method"]),
             rule=rule,
+            question=question_of(values),
             explanation=values["explanation"],
             resolution_id=resolution.id if resolution is not None else None,
             version=resolution.version if resolution is not None else None,

@@ -13,9 +13,10 @@ from secretariat.base.i18n import _, pgettext
 from secretariat.meetings.rows import AgendaRow
 from secretariat.meetings.rules import Ballot
 from secretariat.meetings.sitting.rows import NoteRow
+from secretariat.meetings.voting.phrases.proposals import way_text
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.meetings.voting.rules.elections import keeps_seat
-from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState
 from secretariat.ui import theme
 from secretariat.ui.home.cards import RowButton
 from secretariat.ui.sitting import words
@@ -29,15 +30,21 @@ WIDTH = 264
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Point:
-    """One point of the sitting: a resolution, an election, or an item that is talked about only."""
+    """One point of the sitting: a resolution, an election, or an item that is talked about only.
+
+    A resolution that elects a ``whole`` list is the point of that election.
+    """
 
     number: int
     item: AgendaRow | None = None
     resolution: ResolutionRow | None = None
     election: ElectionRow | None = None
+    whole: ElectionRow | None = None
 
     @property
     def key(self) -> str:
+        if self.whole is not None:
+            return f"election:{self.whole.id}"
         if self.resolution is not None:
             return f"resolution:{self.resolution.id}"
         if self.election is not None:
@@ -79,10 +86,15 @@ def points_of(
 ) -> tuple[Point, ...]:
     """The points in the order of the agenda; resolutions of no item follow, in the order of their numbers."""
     points: list[Point] = []
+    lists = {each.id: each for each in elections if each.kind is ElectionKind.TOGETHER}
+    last = {each.election_id: each.id for each in sorted(resolutions, key=lambda each: each.id)}
+    wholes = {last[id_]: each for id_, each in lists.items() if id_ in last}
+    elections = [each for each in elections if each not in wholes.values()]
 
     def add(item: AgendaRow | None, own: Sequence[ResolutionRow], held: Sequence[ElectionRow]) -> None:
         for resolution in own:
-            points.append(Point(number=len(points) + 1, item=item, resolution=resolution))
+            whole = wholes.get(resolution.id)
+            points.append(Point(number=len(points) + 1, item=item, resolution=resolution, whole=whole))
         for election in held:
             points.append(Point(number=len(points) + 1, item=item, election=election))
 
@@ -111,13 +123,15 @@ def point_line(point: Point) -> str:
 
 def _course(point: Point) -> str:
     resolution, election = point.resolution, point.election
+    if point.whole is not None and point.is_done:
+        resolution, election = None, point.whole
     if resolution is not None:
         if resolution.figures is not None:
-            return words.result_line(resolution.figures)
+            return words.result_line(resolution.stage, resolution.figures)
         said = words.STATE_LINES.get(resolution.state)
         if said is not None:
             return said()
-        return words.rule_text(resolution.rule).lower()
+        return (way_text(resolution.stage) if resolution.stage.boxes else words.rule_text(resolution.rule)).lower()
     if election is not None:
         if election.is_closed:
             return _("{count} elected", count=sum(map(keeps_seat, election.candidates)))

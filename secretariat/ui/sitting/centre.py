@@ -13,11 +13,14 @@ from secretariat.ui.sitting.adding import AddingEditor
 from secretariat.ui.sitting.agenda import Point
 from secretariat.ui.sitting.election import ElectionView
 from secretariat.ui.sitting.opening import ClosedCard, OpeningCard, TalkCard
+from secretariat.ui.sitting.put import NobodyStands
 from secretariat.ui.sitting.reading import Read
 from secretariat.ui.sitting.recusal import RecusalPanel, SecrecyPanel
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.sitting.vote import VoteView
+from secretariat.ui.sitting.way_list import WayList
 from secretariat.ui.widgets.basics import add_page
+from secretariat.ui.widgets.editor import Editor
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
 
 
@@ -33,14 +36,16 @@ class Centre(QStackedWidget):
         self.vote, self.election = VoteView(), ElectionView()
         self.recusal, self.secrecy = RecusalPanel(), SecrecyPanel()
         self.asides = (self.recusal, self.secrecy)
+        self.nobody_stands = NobodyStands()
         self._columns: dict[QWidget, ScrollColumn] = {}
         for part in (self.opening, self.vote, self.election, self.talk, self.closed):
             holder = Panel("window", margins=(24, 16, 24, 12), spacing=12)
             if part is self.vote:
-                holder.add(*self.asides)
+                holder.add(*self.asides, self.nobody_stands)
             holder.add(part, None)
             self._columns[part] = ScrollColumn(holder)
             add_page(self, self._columns[part])
+        self.over: list[WayList] = []  # what lies over a part for a moment
         self._drafts = drafts
         self._resolution_id = 0
 
@@ -56,8 +61,8 @@ class Centre(QStackedWidget):
 
     @property
     def is_adding(self) -> bool:
-        """Whether a resolution is being written."""
-        return isinstance(self.currentWidget(), AddingEditor)
+        """Whether a resolution, or the texts that it chooses between, is being written."""
+        return isinstance(self.currentWidget(), Editor)
 
     def bring(self, part: QWidget) -> None:
         """Show a part."""
@@ -83,10 +88,11 @@ class Centre(QStackedWidget):
 
     def leave_aside(self) -> bool:
         """Close what is asked for a moment; false when nothing is."""
-        if self.is_adding:
-            self.adding.close_keeping()
+        if isinstance(editor := self.currentWidget(), Editor):
+            editor.close_keeping()
             return True
-        for aside in self.asides:
+        asked: list[WayList | RecusalPanel | SecrecyPanel] = [*self.over, *self.asides]
+        for aside in asked:
             if not aside.isHidden():
                 aside.leave()
                 return True
@@ -96,18 +102,19 @@ class Centre(QStackedWidget):
         """Show what was read; ``following`` names the next point to be dealt with."""
         for part in (self.vote, self.election):
             part.voters.codes = live.sheet.codes
+        self.nobody_stands.show_point(point)
         if read.vote is not None:
             is_done = read.vote.resolution.closed_at is not None or read.vote.has_ended
             moment = live.sheet.moment(read.vote.at) if is_done else live.moment
             self.vote.show_sheet(
                 read.vote, moment, count=len(read.resolutions), following=following, is_paused=live.is_paused,
-                statutes=live.sheet.statutes,
+                statutes=live.sheet.statutes, whole=point.whole if point is not None else None,
             )  # fmt: skip
             self._show_asides(read.vote.resolution)
         if point is not None and point.election is not None:
             self.election.show_election(
                 point.election, live, is_paused=live.is_paused, following=following, preview=read.preview,
-                voters=read.round_voters,
+                voters=read.round_voters, has_item=point.item is not None,
             )  # fmt: skip
         elif point is not None and point.resolution is None:
             self.talk.show_point(point, following=following)

@@ -2,128 +2,47 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QGridLayout, QPushButton, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QWidget
 
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.phrases import round_explanation
-from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow, VoterRow
-from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.rows import ElectionRow, RoundRow, VoterRow
+from secretariat.meetings.voting.rules.elections import keeps_seat, needs_absolute
+from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.meetings.voting.rules.words import (
     ELECTION_KIND_LABELS,
     ElectionKind,
     ResolutionState,
     RoundState,
     VoteMethod,
+    Way,
 )
 from secretariat.ui.pause import pause
 from secretariat.ui.sitting import words
+from secretariat.ui.sitting.candidates import CandidatesCard
 from secretariat.ui.sitting.digits import CountField
-from secretariat.ui.sitting.election_words import elected_text, judged, vacant_text
+from secretariat.ui.sitting.election_words import (
+    counted_text,
+    elected_text,
+    judged,
+    mandates_text,
+    online_text,
+    seats_text,
+    vacant_text,
+)
 from secretariat.ui.sitting.reading import Preview
+from secretariat.ui.sitting.resolution import ballot_link, import_link, way_tag
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.sitting.voters import VotersCard
-from secretariat.ui.widgets.basics import KeyCap, Pill, button, clear, column, icon_button, label, line, row, spaced
+from secretariat.ui.widgets.basics import KeyCap, Pill, button, column, label, row
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.tabbing import set_tab_order
-
-
-class CandidatesCard(Card):
-    """A line for each candidate, of lists for the first of each; made again when others stand."""
-
-    typed = Signal(str)
-    moved = Signal(object, int)
-    withdraw_asked = Signal(int)
-
-    def __init__(self) -> None:
-        super().__init__(margins=(20, 10, 20, 10), spacing=0)
-        self.fields: dict[int, CountField] = {}
-        self._states: dict[int, Pill] = {}
-        self._shape: tuple[object, ...] = ()
-        self._grid = QGridLayout()
-        spaced(self._grid, spacing=0)
-        self._grid.setHorizontalSpacing(12)
-        self._grid.setVerticalSpacing(3)
-        self.add(self._grid)
-
-    def show_candidates(self, election: ElectionRow, round_: RoundRow | None, preview: Preview | None) -> bool:
-        """Show who stands, in the open round where there is one; whether the fields were made again."""
-        is_list, is_fixed = election.kind is ElectionKind.LIST, election.is_closed or round_ is not None
-        shown = [each for each in election.candidates if each.withdrawn_at is None or each.elected_in is not None]
-        if is_list:
-            shown = _heads(shown)
-        leaving = [] if is_fixed or is_list else [each.id for each in shown if each.withdrawn_at is None]
-        shape = (election.id, [each.id for each in shown], leaving, round_.id if round_ else 0)
-        is_new = shape != self._shape
-        if is_new:
-            self._shape = shape
-            self._build(election, shown, leaving)
-        self._say_elected(election, round_, preview)
-        return is_new
-
-    def _build(self, election: ElectionRow, shown: list[CandidateRow], leaving: Container[int]) -> None:
-        clear(self._grid)
-        self.fields, self._states = {}, {}
-        self._grid.addWidget(label(_("Candidates"), "group"), 0, 0)
-        self._grid.addWidget(label(_("Votes"), "small"), 0, 2, Qt.AlignmentFlag.AlignRight)
-        for at, each in enumerate(shown, start=1):
-            self._grid.addWidget(line(), 2 * at - 1, 0, 1, 4)
-            name = each.list_name if election.kind is ElectionKind.LIST else each.name
-            detail = f" · {each.organisation}" if each.organisation else ""
-            self._grid.addWidget(label(f"{name}{detail}", "medium", wrap=True), 2 * at, 0)
-            pill = Pill(small=True)
-            self._grid.addWidget(pill, 2 * at, 1, Qt.AlignmentFlag.AlignRight)
-            field = CountField(_("Votes of {name}", name=name))
-            field.textEdited.connect(self.typed)
-            field.moved.connect(self.moved)
-            self._grid.addWidget(field, 2 * at, 2, Qt.AlignmentFlag.AlignRight)
-            if each.id in leaving:
-                self._grid.addWidget(self._leave_button(each), 2 * at, 3)
-            self.fields[each.id], self._states[each.id] = field, pill
-        self._grid.setColumnStretch(0, 1)
-        if not shown:
-            self._grid.addWidget(label(_("Nobody stands yet."), "muted"), 1, 0)
-
-    def _leave_button(self, candidate: CandidateRow) -> QPushButton:
-        is_elected = candidate.elected_in is not None
-        said = _("{name} declines the seat") if is_elected else _("Withdraw {name}")
-        return icon_button(
-            "x", said.format(name=candidate.name), on=lambda: self.withdraw_asked.emit(candidate.id), compact=True
-        )
-
-    def _say_elected(self, election: ElectionRow, round_: RoundRow | None, preview: Preview | None) -> None:
-        outcome = preview.outcome if preview is not None else None
-        for each in election.candidates:
-            pill = self._states.get(each.id)
-            if pill is None:
-                continue
-            if each.elected_in is not None:
-                if keeps_seat(each):
-                    pill.set_state(_("Elected in round {number}", number=each.elected_in), "ok", "done")
-                else:
-                    pill.set_state(_("Declines the seat"), "neutral")
-                self.fields[each.id].setEnabled(round_ is None)
-            elif outcome is not None and each.id in outcome.elected:
-                pill.set_state(_("Would be elected"), "info", "part")
-            elif outcome is not None and outcome.tie is not None and each.id in outcome.tie.contender_ids:
-                pill.set_state(_("As many votes"), "warn", "act")
-            else:
-                pill.set_state("")
-
-
-def _heads(candidates: list[CandidateRow]) -> list[CandidateRow]:
-    """The first of each list, who stands for the whole of it in the counts."""
-    found: dict[str, CandidateRow] = {}
-    for each in sorted(candidates, key=lambda each: (each.list_name, each.position, each.id)):
-        found.setdefault(each.list_name, each)
-    return list(found.values())
-
 
 KEEP_MS = 700
 
@@ -133,7 +52,12 @@ class ElectionView(QWidget):
 
     open_asked = Signal(int)
     counts_typed = Signal(object)
-    close_asked = Signal(int, object)
+    close_asked = Signal(int, object, int)
+    way_pressed = Signal()
+    whole_asked = Signal()
+    print_asked = Signal()
+    candidates_asked = Signal()
+    import_asked = Signal()
     lot_asked = Signal(int)
     end_asked = Signal(int)
     withdraw_asked = Signal(int)
@@ -149,10 +73,15 @@ class ElectionView(QWidget):
         self._preview: Preview | None = None
         self._before: RecordRound | None = None  # what is in the file, over which one types
         self.card = Card(margins=(20, 14, 20, 14), spacing=8)
-        self.place, self.kind, self.secret = Pill(), Pill(), Pill()
+        self.place, self.secret = Pill(), Pill()
+        self.way, self.ballot = way_tag(self.way_pressed.emit), ballot_link(self.print_asked.emit)
+        self.stand = button(_("Candidates…"), "link", icon="plus", compact=True, on=self.candidates_asked.emit)
+        self.whole = button(_("A seat for each: vote the whole list at once"), "link", icon="people", compact=True,
+                            on=self.whole_asked.emit)  # fmt: skip
+        self.bring = import_link(self.import_asked.emit)
         self.title = label("", "title", wrap=True)
         self.said = label("", "lead", wrap=True)
-        self.card.add(row(self.place, self.kind, self.secret, None), self.title, self.said)
+        self.card.add(row(self.place, self.secret, self.way, None, self.ballot), self.title, self.said)
         self.ballots, self.blank, self.null = (
             CountField(_("Ballots in the box")), CountField(_("Blank")), CountField(_("Null")),
         )  # fmt: skip
@@ -172,11 +101,13 @@ class ElectionView(QWidget):
         self.strip.add_action(self.lot)
         self.strip.add_action(self.end)
         self.strip.add_action(self.main)
-        self.strip.add_action(KeyCap(pgettext("key", "Enter")))
+        self.enter_key = KeyCap(pgettext("key", "Enter"))
+        self.strip.add_action(self.enter_key)
         self.voters, self._votes = VotersCard(), 0
         self.voters.hide()
         self.voters.marked.connect(self._mark)
-        self.setLayout(column(self.card, self._totals, self.candidates, self.strip, self.voters, spacing=12))
+        self.setLayout(column(self.card, self._totals, self.candidates, self.strip,
+                              row(self.stand, self.whole, None, self.bring), self.voters, spacing=12))
         self._keep = pause(self, KEEP_MS, self._say_typed)
         for field in (self.ballots, self.blank, self.null):
             field.textEdited.connect(self._typed)
@@ -193,6 +124,7 @@ class ElectionView(QWidget):
         following: str,
         preview: Preview | None,
         voters: Sequence[VoterRow] = (),
+        has_item: bool = False,
     ) -> None:
         """Show an election as it was read; numbers being typed stay."""
         is_typing = self._keep.isActive() and self._election is not None and self._election.id == election.id
@@ -201,14 +133,21 @@ class ElectionView(QWidget):
         round_ = self._open_round
         number = election.round_rows[-1].number if election.round_rows else 1
         self.place.set_state(_("Round {number} of {count}", number=number, count=election.rounds), "info")
-        self.kind.set_state(_(ELECTION_KIND_LABELS[election.kind]), "neutral")
+        self.way.setText(_(ELECTION_KIND_LABELS[election.kind]))
+        self.way.setEnabled(not election.is_closed and all(each.figures is None for each in election.round_rows))
+        self.ballot.setVisible(not election.is_closed and bool(election.standing))
+        self.bring.setVisible(not election.is_closed and bool(ways_in_advance(live.sheet.statutes)))
+        is_prepared = not election.round_rows and not election.is_closed
+        self.stand.setVisible(is_prepared and has_item)
+        self.whole.setVisible(is_prepared and election.fits_seats and election.way is Way.FOR_AGAINST)
         self.secret.set_state(_("Secret ballot") if election.is_secret else "", "plum")
         self.title.setText(election.title)
         seats = ngettext("{count} seat to fill", "{count} seats to fill", election.seats)
         body = _("{seats} in “{body}”.", seats=seats, body=election.body)
-        self.said.setText(body)
-        if self.candidates.show_candidates(election, round_, preview):
-            set_tab_order(self, (self.null, *self._fields.values(), self.lot, self.end, self.main))
+        approved = _("Those who have more yes than no are elected, up to the number of seats.")
+        self.said.setText(f"{body} {approved}" if self._is_approved else body)
+        if self.candidates.show_candidates(election, round_):
+            set_tab_order(self, (self.null, *self.candidates.boxes, self.lot, self.end, self.main))
         shown = round_ or (election.round_rows[-1] if election.round_rows else None)
         if shown is not None and not is_typing:
             for field, votes in (
@@ -216,12 +155,15 @@ class ElectionView(QWidget):
             ):  # fmt: skip
                 if not field.hasFocus():
                     field.setText(str(votes) if votes or round_ is None else "")
-            for candidate_id, field in self._fields.items():
-                if not field.hasFocus():
-                    own = shown.votes.get(candidate_id)
-                    field.setText("" if own is None else str(own))
+            for fields, counted in ((self._fields, shown.votes), (self.candidates.noes, shown.against)):
+                for candidate_id, field in fields.items():
+                    own = counted.get(candidate_id)
+                    # A box that was not reached yet stays empty, and one that was given a zero keeps it.
+                    is_zero = own is None and candidate_id in shown.votes and round_ is None
+                    if not field.hasFocus() and (field.number != (own or 0) or is_zero or fields is self._fields):
+                        field.setText("0" if is_zero else "" if own is None else str(own))
             self.go_on_from(self._command(shown))
-        for field in (self.ballots, self.blank, self.null, *self._fields.values()):
+        for field in (self.ballots, self.blank, self.null, *self.candidates.boxes):
             field.setReadOnly(round_ is None)
         self._totals.setVisible(shown is not None)
         self._votes = sum(each.votes for each in voters)  # with those who voted and left
@@ -251,13 +193,52 @@ class ElectionView(QWidget):
         round_ = self._open_round
         if round_ is not None:
             self._keep.stop()
-            self.close_asked.emit(round_.id, self._command(round_))
+            self.close_asked.emit(round_.id, self._command(round_), election.id if self._is_approved else 0)
         elif election.is_closed:
             self.next_asked.emit()
         elif self._is_to_end:
             self._end()
         else:
             self.open_asked.emit(election.id)
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Take less room on a small window."""
+        self.candidates.set_compact(is_compact)
+        self.enter_key.setVisible(not is_compact)
+
+    @property
+    def takes_rest(self) -> bool:
+        """Whether R means something."""
+        return self._is_approved and self._open_round is not None
+
+    def take_rest(self) -> Callable[[], None]:
+        """R: a box of yes or no takes the valid ballots that the other leaves; what takes that back."""
+        line = next((each.fields for each in self.candidates.lines.values() if self.focusWidget() in each.fields), [])
+        field = next((each for each in (self.ballots, *line) if each is self.focusWidget()), None)
+        if field is None:
+            return lambda: None
+        before, left = field.text(), self._expressed - sum(each.number for each in line if each is not field)
+
+        def put(text: str) -> None:
+            field.setText(text)
+            self._typed(text)
+
+        put(str(max(left, 0) if line else self._votes))
+        return lambda: put(before)
+
+    def keep_now(self) -> None:
+        """Record what is typed without waiting for the pause."""
+        if self._keep.isActive():
+            self._keep.stop()
+            self._say_typed()
+
+    @property
+    def _is_approved(self) -> bool:
+        return self._election is not None and self._election.kind is ElectionKind.APPROVAL
+
+    @property
+    def _expressed(self) -> int:
+        return self.ballots.number - self.blank.number - self.null.number
 
     @property
     def _is_to_end(self) -> bool:
@@ -279,7 +260,7 @@ class ElectionView(QWidget):
 
     def _move(self, field: CountField, by: int) -> None:
         """To the next number that is typed, after the last one to the button."""
-        fields = [each for each in (self.ballots, self.blank, self.null, *self._fields.values()) if each.isEnabled()]
+        fields = [self.ballots, self.blank, self.null, *self.candidates.boxes]
         at = fields.index(field) + by
         if 0 <= at < len(fields):
             fields[at].setFocus()
@@ -298,6 +279,7 @@ class ElectionView(QWidget):
             blank_count=self.blank.number,
             null_count=self.null.number,
             votes={id_: field.number for id_, field in self._fields.items() if field.text() and field.isEnabled()},
+            against={id_: field.number for id_, field in self.candidates.noes.items() if field.number},
             before=self._before,
         )
 
@@ -328,23 +310,25 @@ class ElectionView(QWidget):
         election, live = self._election, self._live
         if election is None or live is None:
             return
-        round_ = self._open_round
-        expressed = self.ballots.number - self.blank.number - self.null.number
+        round_, expressed = self._open_round, self._expressed
+        self.candidates.show_result(election, self._preview, expressed)
         decided = round_explanation(election.round_rows[-1], election) if election.round_rows else ()
-        self.expressed.setText(
-            " ".join(decided)
-            or _("{votes} cast; absolute majority: {needed}. {present} present.", votes=votes_text(max(expressed, 0)),
-                 needed=max(expressed, 0) // 2 + 1, present=votes_text(live.moment.votes))
-        )  # fmt: skip
+        is_absolute = needs_absolute(
+            election.kind, len(election.round_rows), election.rounds, live.sheet.statutes.first_round_is_absolute
+        )
+        present = max(live.moment.votes, self._votes)
+        counted = counted_text(election, max(expressed, 0), present, is_absolute=is_absolute)
+        self.expressed.setText(" ".join(decided) or f"{counted} {online_text(round_)}".strip())
         have_left = round_ is not None and self.ballots.number > live.moment.votes  # while the tellers counted
         is_lost = not (live.moment.quorum.is_reached or election.is_closed or have_left)
         outcome = self._preview.outcome if self._preview is not None else None
         self.lot.setVisible(round_ is not None and outcome is not None and outcome.tie is not None)
         is_between = bool(election.round_rows) and round_ is None and not election.is_closed
         self.end.setVisible(is_between and not self._is_to_end)
+        self.end.setText(_("Leave vacant") if self._is_approved else _("End the election"))
         is_enabled, tone, text, detail, verb = True, "neutral", "", "", ""
         if election.is_closed:
-            text, tone, detail = elected_text(election), "ok", vacant_text(election)
+            text, tone, detail = elected_text(election), "ok", vacant_text(election) or mandates_text(election)
             verb = _("Go to {number}", number=self._following) if self._following else _("Finish")
         elif round_ is None and self._is_to_end:
             text, detail = elected_text(election), vacant_text(election)
@@ -361,11 +345,22 @@ class ElectionView(QWidget):
             is_enabled, tone, text, detail = judged(
                 self.ballots.number,
                 expressed,
-                [field.number for field in self._fields.values()],
-                present=max(live.moment.votes, self._votes),
+                [sum(field.number for field in each.fields) for each in self.candidates.lines.values()],
+                present=present,
                 marked=round_.voted_votes,
                 preview=self._preview,
+                is_approved=self._is_approved,
             )
+            if self._is_approved and is_enabled:
+                if tone == "info" and outcome is not None and all(each.text() for each in self.candidates.boxes):
+                    tone, text, detail = seats_text(election, election.seats - outcome.vacant)
+                if not all(each.text() for each in self._fields.values() if each.isEnabled()):
+                    is_enabled, tone, text = False, "neutral", _("Round open")
+                    detail = _("Type the yes and the no of each candidate; R gives the rest.")
+                verb = verb if outcome is not None and outcome.vacant else _("Proclaim the election")
+        elif self._is_approved and election.round_rows:
+            tone, text, detail = seats_text(election, election.seats - election.vacant)
+            verb = _("New round")
         else:
             number = len(election.round_rows) + 1
             verb = _("Open round {number}", number=number)

@@ -4,19 +4,23 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from secretariat.base.formats import date_text
 from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.phrases import votes_text
-from secretariat.meetings.voting.rows import ElectionRow
+from secretariat.meetings.voting.rows import ElectionRow, RoundRow
 from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.rules.words import ElectionKind
 from secretariat.ui.sitting.reading import Preview
 
 
 def judged(
-    ballots: int, expressed: int, votes: Sequence[int], *, present: int, marked: int, preview: Preview | None
-) -> tuple[bool, str, str, str]:
+    ballots: int, expressed: int, votes: Sequence[int], *, present: int, marked: int, preview: Preview | None,
+    is_approved: bool = False,
+) -> tuple[bool, str, str, str]:  # fmt: skip
     """Whether an open round may be closed with its counts, the tone, what is said and its detail.
 
-    ``votes`` are those of each candidate, ``marked`` those on the list of who voted.
+    ``votes`` are those of each candidate, yes and no together where each ``is_approved``; ``marked`` those on the
+    list of who voted.
     """
     if not ballots:
         return False, "neutral", _("Round open"), _("Type the ballots, then the votes of each candidate.")
@@ -35,13 +39,48 @@ def judged(
         text = _("{ballots} ballots for {marked} on the list of those who voted: count again.",
                  ballots=ballots, marked=votes_text(marked))  # fmt: skip
         return True, "warn", text, _("The round can be closed all the same.")
-    if sum(votes) < expressed:
+    if sum(votes) < expressed and not is_approved:
         text = _("The candidates have {total} in all, for {cast} cast: count again.",
                  total=votes_text(sum(votes)), cast=expressed)  # fmt: skip
         return True, "warn", text, _("The round can be closed all the same.")
     missing = present - ballots
     detail = ngettext("{count} vote present is not in the box.", "{count} votes present are not in the box.", missing)
     return True, "info", _("The counts agree"), detail if missing else ""
+
+
+def counted_text(election: ElectionRow, expressed: int, present: int, *, is_absolute: bool) -> str:
+    """What a running round is decided by."""
+    values = {"votes": votes_text(expressed), "present": votes_text(present)}
+    if election.kind is ElectionKind.APPROVAL:
+        return ngettext("{count} valid ballot. {present} present.", "{count} valid ballots. {present} present.",
+                        expressed, present=values["present"])  # fmt: skip
+    if is_absolute:
+        return _("{votes} cast; absolute majority: {needed}. {present} present.", needed=expressed // 2 + 1, **values)
+    return _("{votes} cast; relative majority: the most votes win. {present} present.", **values)
+
+
+def online_text(round_: RoundRow | None) -> str:
+    """That the boxes of an open round hold ballots before any is typed; else empty."""
+    if round_ is None or not round_.online_ballots:
+        return ""
+    return ngettext("The boxes hold {count} ballot cast online already: add those of the room.",
+                    "The boxes hold {count} ballots cast online already: add those of the room.", round_.online_ballots)
+
+
+def seats_text(election: ElectionRow, filled: int) -> tuple[str, str, str]:
+    """Tone, title and detail of so many seats filled: « 3 élus, 1 siège vacant », « 4 élus pour 3 ans »."""
+    elected, months = ngettext("{count} is elected", "{count} are elected", filled), election.term_months
+    if filled < election.seats:
+        vacant = ngettext("{count} seat vacant", "{count} seats vacant", election.seats - filled)
+        return "warn", f"{elected}, {vacant}", mandates_text(election) if filled else ""
+    if months and not months % 12:
+        elected = ngettext("{elected} for one year", "{elected} for {count} years", months // 12, elected=elected)
+    return "ok", elected, mandates_text(election)
+
+
+def mandates_text(election: ElectionRow) -> str:
+    """Until when those elected sit; empty where mandates have no end."""
+    return "" if election.ends_on is None else _("Mandates until {date}.", date=date_text(election.ends_on))
 
 
 def elected_text(election: ElectionRow) -> str:

@@ -9,8 +9,9 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.base.i18n import pgettext
+from secretariat.meetings.voting.rules.words import Way
 from secretariat.ui.sitting.agenda import Point
-from secretariat.ui.sitting.boxes import KEYS
+from secretariat.ui.sitting.boxes import keys_of
 from secretariat.ui.sitting.digits import CountField, typed_digit
 from secretariat.ui.sitting.places import PlaceCell
 from secretariat.ui.sitting.state import LiveSitting
@@ -37,16 +38,24 @@ def strip_keys(live: LiveSitting, point: Point | None) -> tuple[tuple[str, str],
     common = (*door, ("Ctrl+N", pgettext("key", "note")), ("Ctrl+Z", pgettext("key", "undo")))
     if point is None:
         return (("F9", pgettext("key", "close")), *common)
-    if point.resolution is None:
+    way, number = ("M", pgettext("key", "way of voting")), ("0 – 9", pgettext("key", "number"))
+    rest = pgettext("key", "rest")
+    if point.is_done or point.is_talk:
         return ((enter, pgettext("key", "next")), *common)
-    return (
-        ("P", pgettext("key", "for")),
-        ("C", pgettext("key", "against")),
-        ("A", pgettext("key", "abstention")),
-        ("0 – 9", pgettext("key", "number")),
-        ("R", pgettext("key", "rest")),
-        *common,
-    )
+    if point.resolution is None:
+        if point.election is not None and point.election.way is Way.EACH and point.is_running:
+            return (("Tab", pgettext("key", "next box")), number, ("R", rest), *common)
+        return ((enter, pgettext("key", "next")), *(() if point.is_running else (way,)), *common)
+    stage = point.resolution.stage
+    letters = f"{stage.letters[:1]} – {stage.letters[-1:]}" if stage.number == 1 else " ".join(stage.letters)
+    counts: tuple[tuple[str, str], ...] = (
+        ("P", pgettext("key", "for")), ("C", pgettext("key", "against")), ("A", pgettext("key", "abstention")),
+    )  # fmt: skip
+    if stage.way is Way.VERSIONS:
+        counts = ((letters, pgettext("key", "version")), ("S", pgettext("key", "abstention")))
+    elif stage.way is Way.MENTIONS:
+        counts = ((letters, pgettext("key", "proposal")), ("Tab", pgettext("key", "next mention")))
+    return (*(() if point.is_running else (way,)), *counts, number, ("R", rest), *common)
 
 
 def answer_key(page: SittingPage, event: QKeyEvent) -> bool:
@@ -73,7 +82,11 @@ def answer_key(page: SittingPage, event: QKeyEvent) -> bool:
     focus = page.focusWidget()
     if page.live is None or event.modifiers() & ~_PLAIN:
         return False
-    if isinstance(focus, (QLineEdit, QPlainTextEdit)) and not isinstance(focus, PlaceCell):
+    is_text = isinstance(focus, (QLineEdit, QPlainTextEdit))
+    if is_letter and page.centre.is_on(page.election) and (isinstance(focus, CountField) or not is_text):
+        _type_in_election(page, event.text(), Qt.Key(key))
+        return True
+    if is_text and not isinstance(focus, PlaceCell):
         return is_letter and isinstance(focus, CountField) and page.presence.door.begin_with(event.text())
     if key in _ENTER:
         return page.centre.act()
@@ -89,17 +102,35 @@ def answer_key(page: SittingPage, event: QKeyEvent) -> bool:
     return bool(is_letter or typed_digit(event)) and page.presence.door.begin_with(event.text())
 
 
+def _type_in_election(page: SittingPage, letter: str, key: Qt.Key) -> None:
+    """Over an election: M, I, R, or one more letter of somebody who arrives."""
+    election, spelling = page.election, page.spelling
+    buttons = {Qt.Key.Key_M: election.way, Qt.Key.Key_I: election.bring}
+    aside = buttons[key] if key in buttons and buttons[key].isEnabled() and not buttons[key].isHidden() else None
+    is_key = aside is not None or (key == Qt.Key.Key_R and election.takes_rest)
+    if spelling.spell(letter, is_key=is_key, is_roll_call=False):
+        return
+    if aside is not None:
+        page.setFocus()  # a digit that follows is none of a count
+        spelling.put_off(letter, page.ways.offer if aside is election.way else page.actions_of.take_online)
+    else:
+        spelling.note(letter, election.take_rest())
+
+
 def _type_letter(page: SittingPage, letter: str, key: Qt.Key) -> None:
     """Over a vote: a key of the count, or one more letter of somebody who arrives."""
     vote, spelling = page.vote, page.spelling
     asides = {Qt.Key.Key_D: page.recusal.begin, Qt.Key.Key_S: vote.ask_secret, Qt.Key.Key_X: vote.skip_vote}
+    keys = keys_of(vote.entry.sheet.resolution.stage) if vote.entry is not None else {}
+    if vote.card.way.isEnabled():
+        asides[Qt.Key.Key_M] = page.ways.offer
     if vote.card.takes_files:
         asides[Qt.Key.Key_I] = vote.ask_file
     is_roll_call = vote.voters.is_calling
-    is_key = key in (*KEYS, *asides) or (key == Qt.Key.Key_R and not is_roll_call)
+    is_key = key in (*keys, *asides) or (key == Qt.Key.Key_R and not is_roll_call)
     if spelling.spell(letter, is_key=is_key, is_roll_call=is_roll_call):
         return
-    if key in asides:
+    if key in asides and key not in keys:
 
         def ask_aside() -> None:
             page.take_focus()
@@ -107,10 +138,10 @@ def _type_letter(page: SittingPage, letter: str, key: Qt.Key) -> None:
 
         page.setFocus()  # a digit that follows is none of a count
         spelling.put_off(letter, ask_aside)
-    elif key in KEYS:
+    elif key in keys:
         is_recorded = is_roll_call or not vote.is_running
         spelling.note(letter, page.actions_of.way_back() if is_recorded else vote.way_back())
-        vote.press(KEYS[key])
+        vote.press(keys[key])
     else:
         spelling.note(letter, vote.way_back())
         vote.take_rest()

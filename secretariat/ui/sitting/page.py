@@ -27,6 +27,7 @@ from secretariat.ui.sitting.presence import DoorPanel, PresenceColumn
 from secretariat.ui.sitting.reading import Read, read_sitting
 from secretariat.ui.sitting.room_screen import RoomScreen
 from secretariat.ui.sitting.state import LiveSitting
+from secretariat.ui.sitting.way_actions import WayActions
 from secretariat.ui.sitting.wiring import connect
 from secretariat.ui.spelling import Spelling
 from secretariat.ui.widgets.basics import boxed, column, line, row
@@ -56,7 +57,7 @@ class SittingPage(Page, TakesScans):
         self.held_keys: list[QKeyEvent] | None = None
         self.heard = 0  # the last action of this seat; its notice comes before its answer
         self.screen_window: RoomScreen | None = None
-        self.actions_of = SittingActions(self)
+        self.actions_of, self.ways = SittingActions(self), WayActions(self)
         self.header = SittingHeader("")
         self.header.set_clock(self.app.clock.now)
         self.presence = PresenceColumn()
@@ -146,7 +147,7 @@ class SittingPage(Page, TakesScans):
     def leave(self) -> None:
         """Back to the meeting; the sitting stays as it is."""
         self.agenda.notes.keep_typed()
-        self.vote.keep_now()
+        self.keep_counts()
         if self.screen_window is not None:
             self.screen_window.close()
         self.context.go_to(OneMeeting(self.meeting_id))
@@ -194,6 +195,11 @@ class SittingPage(Page, TakesScans):
             held, self.held_keys = self.held_keys or [], None
             for key in held:
                 QCoreApplication.sendEvent(self.focusWidget() or self, key)
+
+    def keep_counts(self) -> None:
+        """Record at once the counts that are being typed."""
+        self.vote.keep_now()
+        self.election.keep_now()
 
     def hold_keys(self) -> None:
         """A vote is being opened: what is typed meanwhile waits until its counts have the cursor."""
@@ -251,8 +257,9 @@ class SittingPage(Page, TakesScans):
         """Show another point."""
         self.spelling.end()
         self.agenda.notes.keep_typed()
-        self.vote.keep_now()
+        self.keep_counts()
         self.current = key
+        self.focus_when_read |= self.point() is None  # it was just added
         self.load()
         self.take_focus()
 
@@ -305,12 +312,7 @@ class SittingPage(Page, TakesScans):
 
     def _show_room(self) -> None:
         if self.screen_window is not None and self.live is not None:
-            point = self.point()
-            self.screen_window.show_live(
-                self.live,
-                self.vote if self.centre.is_on(self.vote) else None,
-                point.title if point is not None else self.live.sheet.meeting.title,
-            )
+            self.screen_window.show_live(self.live, self.vote if self.centre.is_on(self.vote) else None, self.point())
 
     def toggle_agenda(self) -> None:
         """On a narrow window the agenda takes the place of the left column."""
@@ -347,7 +349,7 @@ class SittingPage(Page, TakesScans):
         elif point is not None and point.election is not None:
             self.election.take_focus()
         else:
-            (self if self.talk.next.isHidden() else self.talk.next).setFocus()
+            (self if point is None or self.talk.next.isHidden() else self.talk.next).setFocus()
 
     # Keys
 
@@ -372,3 +374,4 @@ class SittingPage(Page, TakesScans):
         self.presence.set_low(is_low)
         self.presence.setFixedWidth(NARROW_LEFT if is_narrow else LEFT)
         self.vote.set_compact(is_narrow or is_low)
+        self.election.set_compact(is_narrow)

@@ -23,7 +23,7 @@ from secretariat.ui.sitting.finder import SHOWN, Finder
 from secretariat.ui.sitting.people import ENTER, PeopleList, PersonLine
 from secretariat.ui.widgets.basics import column, label
 
-COUNTING = tuple(map(str.lower, CAPS.values()))
+COUNTING = tuple(CAPS.lower())
 
 
 class PersonField(QLineEdit):

@@ -8,7 +8,8 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.base.i18n import _
-from secretariat.meetings.voting.rules.words import CHOICE_LABELS, COUNTED_AS_LABELS, Choice, CountedAs
+from secretariat.meetings.voting.rules.words import COUNTED_AS_LABELS, Choice, CountedAs
+from secretariat.ui.sitting.boxes import counted_in, word_of
 from secretariat.ui.sitting.digits import CountField
 from secretariat.ui.sitting.entry import Place, VoteEntry
 from secretariat.ui.widgets.basics import Picture, boxed, clear, label, line, row, spaced
@@ -21,8 +22,6 @@ _ICONS = {
     CountedAs.ELECTRONIC: ("globe", "info"),
     CountedAs.POSTAL: ("mail", "neutral"),
 }
-_OPEN = (Choice.FOR, Choice.AGAINST, Choice.ABSTENTION)
-CLOSED = (*_OPEN, Choice.BLANK, Choice.NULL)
 
 
 class PlaceCell(CountField):
@@ -30,10 +29,10 @@ class PlaceCell(CountField):
 
     changed = Signal(object, object, int)
 
-    def __init__(self, place: Place, choice: Choice, name: str) -> None:
+    def __init__(self, place: Place, choice: Choice | str, name: str) -> None:
         super().__init__(name, 64)
-        self._place, self._choice = place, choice
-        self.textEdited.connect(lambda text: self.changed.emit(self._place, self._choice, int(text or 0)))
+        self._place, self.choice = place, choice
+        self.textEdited.connect(lambda text: self.changed.emit(self._place, self.choice, int(text or 0)))
 
     def show_votes(self, votes: int | None) -> None:
         """Show a count that was not typed here just now."""
@@ -54,13 +53,13 @@ class PlacesTable(Card):
         self._grid.setHorizontalSpacing(12)
         self._grid.setVerticalSpacing(3)
         self.add(self._grid)
-        self._cells: dict[tuple[Place, Choice], PlaceCell] = {}
+        self._cells: dict[tuple[Place, Choice | str], PlaceCell] = {}
         self._votes: dict[Place, QLabel] = {}
         self._shape: tuple[object, ...] = ()
 
     def show_entry(self, entry: VoteEntry, *, is_locked: bool, has_paper: bool) -> None:
         """Show the counts; the same lines keep their cells, so that typing goes on."""
-        choices = CLOSED if has_paper else _OPEN
+        choices = counted_in(entry.sheet.resolution.stage)[: None if has_paper else -2]
         places = _places(entry)
         shape = (places, choices, is_locked)
         if shape != self._shape:
@@ -69,16 +68,16 @@ class PlacesTable(Card):
         early = {each.counted_as: each.tally for each in entry.advance}
         for (place, choice), cell in self._cells.items():
             tally = entry.counts.get(place) or early.get(place[1])
-            cell.show_votes(None if tally is None else tally.to_json()[f"{choice.value}_count"])
+            cell.show_votes(None if tally is None else tally.of(choice))
             cell.setReadOnly(is_locked or place[1] in early)
         for place, said in self._votes.items():
             college, way = place
             votes = entry.voters.votes_of_college(college) if entry.has_colleges else entry.voters.votes_by(way)
             said.setText(str(votes))
 
-    def take_focus(self, choice: Choice) -> None:
+    def take_focus(self, choice: Choice | str) -> None:
         """Go to the first count of a choice."""
-        cell = next((cell for (_place, own), cell in self._cells.items() if own is choice), None)
+        cell = next((cell for (_place, own), cell in self._cells.items() if own == choice), None)
         if cell is not None:
             cell.setFocus()
 
@@ -90,12 +89,12 @@ class PlacesTable(Card):
         elif at >= 0:
             order[at].setFocus()
 
-    def _build(self, places: Sequence[Place], choices: Sequence[Choice], is_locked: bool) -> None:
+    def _build(self, places: Sequence[Place], choices: Sequence[Choice | str], is_locked: bool) -> None:
         clear(self._grid)
         self._cells, self._votes = {}, {}
         has_colleges = any(college for college, _way in places)
         heads = [_("By college") if has_colleges else _("By way of being present")]
-        heads += [*(_(CHOICE_LABELS[choice]) for choice in choices), _("Votes")]
+        heads += [*map(word_of, choices), _("Votes")]
         for at, text in enumerate(heads):
             said = label(text, "group" if at == 0 else "small")
             side = Qt.AlignmentFlag.AlignLeft if at == 0 else Qt.AlignmentFlag.AlignRight
@@ -105,7 +104,7 @@ class PlacesTable(Card):
             name, holder = self._name(place)
             self._grid.addWidget(holder, 2 * line_at, 0)
             for at, choice in enumerate(choices, start=1):
-                cell = PlaceCell(place, choice, f"{name}, {_(CHOICE_LABELS[choice])}")
+                cell = PlaceCell(place, choice, f"{name}, {word_of(choice)}")
                 cell.changed.connect(self.changed)
                 cell.moved.connect(self._move)
                 self._cells[place, choice] = cell

@@ -45,12 +45,12 @@ def read_sitting(app: Application, meeting_id: int, wanted: str) -> Read:
     elections = app.voting.elections(meeting_id)
     points = points_of(sheet.meeting.agenda, resolutions, elections)
     current = wanted
-    if wanted != "end" and all(point.key != wanted for point in points):
+    if all(point.key != wanted for point in points):  # at the « end » too: a vote may have come back, or been added
         running = [point for point in points if point.is_running]
         votes = [point for point in points if point.resolution is not None or point.election is not None]
         waiting = [point for point in votes if not point.is_done]
-        first = next(iter(running or waiting or (points if not votes else ())), None)
-        current = first.key if first is not None else ("end" if votes else "")
+        first = next(iter(running or waiting or (() if votes or wanted == "end" else points)), None)
+        current = first.key if first is not None else ("end" if votes or wanted == "end" else "")
     point = next((each for each in points if each.key == current), None)
     vote = app.voting.vote_sheet(point.resolution.id) if point is not None and point.resolution is not None else None
     return Read(

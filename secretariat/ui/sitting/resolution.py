@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QWidget
+from collections.abc import Callable
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.base.i18n import _, ngettext
-from secretariat.meetings.voting.rows import VoteSheet
-from secretariat.meetings.voting.rules.words import METHOD_LABELS, ResolutionState
+from secretariat.meetings.voting.phrases.proposals import way_text
+from secretariat.meetings.voting.rows import ElectionRow, VoteSheet
+from secretariat.meetings.voting.rules.words import METHOD_LABELS, ResolutionState, VoteMethod, Way
 from secretariat.ui.sitting import words
 from secretariat.ui.widgets.basics import Pill, button, label, row
 from secretariat.ui.widgets.panels import Card
@@ -17,10 +20,30 @@ SHORT = 220
 _NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
 
 
+def way_tag(on: Callable[[], object]) -> QPushButton:
+    """The tag that says the way of voting, and offers the others."""
+    made = button("", "tag", icon="down", on=on, tip=_("Change the way of voting (M)"))
+    made.setLayoutDirection(Qt.LayoutDirection.RightToLeft)
+    return made
+
+
+def ballot_link(on: Callable[[], object]) -> QPushButton:
+    return button(_("Ballot to print"), "link", icon="printer", compact=True, on=on)
+
+
+def import_link(on: Callable[[], object]) -> QPushButton:
+    made = button(_("Import the result…"), "link", icon="upload", compact=True, on=on)
+    made.setToolTip(_("The result file of votes cast in advance (I)"))
+    return made
+
+
 class ResolutionCard(Card):
     """What is put to the vote."""
 
     method_pressed = Signal()
+    way_pressed = Signal()
+    print_asked = Signal()
+    parting_asked = Signal()
     recuse_asked = Signal()
     import_asked = Signal()
 
@@ -34,28 +57,41 @@ class ResolutionCard(Card):
         self.late = Pill()
         self.method = button("", "tag", on=self.method_pressed.emit)
         self.method.setToolTip(_("Change the way of voting"))
+        self.way = way_tag(self.way_pressed.emit)
+        self.ballot = ballot_link(self.print_asked.emit)
+        self.part = button(_("Vote one by one"), "link", icon="list", compact=True, on=self.parting_asked.emit)
         self.recuse = button(_("Does not take part…"), "link", compact=True, on=self.recuse_asked.emit)
         self.recuse.setToolTip(_("Somebody in a conflict of interests steps aside for this vote (D)"))
-        self.bring = button(_("Import the result…"), "link", icon="upload", compact=True, on=self.import_asked.emit)
-        self.bring.setToolTip(_("The result file of votes cast in advance (I)"))
+        self.bring = import_link(self.import_asked.emit)
         self.whole = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle)
         pills = QWidget()
         flow = FlowLayout(pills, spacing=8)
-        for widget in (self.place, self.rule, self.method, self.late):
+        for widget in (self.place, self.rule, self.way, self.method, self.late):
             flow.addWidget(widget)
-        head = row((pills, 1), row(self.bring, self.recuse, self.whole, spacing=4), spacing=8)
+        head = row((pills, 1), *((each, Qt.AlignmentFlag.AlignTop) for each in (self.part, self.whole)), spacing=4)
+        self.links = (self.bring, self.recuse, self.ballot)  # they stand below the result
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
         self.recused = label("", "small", wrap=True)
         self.why = label("", "small", wrap=True)
         self.add(head, self.title, self.text, self.why, self.recused)
 
-    def show_resolution(self, sheet: VoteSheet, count: int, *, takes_files: bool) -> None:
+    def show_resolution(self, sheet: VoteSheet, count: int, whole: ElectionRow | None, *, takes_files: bool) -> None:
         """Show a resolution, the shortened text first; ``takes_files`` of votes that the statutes let cast early."""
         resolution = sheet.resolution
         is_done = resolution.state not in _NOT_DONE
-        self.place.set_state(_("Resolution {number} of {count}", number=resolution.number, count=count), "info")
-        self.rule.set_state(words.rule_text(resolution.rule), "neutral")
+        stage, place = resolution.stage, _("Resolution {number} of {count}")
+        if whole is not None:
+            place = _("Election {number} of {count}")
+        elif stage.number > 1:
+            place = _("Resolution {number}, final vote") if stage.is_final else _("Resolution {number}, round {round}")
+        self.place.set_state(place.format(number=resolution.number, count=count, round=stage.number), "info")
+        self.rule.set_state("" if stage.way is Way.MENTIONS else words.rule_text(resolution.rule), "neutral")
+        self.way.setText(way_text(stage) if whole is None else _(Way.WHOLE_LIST.label))
+        self.way.setEnabled(not is_done)
+        self.part.setVisible(whole is not None and not is_done)
+        has_paper = resolution.method in (VoteMethod.PAPER, VoteMethod.SECRET) or bool(stage.boxes)
+        self.ballot.setVisible(has_paper and not is_done)
         self.late.set_state(_("Not on the agenda sent") if resolution.is_late else "", "warn", "act")
         self.why.setText(_("Put to the vote all the same: {reason}", reason=resolution.explanation))
         self.why.setVisible(resolution.is_late and not is_done and bool(resolution.explanation))
@@ -65,9 +101,14 @@ class ResolutionCard(Card):
         self.bring.setVisible(self.takes_files)
         self.recuse.setVisible(not is_done)
         self.title.setText(resolution.title)
-        if resolution.text != self._text:
+        text = resolution.text
+        if stage.is_final:
+            text = resolution.question.text_of(stage.letters)
+        elif stage.way is Way.MENTIONS and not text:
+            text = _("Everybody gives each proposal a mention. The one that the majority judges best wins.")
+        if text != self._text:
             self._is_whole = False
-        self._text = resolution.text
+        self._text = text
         names = ", ".join(row.name for row in resolution.recused)
         self.recused.setText(
             ngettext("{names} takes no part in this vote.", "{names} take no part in this vote.",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cached_property
 from typing import Any
 
 from PySide6.QtCore import Signal
@@ -14,15 +15,18 @@ from secretariat.association.rules import Statutes
 from secretariat.base.i18n import _, pgettext
 from secretariat.meetings.rules import Part
 from secretariat.meetings.sitting.rules import Moment
-from secretariat.meetings.voting.rows import VoteSheet
+from secretariat.meetings.voting.rows import ElectionRow, VoteSheet
 from secretariat.meetings.voting.rules.electorate import ways_in_advance
-from secretariat.meetings.voting.rules.words import CHOICE_LABELS, Choice, ResolutionState, VoteMethod
+from secretariat.meetings.voting.rules.words import CHOICE_LABELS, Choice, ResolutionState, VoteMethod, Way
 from secretariat.ui.pause import pause
-from secretariat.ui.sitting.boxes import CountsPanel
-from secretariat.ui.sitting.entry import Outlook, Place, VoteEntry, state_words
+from secretariat.ui.sitting.boxes import CountsPanel, VoteBox, counted_in
+from secretariat.ui.sitting.entry import ALL_TOGETHER, Outlook, Place, VoteEntry
+from secretariat.ui.sitting.mentions import MentionsPanel
 from secretariat.ui.sitting.places import PlacesTable
+from secretariat.ui.sitting.put import ListCard, VersionsCard
 from secretariat.ui.sitting.recusal import method_menu
 from secretariat.ui.sitting.resolution import ResolutionCard
+from secretariat.ui.sitting.strip_words import state_words
 from secretariat.ui.sitting.voters import VotersCard
 from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, label, named_line, row
 from secretariat.ui.widgets.chips import Segment
@@ -38,7 +42,9 @@ class VoteView(QWidget):
     open_asked = Signal(int)
     counts_typed = Signal(object)  # the entry, after a pause
     proclaim_asked = Signal(object)  # the entry
+    counting = Signal()  # a count is typed
     next_asked = Signal()
+    tie_asked = Signal()
     not_put_asked = Signal(int, str)
     method_asked = Signal(int, object)
     recuse_asked = Signal(int)
@@ -53,15 +59,17 @@ class VoteView(QWidget):
         self._next = ""
         self._moment: Moment | None = None
         self._is_paused = False
-        self._box = Choice.FOR
-        self.card = ResolutionCard()
+        self._box: Choice | str = Choice.FOR
+        self._is_compact = False
+        self.whole: ElectionRow | None = None
+        self.card, self.people, self.versions = ResolutionCard(), ListCard(), VersionsCard()
         self.counts = CountsPanel()
-        self.boxes = self.counts.boxes
         self.strip = ResultStrip()
         self.proclaim = button("", "primary", icon="right", large=True, on=self.act)
         self.enter_key = KeyCap(pgettext("key", "Enter"))
-        self.strip.add_action(self.proclaim)
-        self.strip.add_action(self.enter_key)
+        self.settle = button("", icon="grid", large=True, on=self.tie_asked.emit)
+        for each in (self.settle, self.proclaim, self.enter_key):
+            self.strip.add_action(each)
         self.explanation = named_line(_("Why the counts and the votes present differ"))
         self.casting = Segment(
             [(choice.value, _(CHOICE_LABELS[choice])) for choice in (Choice.FOR, Choice.AGAINST)],
@@ -73,18 +81,37 @@ class VoteView(QWidget):
         self.voters = VotersCard()
         self._chosen_casting: Choice | None = None
         self._is_skipping = False
-        self._lay_out()
+        self._parts = column(self.card, self.people, self.counts, self.explanation, self.casting_row, self.strip,
+                             self.versions, row(self.skip, None, *self.card.links, spacing=0), self.voters, self.table,
+                             spacing=12)  # fmt: skip
+        self.setLayout(self._parts)
         self._keep = pause(self, KEEP_MS, self._say_typed)
         self._connect()
 
-    def _lay_out(self) -> None:
-        self.setLayout(column(self.card, self.counts, self.explanation, self.casting_row, self.strip,
-                              row(self.skip, None), self.voters, self.table, spacing=12))
+    @property
+    def boxes(self) -> dict[Choice | str, VoteBox]:
+        return self.counts.boxes
+
+    @cached_property
+    def mentions(self) -> MentionsPanel:
+        """What stands in the place of the boxes in a vote by mentions."""
+        made = MentionsPanel()
+        made.typed.connect(self._type_place)
+        made.entered.connect(self._enter_box)
+        made.ended.connect(self.proclaim.setFocus)
+        self._parts.insertWidget(self._parts.indexOf(self.counts), made)
+        self._fit_mentions(made)
+        return made
+
+    def _fit_mentions(self, panel: MentionsPanel) -> None:
+        """On a small window the result comes before its computation."""
+        panel.half.setVisible(not self._is_compact)
+        self._parts.removeWidget(panel.steps)
+        self._parts.insertWidget(self._parts.indexOf(self.strip if self._is_compact else panel) + 1, panel.steps)
 
     def _connect(self) -> None:
-        for box in self.boxes.values():
-            box.typed.connect(self._type)
-            box.entered.connect(self._enter_box)
+        self.counts.typed.connect(lambda choice, votes: self._type_place(ALL_TOGETHER, choice, votes))
+        self.counts.entered.connect(self._enter_box)
         self.table.changed.connect(self._type_place)
         self.table.ended.connect(self.proclaim.setFocus)
         self.explanation.textChanged.connect(lambda _text: self._refresh())
@@ -103,11 +130,13 @@ class VoteView(QWidget):
     # What is shown
 
     def show_sheet(
-        self, sheet: VoteSheet, moment: Moment, *, count: int, following: str, is_paused: bool, statutes: Statutes
-    ) -> None:
-        """Show a vote as it was read; counts being typed stay as they are."""
-        known = self.entry
-        is_same = known is not None and known.sheet.resolution.id == sheet.resolution.id
+        self, sheet: VoteSheet, moment: Moment, *, count: int, following: str, is_paused: bool, statutes: Statutes,
+        whole: ElectionRow | None = None,
+    ) -> None:  # fmt: skip
+        """Show a vote as it was read, on the ``whole`` list of an election; counts being typed stay as they are."""
+        known, stage, had_focus = self.entry, sheet.resolution.stage, self.isAncestorOf(self.window().focusWidget())
+        was = known.sheet.resolution if known is not None else None
+        is_same = was is not None and (was.id, was.stage.boxes) == (sheet.resolution.id, stage.boxes)
         is_running = sheet.resolution.state is ResolutionState.OPEN
         fresh = VoteEntry(sheet, moment, advance_prevails=statutes.advance_vote_prevails)
         if is_same and known is not None and known.is_changed and is_running and self._keep.isActive():
@@ -116,11 +145,16 @@ class VoteView(QWidget):
             self.explanation.clear()
             self.explanation.setPlaceholderText(_("Why the counts and the votes present differ"))
             self._chosen_casting, self._is_skipping = None, False
-            self._box = Choice.FOR
+            self._box = counted_in(stage)[0]
         self.entry, self._next, self._moment, self._is_paused = fresh, following, moment, is_paused
-        self.card.show_resolution(sheet, count, takes_files=bool(ways_in_advance(statutes)))
+        self.whole = whole
+        self.people.show_list(whole, is_compact=self._is_compact)
+        self.versions.show_versions(sheet.resolution, may_change=sheet.resolution.state in _NOT_DONE)
+        self.card.show_resolution(sheet, count, whole, takes_files=bool(ways_in_advance(statutes)))
         self.voters.show_sheet(sheet)
         self._refresh()
+        if had_focus and is_running and not is_same:  # its boxes are others
+            self.take_focus()
 
     def follow(self, moment: Moment, *, is_paused: bool) -> None:
         """Somebody came or left: the votes present follow."""
@@ -136,9 +170,8 @@ class VoteView(QWidget):
         return self.entry is not None and self.entry.sheet.resolution.state is ResolutionState.OPEN
 
     @property
-    def is_secret(self) -> bool:
-        """Whether partial results are nobody's business."""
-        return self.entry is not None and self.entry.sheet.resolution.method in _PAPER[1:]
+    def _is_judged(self) -> bool:
+        return self.entry is not None and self.entry.sheet.resolution.stage.way is Way.MENTIONS
 
     def outlook(self) -> Outlook | None:
         """What the counts come to."""
@@ -148,29 +181,28 @@ class VoteView(QWidget):
     def casting_choice(self) -> Choice | None:
         return self._chosen_casting
 
-    def press(self, choice: Choice) -> bool:
-        """P, C, A: go to a count, and open the vote when it is not; false when there is nothing to count."""
+    def press(self, choice: Choice | str) -> bool:
+        """P, C, A, a letter: go to a count, and open the vote when it is not; false when there is nothing to count."""
         entry = self.entry
         if entry is None:
             return False
-        if self.voters.is_calling and self.is_running:
+        if self.voters.is_calling and self.is_running and isinstance(choice, Choice):
             return self.voters.call(choice)
-        if entry.sheet.resolution.state is ResolutionState.PENDING and choice in _MAIN:
+        if entry.sheet.resolution.state is ResolutionState.PENDING and choice not in (Choice.BLANK, Choice.NULL):
             self._box = choice
             self.open_asked.emit(entry.sheet.resolution.id)
             return True
-        if self.is_running and entry.has_colleges:
-            self.table.take_focus(choice)
-            return True
-        if not self.is_running or not self.counts.can_take(choice):
+        if not self.is_running or not (self._is_judged or entry.has_colleges or self.counts.can_take(choice)):
             return False
-        self.boxes[choice].setFocus()
+        self._box = choice
+        self.take_focus()
         return True
 
     def take_rest(self) -> None:
         """R: the rest of the votes goes to the chosen count."""
-        if self.is_running and self.entry is not None and not self.entry.has_colleges and not self.voters.is_calling:
-            self.entry.take_rest(self._box)
+        if self.is_running and self.entry is not None and not self.voters.is_calling:
+            if self._is_judged or not self.entry.has_colleges:
+                self.entry.take_rest(self._box, self.mentions.place if self._is_judged else ALL_TOGETHER)
             self._typed()
 
     def way_back(self) -> Callable[[], None]:
@@ -201,14 +233,16 @@ class VoteView(QWidget):
         """Go to the count that is typed."""
         if self.voters.is_calling and self.is_running:
             self.voters.list.setFocus()
+        elif self._is_judged:
+            self.mentions.go_to(self._box)
         elif self.entry is not None and self.entry.has_colleges:
             self.table.take_focus(self._box)
-        else:
+        elif self._box in self.boxes:
             self.boxes[self._box].setFocus()
 
     def type_key(self, event: QKeyEvent) -> None:
         """A digit or a sign typed beside the boxes goes to the chosen one."""
-        self.boxes[self._box].keyPressEvent(event)
+        (self.mentions.cells if self._is_judged else self.boxes)[self._box].keyPressEvent(event)
 
     def act(self) -> None:
         """Entrée: what the button says."""
@@ -216,6 +250,8 @@ class VoteView(QWidget):
         if entry is None:
             return
         if not self.proclaim.isEnabled():
+            if self.settle.isVisibleTo(self):
+                self.settle.setFocus()
             if self.casting_row.isVisibleTo(self) and self._chosen_casting is None:
                 next(part for part in self.casting.findChildren(QPushButton) if part.isChecked()).setFocus()
             return
@@ -230,24 +266,24 @@ class VoteView(QWidget):
 
     def set_compact(self, is_compact: bool) -> None:
         """Take less room on a small window."""
+        self._is_compact = is_compact
         self.counts.set_compact(is_compact)
+        self.people.show_list(self.whole, is_compact=is_compact)
+        if "mentions" in vars(self):
+            self._fit_mentions(self.mentions)
         self.enter_key.setVisible(not is_compact)
 
     # Counting
 
-    def _enter_box(self, choice: Choice) -> None:
+    def _enter_box(self, choice: Choice | str) -> None:
         self._box = choice
 
-    def _type(self, choice: Choice, votes: int) -> None:
+    def _type_place(self, place: Place, choice: Choice | str, votes: int) -> None:
         if self.entry is not None and self.is_running:
             self._box = choice
-            self.entry.set(choice, votes)
-            self._typed()
-
-    def _type_place(self, place: Place, choice: Choice, votes: int) -> None:
-        if self.entry is not None and self.is_running:
             self.entry.set(choice, votes, place)
             self._typed()
+        self.counting.emit()
 
     def _typed(self) -> None:
         self._refresh()
@@ -303,11 +339,19 @@ class VoteView(QWidget):
         has_paper = resolution.method in _PAPER
         by_name = resolution.method is VoteMethod.ROLL_CALL
         is_locked = is_done or entry.has_colleges or by_name
-        self.counts.show_counts(entry, outlook, is_locked=is_locked, has_paper=has_paper)
         self._say_state(outlook, is_done)
+        self.counts.setVisible(not self._is_judged)
+        if self._is_judged or "mentions" in vars(self):
+            self.mentions.setVisible(self._is_judged)
+            self.mentions.steps.setVisible(self._is_judged and not self.mentions.steps.isHidden())
+        if self._is_judged:
+            self.mentions.show_entry(entry, resolution.figures or outlook.decision, not self.is_running)
+            self.table.hide()
+            return
+        self.counts.show_counts(entry, outlook, is_locked=is_locked, has_paper=has_paper)
         self.table.show_entry(entry, is_locked=is_done or by_name, has_paper=has_paper)
         # A secret ballot has one box: its votes are not told apart by way of being present.
-        self.table.setVisible(not has_paper or entry.has_colleges)
+        self.table.setVisible(not (has_paper or resolution.stage.boxes) or entry.has_colleges)
 
     def _say_state(self, outlook: Outlook, is_done: bool) -> None:
         entry, moment = self.entry, self._moment
@@ -320,20 +364,19 @@ class VoteView(QWidget):
         is_lost = not is_done and not quorum.is_reached
         decision = outlook.decision
         self.skip.setVisible(not is_done and (is_lost or not self.is_running or not outlook.tally.total))
-        awaits = (
-            resolution.state is ResolutionState.OPEN
-            and resolution.rule.has_casting_vote
-            and decision is not None
-            and decision.is_tie
-        )
-        self.casting_row.setVisible(awaits)
+        may_cast = resolution.rule.has_casting_vote
+        is_tie = self.is_running and decision is not None and decision.is_tie
+        self.casting_row.setVisible(is_tie and may_cast and not resolution.stage.boxes)
         needs_why = resolution.state is ResolutionState.OPEN and outlook.needs_explanation and outlook.tally.total > 0
         is_typing_why = self.explanation.hasFocus() or bool(self.explanation.text())
         self.explanation.setVisible(not is_done and (needs_why or is_typing_why))
         said = state_words(
             resolution, outlook, quorum, following=self._next, is_paused=self._is_paused,
-            has_reason=bool(self.explanation.text().strip()),
+            has_reason=bool(self.explanation.text().strip()), whole=self.whole,
         )  # fmt: skip
+        is_counted = not outlook.obstacle or (outlook.needs_explanation and bool(self.explanation.text().strip()))
+        self.settle.setVisible(is_tie and outlook.awaits_tie and is_counted)
+        self.settle.setText(_("The chair decides…") if may_cast else _("Draw lots"))
         ended = _("Voters have left since: the vote stands as it did before.") if entry.sheet.has_ended else ""
         self.strip.set_result(said.tone, said.text, f"{said.detail} {ended}".strip())
         self.proclaim.setText(said.verb)
@@ -341,4 +384,3 @@ class VoteView(QWidget):
 
 
 _NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
-_MAIN = (Choice.FOR, Choice.AGAINST, Choice.ABSTENTION)

@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Any
 from secretariat.base.i18n import _
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, RecordRound
 from secretariat.meetings.voting.rules.electorate import ways_in_advance
+from secretariat.meetings.voting.rules.figures import Figures
 from secretariat.meetings.voting.rules.online.polls import poll_key
-from secretariat.meetings.voting.rules.words import Choice, VoteMethod
+from secretariat.meetings.voting.rules.words import Choice, ElectionKind, VoteMethod
 from secretariat.ui.act import act
 from secretariat.ui.online.opening import open_desk
 from secretariat.ui.sitting.election import ElectionView
@@ -69,12 +70,19 @@ class VoteActions:
         needs_counts = entry.is_changed and resolution.method is not VoteMethod.ROLL_CALL
         command = RecordCounts(resolution_id=resolution.id, counts=entry.counted(), before=entry.before)
 
-        def work() -> None:
+        def work() -> Figures:
             if needs_counts:
                 voting.record_counts(command)
-            voting.proclaim(resolution.id, casting=casting, explanation=explanation)
+            return voting.proclaim(resolution.id, casting=casting, explanation=explanation)
 
-        self._do(work, then=lambda _none: page.go_next())
+        def go_on(figures: Figures) -> None:
+            """Another round follows, or a vote on each of a list that was rejected: the point is not done."""
+            if (figures.ranking and figures.ranking.staying) or (resolution.election_id and not figures.is_adopted):
+                page.focus_when_read = True
+            else:
+                page.go_next()
+
+        self._do(work, then=go_on)
 
     def not_put(self, resolution_id: int, reason: str) -> None:
         page = self._page
@@ -124,7 +132,7 @@ class VoteActions:
         if point is not None and page.live is not None and page.live.is_open:
             held = point.resolution or point.election
             in_hand = poll_key(held.id, is_election=point.resolution is None) if held is not None else ""
-        page.vote.keep_now()
+        page.keep_counts()
         open_desk(page, self._context, page.meeting_id, files, in_hand=in_hand).finished.connect(page.take_focus)
 
     def takes_online(self) -> bool:
@@ -154,7 +162,8 @@ class VoteActions:
         election, live = point.election if point is not None else None, page.live
         if election is None or live is None or election.id != election_id:
             return
-        if live.is_open and election.needs_next and not self._context.ask(
+        is_said = election.kind is ElectionKind.APPROVAL  # its button says that seats are left vacant
+        if live.is_open and election.needs_next and not is_said and not self._context.ask(
             page,
             _("End the election without a further round?"),
             vacant_text(election),
@@ -168,12 +177,14 @@ class VoteActions:
         command, voting = MarkVoted(party_ids=(party_id,), round_id=round_id), self._app.voting
         self._do(lambda: voting.mark_voted(command) if is_on else voting.unmark_voted(command))
 
-    def _close_round(self, round_id: int, command: RecordRound) -> None:
+    def _close_round(self, round_id: int, command: RecordRound, ending_id: int) -> None:
+        """Close a round; where that is said to proclaim the election of ``ending_id``, end it if no seat is left."""
         voting = self._app.voting
 
         def work() -> None:
             voting.record_round(command)
-            voting.close_round(round_id)
+            if not voting.close_round(round_id).vacant and ending_id:
+                voting.close_election(ending_id)
 
         self._do(work, then=self._focus_again)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from secretariat.meetings.voting.rules.words import Way
 from secretariat.ui.online.opening import VoteDrops
 
 if TYPE_CHECKING:
@@ -50,8 +51,7 @@ def connect(page: SittingPage) -> None:
     vote = page.vote
     page.spelling.spelled.connect(page.presence.door.begin_with)
     vote.proclaim_asked.connect(page.spelling.end)
-    for counted in (vote.table.changed, *(box.typed for box in vote.boxes.values())):
-        counted.connect(page.spelling.count)
+    vote.counting.connect(page.spelling.count)
     vote.secret_asked.connect(page.centre.secrecy.begin)
     vote.open_asked.connect(actions.open_vote)
     vote.counts_typed.connect(actions.record_counts)
@@ -65,3 +65,14 @@ def connect(page: SittingPage) -> None:
     vote.marked.connect(actions.mark_vote)
     actions.connect_election(page.election)
     page.election.next_asked.connect(page.go_next)
+    ways = page.ways
+    for part in (vote.card, page.election):
+        part.way_pressed.connect(ways.offer)
+        part.print_asked.connect(ways.print_ballots)
+    vote.card.parting_asked.connect(lambda: ways.choose(Way.EACH))
+    vote.versions.final_asked.connect(ways.ask_final)
+    vote.tie_asked.connect(ways.settle_tie)
+    page.election.whole_asked.connect(lambda: ways.choose(Way.WHOLE_LIST))
+    page.election.import_asked.connect(actions.take_online)
+    for asked in (page.election.candidates_asked, page.centre.nobody_stands.asked):
+        asked.connect(ways.edit_candidates)

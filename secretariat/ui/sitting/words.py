@@ -8,8 +8,10 @@ from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.proxies.rules import ProxyStanding
 from secretariat.meetings.sitting.rows import MovementRow
 from secretariat.meetings.sitting.rules import Mode, Moment, MovementKind, QuorumNow
+from secretariat.meetings.voting.phrases.proposals import short_outcome
 from secretariat.meetings.voting.rules.figures import Figures
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally
+from secretariat.meetings.voting.rules.questions import Stage
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.ui.draw import BarPart
 from secretariat.ui.sitting.people import PersonLine
@@ -147,8 +149,15 @@ def counts_text(tally: Tally) -> str:
     return f"{tally.for_count} – {tally.against_count} – {tally.abstention_count}"
 
 
-def result_line(figures: Figures) -> str:
-    """« adopté, 50 – 0 – 4 » as the agenda says it."""
+def ballots_text(count: int, present: int) -> str:
+    """« 41 bulletins sur 56 »: all that is said of a secret vote while it runs."""
+    return ngettext("{count} ballot out of {present}", "{count} ballots out of {present}", count, present=present)
+
+
+def result_line(stage: Stage, figures: Figures) -> str:
+    """« adopté, 50 – 0 – 4 », « version B retenue » as the agenda says it."""
+    if stage.boxes:
+        return short_outcome(stage, figures)
     if figures.is_adopted and figures.is_unanimous:
         return _("adopted unanimously")
     counts = counts_text(figures.tally)
@@ -169,12 +178,13 @@ def tally_sentence(tally: Tally) -> str:
     return ", ".join(parts)
 
 
-def share_text(count: int, tally: Tally) -> str:
-    """« 83 % des suffrages exprimés »."""
+def share_text(count: int, tally: Tally, *, is_short: bool = False) -> str:
+    """« 83 % des suffrages exprimés », or in a narrow box « 83 % des exprimés »."""
     if not tally.expressed:
         return _("of the votes cast")
     whole = (count * 200 + tally.expressed) // (2 * tally.expressed)
-    return _("{percent} of the votes cast", percent=f"{whole}\u00a0%")
+    said = _("{percent} of those cast") if is_short else _("{percent} of the votes cast")
+    return said.format(percent=f"{whole}\u00a0%")
 
 
 STATE_LINES = {

@@ -94,7 +94,7 @@ def mention_steps(stage: Stage, told: Told) -> tuple[str, ...]:
     if ranking is None or told.verdict is Verdict.NOBODY:
         return ()
     profiles, words = ranking.profiles, stage.question.mentions
-    first, second = ranking.order[:2]
+    first, second = ranking.order[0], ranking.order[1]
     best, whole = majority_mention(profiles[first]), sum(profiles[first])
     ahead = [letter for letter in ranking.order if majority_mention(profiles[letter]) == best]
 

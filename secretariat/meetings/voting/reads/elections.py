@@ -36,7 +36,7 @@ from secretariat.meetings.voting.rules.online.totals import round_count
 from secretariat.meetings.voting.rules.round_figures import RoundFigures
 from secretariat.meetings.voting.rules.words import ElectionKind, RoundState
 from secretariat.members.records import Membership, Party
-from secretariat.members.rules import State
+from secretariat.members.rules import Gender, State, gender_of
 from secretariat.store.statements import records_with
 
 _GAP_DAYS = 62
@@ -96,8 +96,12 @@ def candidate_rows(
     """The candidates of one election; the warnings are of today, gone once the election is closed."""
     known = tuple(candidates)
     warnings = {} if election.is_closed else candidate_warnings(session, meeting, election, known, today)
+    people = select(Party.id, Party.civility).where(Party.id.in_([each.person_id or 0 for each in known]))
+    genders = {row.id: gender_of(row.civility) for row in session.execute(people)}
     return tuple(
-        made_from(CandidateRow, each, warnings=warnings.get(each.id, ()))
+        made_from(
+            CandidateRow, each, warnings=warnings.get(each.id, ()), gender=genders.get(each.person_id, Gender.NONE)
+        )
         for each in known
     )
 

@@ -139,6 +139,11 @@ def heads_of_lists(contenders: Iterable[Contender]) -> tuple[Contender, ...]:
     return tuple(heads.values())
 
 
+def needs_absolute(kind: ElectionKind, number: int, rounds: int, is_first_absolute: bool) -> bool:
+    """Whether round ``number`` of ``rounds`` asks for more than half of the votes cast."""
+    return is_first_absolute and number == 1 and rounds > 1 and kind is not ElectionKind.APPROVAL
+
+
 def round_outcome(
     contenders: Iterable[Contender],
     count: RoundCount,
@@ -160,7 +165,7 @@ def round_outcome(
     say so or where the days do not tell.
     """
     standing = tuple(contenders)
-    is_absolute = is_first_absolute and number == 1 and rounds > 1 and kind is not ElectionKind.APPROVAL
+    is_absolute = needs_absolute(kind, number, rounds, is_first_absolute)
     needed = count.absolute if is_absolute else 1
     runners = heads_of_lists(standing) if kind is ElectionKind.LIST else standing
     passed = [each for each in runners if count.votes.get(each.id, 0) >= needed + count.against.get(each.id, 0)]

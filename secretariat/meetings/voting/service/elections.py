@@ -14,7 +14,8 @@ from secretariat.bodies.records import Body
 from secretariat.bodies.rules import BodyKind
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.phrases import reasons_text
-from secretariat.meetings.records import Meeting
+from secretariat.meetings.records import AgendaItem, Meeting
+from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.reads import elections as election_reads
@@ -70,13 +71,15 @@ class ElectionActions(VotingPart):
                 if is_other_ballot and election_boxes(unit.session, known.id, 1):
                     raise VotesCounted(COUNTED)
             statutes = meeting_reads.statutes_of(unit.session, meeting)
+            is_secret = statutes.elections_are_secret
             if command.agenda_item_id is not None:
+                is_secret |= unit.get(AgendaItem, command.agenda_item_id).ballot is Ballot.SECRET
                 give_way(unit, meeting.id, command.agenda_item_id)
             usual = ElectionKind.APPROVAL if statutes.candidates_approved else ElectionKind.SEVERAL
             election = unit.save(
                 Election, command.election_id, replace(command, kind=command.kind or usual), body_id=body.id,
                 title=title, tie_break=command.tie_break or statutes.tie_break,
-                is_secret=statutes.elections_are_secret if command.is_secret is None else command.is_secret,
+                is_secret=is_secret if command.is_secret is None else command.is_secret,
             )  # fmt: skip
             follow_kind(unit, meeting, election)
             return election.id

@@ -300,6 +300,8 @@ def change_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, met
             if each.counted_as not in ADVANCE:
                 unit.delete(each)
     resolution.method = method
+    if resolution.election_id is not None:
+        unit.get(Election, resolution.election_id).is_secret = method is VoteMethod.SECRET
 
 
 def refuse_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, method: VoteMethod) -> None:

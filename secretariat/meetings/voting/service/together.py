@@ -34,10 +34,11 @@ def follow_kind(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
     if resolution is None:
         resolution = add_resolution(unit, meeting, election.agenda_item_id, election.title)
         resolution.election_id = election.id
-        resolution.method = VoteMethod.SECRET if election.is_secret else VoteMethod.SHOW_OF_HANDS
         body = unit.get(Body, election.body_id).name
         resolution.text = _("The candidates for the seats of “{body}” are put to one vote, all together.", body=body)
     resolution.title = election.title
+    if election.is_secret != (resolution.method is VoteMethod.SECRET):
+        resolution.method = VoteMethod.SECRET if election.is_secret else VoteMethod.SHOW_OF_HANDS
 
 
 def drop_vote(unit: WriteUnit, resolution: Resolution) -> None:
@@ -81,5 +82,4 @@ def elect_together(unit: WriteUnit, meeting: Meeting, resolution: Resolution) ->
     refuse_unfit(unit, resolution)
     for each in election_reads.standing(election_reads.candidate_records(unit.session, election.id)):
         unit.get(Candidate, each.id).elected_in = 1
-    election.is_secret = resolution.method is VoteMethod.SECRET
     end_election(unit, meeting, election)

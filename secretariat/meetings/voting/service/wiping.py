@@ -56,8 +56,9 @@ def ask(unit: WriteUnit, resolution: Resolution, question: Question, *, starts_a
         wipe(unit, resolution)
         drop_boxes(unit, OnlineBox.resolution_id, resolution.id)
         resolution.earlier = None
-    if question.way is not Way.FOR_AGAINST and resolution.method is VoteMethod.ROLL_CALL and not resolution.earlier:
-        resolution.method = VoteMethod.SHOW_OF_HANDS
+    if question.way is not before.way and resolution.method in (VoteMethod.ROLL_CALL, VoteMethod.SHOW_OF_HANDS):
+        # Names answer for or against, and nobody raises a hand for each mention of each proposal.
+        resolution.method = VoteMethod.PAPER if question.way is Way.MENTIONS else VoteMethod.SHOW_OF_HANDS
     resolution.question = question.to_json()
 
 

@@ -57,7 +57,7 @@ def round_blocks(fact: RoundFact, *, of_several: bool = True, is_secret: bool = 
     title = _("{rank} round", rank=capitalised(ordinal(fact.number))) if of_several else _("Count")
     expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
     # Raised hands leave no ballots.
-    box = f"**{title}**: {expressed}." if not is_secret else _(
+    box = _("**{title}**: {counts}.", title=title, counts=expressed) if not is_secret else _(
         "**{title}**: {ballots}, {blank}, {null}, {expressed}.",
         title=title,
         ballots=ngettext("{count} ballot", "{count} ballots", fact.ballot_count),

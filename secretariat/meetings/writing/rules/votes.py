@@ -312,7 +312,7 @@ def _rejected(fact: ResolutionFact, chair: Named | None) -> str:
     if fact.verdict is Verdict.NOBODY:
         return _("Nobody having voted for or against ({counts}), this resolution is **rejected**.", counts=counts)
     text = _("This resolution, put to the vote, is **rejected**: {counts}.", counts=counts_text(tally))
-    if tally.against_count < tally.for_count < (fact.needed or 0):
+    if fact.needed and tally.against_count < tally.for_count < fact.needed:
         needed = ngettext("one vote for was needed", "{count} votes for were needed", fact.needed)
         return " ".join((text, _("The majority required is not reached: {needed}.", needed=needed)))
     return text

@@ -1,0 +1,199 @@
+"""The candidates of an election in the sitting: a line each, with their votes, or their yes and no."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QLabel, QWidget
+
+from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
+from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.rules.words import ElectionKind
+from secretariat.members.rules import Gender
+from secretariat.ui import theme
+from secretariat.ui.draw import BarPart
+from secretariat.ui.sitting.digits import CountField
+from secretariat.ui.sitting.reading import Preview
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basics import Pill, boxed, clear, column, icon_button, label, line, row, show_added
+from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.panels import Card
+
+_FIELD, _BARS, _RESULT, _LEAVE = 60, 96, 140, 28
+
+
+class _Line(QWidget):
+    """One candidate, or one list, below a hairline."""
+
+    def __init__(self, name: str, detail: str, *, is_approved: bool) -> None:
+        super().__init__()
+        self.rule, self.state = line(), Pill(small=True)
+        yes = _("Yes to {name}", name=name) if is_approved else _("Votes of {name}", name=name)
+        self.fields = [CountField(yes, _FIELD)]
+        self.bars = [StackBar(thickness=6, sentence=yes)]
+        if is_approved:
+            self.fields.append(CountField(no := _("No to {name}", name=name), _FIELD))
+            self.bars.append(StackBar(thickness=6, sentence=no))
+        said = [label(name, "medium", wrap=True), *([label(detail, "small", wrap=True)] if detail else [])]
+        self.drawn = _sized(boxed(column(None, *self.bars, None, spacing=3)), _BARS)
+        result = _sized(boxed(row(self.state, None, spacing=0)), _RESULT)
+        self.end = row(spacing=0)
+        inside = row((column(*said, spacing=0), 1), *self.fields, self.drawn, result, _sized(boxed(self.end), _LEAVE),
+                     margins=(20, 4, 8, 4))  # fmt: skip
+        self.setLayout(column(self.rule, inside, spacing=0))
+
+
+def _sized(widget: QWidget, width: int) -> QWidget:
+    widget.setFixedWidth(theme.current().px(width))
+    return widget
+
+
+class CandidatesCard(Card):
+    """A line for each candidate, of lists for the first of each; made again when others stand."""
+
+    typed = Signal(str)
+    moved = Signal(object, int)
+    withdraw_asked = Signal(int)
+
+    def __init__(self) -> None:
+        super().__init__(margins=(1, 6, 1, 2), spacing=0)
+        self.lines: dict[int, _Line] = {}
+        self.order: list[int] = []
+        self._shape: tuple[object, ...] = ()
+        self._drawn: list[QWidget] = []
+        self._is_compact = False
+        self._rows = column(spacing=0)
+        self.add(self._rows)
+
+    @property
+    def fields(self) -> dict[int, CountField]:
+        """The votes of each, or the yes, in the order of the ballot."""
+        return {id_: each.fields[0] for id_, each in self.lines.items()}
+
+    @property
+    def noes(self) -> dict[int, CountField]:
+        """Empty, unless each candidate is approved."""
+        return {id_: field for id_, each in self.lines.items() for field in each.fields[1:]}
+
+    @property
+    def boxes(self) -> list[CountField]:
+        """All that is typed, in the order of the ballot."""
+        return [field for each in self.lines.values() for field in each.fields if field.isEnabled()]
+
+    def set_compact(self, is_compact: bool) -> None:
+        """A small window has no room for bars."""
+        self._is_compact = is_compact
+        for each in self._drawn:
+            each.setVisible(not is_compact)
+
+    def show_candidates(self, election: ElectionRow, round_: RoundRow | None) -> bool:
+        """Show who stands, in the open round where there is one; whether the fields were made again."""
+        is_list, is_fixed = election.kind is ElectionKind.LIST, election.is_closed or round_ is not None
+        shown = [each for each in election.candidates if each.withdrawn_at is None or each.elected_in is not None]
+        if is_list:
+            shown = _heads(shown)
+        leaving = [] if is_fixed or is_list else [each.id for each in shown if each.withdrawn_at is None]
+        shape = (election.id, election.kind, [(each.id, each.name) for each in shown], leaving, round_ and round_.id)
+        if is_new := shape != self._shape:
+            self._shape = shape
+            self._build(election, shown, leaving)
+        for each in shown:
+            for field in self.lines[each.id].fields:
+                field.setEnabled(round_ is None or each.elected_in is None)
+        return is_new
+
+    def show_result(self, election: ElectionRow, preview: Preview | None, expressed: int) -> None:
+        """Say what became of each, or would; approved candidates are sorted once the last box is full."""
+        outcome = preview.outcome if preview is not None else None
+        last = election.round_rows[-1] if election.round_rows else None
+        is_full = all(field.text() for field in self.boxes)
+        is_over = last is not None and last.figures is not None
+        seated = {each.id for each in election.candidates if keeps_seat(each)} | set(outcome.elected if outcome else ())
+        yes, no = ({id_: field.number for id_, field in each.items()} for each in (self.fields, self.noes))
+        if no and (is_over or (is_full and outcome is not None)):
+            self._arrange(sorted(self.lines, key=lambda id_: (id_ not in seated, yes[id_] <= no[id_], -yes[id_])))
+        is_sorted = bool(no) and set(self.order[: len(seated)]) == seated and (is_over or is_full)
+        for each in election.candidates:
+            if (own := self.lines.get(each.id)) is None:
+                continue
+            for bar, field, token in zip(own.bars, own.fields, ("ok_fill", "bad_fill"), strict=False):
+                bar.set_parts([BarPart(value=field.number, token=token)], total=max(expressed, field.number, 1))
+            set_prop(own.rule, strong=is_sorted and 0 < len(seated) == self.order.index(each.id))
+            is_told = bool(no) and all(field.text() for field in own.fields) and (is_over or outcome is not None)
+            if each.elected_in is not None and not keeps_seat(each):
+                own.state.set_state(_("Declines the seat"), "neutral")
+            elif no and each.id in seated and (each.elected_in is not None or is_full):
+                is_woman = each.gender is Gender.WOMAN
+                own.state.set_state(pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok",
+                                    "done")  # fmt: skip
+            elif each.elected_in is not None:
+                own.state.set_state(_("Elected in round {number}", number=each.elected_in), "ok", "done")
+            elif each.id in seated:
+                own.state.set_state(_("Would be elected"), "info", "part")
+            elif outcome is not None and outcome.tie is not None and each.id in outcome.tie.contender_ids:
+                own.state.set_state(_("As many votes"), "warn", "act")
+            elif is_told and yes[each.id] <= no[each.id]:
+                own.state.set_state(_("More no") if yes[each.id] < no[each.id] else _("As many no"), "bad", "none")
+            elif is_told and is_sorted:
+                said = ngettext("No. {rank} for {count} seat", "No. {rank} for {count} seats", election.seats,
+                                rank=self.order.index(each.id) + 1)  # fmt: skip
+                own.state.set_state(said, "neutral", "none")
+            else:
+                own.state.set_state("")
+
+    def _arrange(self, order: list[int]) -> None:
+        if order != self.order:
+            self.order = order
+            for id_ in order:
+                self._rows.removeWidget(self.lines[id_])
+                self._rows.addWidget(self.lines[id_])
+
+    def _build(self, election: ElectionRow, shown: Sequence[CandidateRow], leaving: Sequence[int]) -> None:
+        clear(self._rows)
+        is_approved, is_list = election.kind is ElectionKind.APPROVAL, election.kind is ElectionKind.LIST
+        heads = [_head(text) for text in ((_("Yes"), _("No")) if is_approved else (_("Votes"),))]
+        self._drawn = [_sized(QWidget(), _BARS)]
+        result = _sized(label(_("Result"), "small"), _RESULT + _LEAVE + 8)
+        first = label(_("Lists") if is_list else _("Candidates"), "small")
+        self._rows.addWidget(boxed(row((first, 1), *heads, *self._drawn, result, margins=(20, 2, 8, 6))))
+        self.lines = {}
+        for each in shown:
+            names = ", ".join(other.name for other in election.standing if other.list_name == each.list_name)
+            said = (each.list_name, names) if is_list else (each.name, each.organisation)
+            own = self.lines[each.id] = _Line(*said, is_approved=is_approved)
+            for field in own.fields:
+                field.textEdited.connect(self.typed)
+                field.moved.connect(self.moved)
+            if each.id in leaving:
+                own.end.addWidget(self._leave_button(each))
+            self._drawn.append(own.drawn)
+            self._rows.addWidget(own)
+        self.order = list(self.lines)
+        if not shown:
+            self._rows.addWidget(boxed(row(label(_("Nobody stands yet."), "muted"), margins=(20, 4, 8, 8))))
+        self.set_compact(self._is_compact)
+        show_added(self._rows)
+
+    def _leave_button(self, candidate: CandidateRow) -> QWidget:
+        is_elected = candidate.elected_in is not None
+        said = _("{name} declines the seat") if is_elected else _("Withdraw {name}")
+        return icon_button(
+            "x", said.format(name=candidate.name), on=lambda: self.withdraw_asked.emit(candidate.id), compact=True
+        )
+
+
+def _head(text: str) -> QLabel:
+    made = label(text, "small")
+    made.setFixedWidth(_FIELD)
+    made.setAlignment(Qt.AlignmentFlag.AlignRight)
+    return made
+
+
+def _heads(candidates: list[CandidateRow]) -> list[CandidateRow]:
+    """The first of each list, who stands for the whole of it in the counts."""
+    found: dict[str, CandidateRow] = {}
+    for each in sorted(candidates, key=lambda each: (each.list_name, each.position, each.id)):
+        found.setdefault(each.list_name, each)
+    return list(found.values())

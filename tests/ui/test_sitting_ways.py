@@ -1,0 +1,301 @@
+"""Other ways to vote than for or against, in the window of a sitting, by the keys."""
+
+# ruff: noqa: F811
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from secretariat.bodies.rules import BodyKind
+from secretariat.meetings.commands import SaveAgendaItem
+from secretariat.meetings.rules import Ballot
+from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.meetings.voting.records import VoteCount
+from secretariat.meetings.voting.rules.majority import Tally
+from secretariat.meetings.voting.rules.questions import Question
+from secretariat.meetings.voting.rules.words import Choice, CountedAs, ElectionKind, ResolutionState, VoteMethod, Way
+from secretariat.ui.meetings.candidates import CandidatesDialog
+from secretariat.ui.sitting.room_screen import RoomScreen
+from tests.services.voting_sample import set_rule
+from tests.ui.hands import Hands
+from tests.ui.held_assembly import assembly, come, with_colleges  # noqa: F401  (a fixture)
+from tests.ui.looking import assert_accessible, assert_no_cut_text
+from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
+from tests.ui.test_sitting_election import answer, plain
+from tests.ui.ways_in_sitting import choose_way, count_boxes, count_keys, strip_of
+
+VERSIONS = Question(way=Way.VERSIONS, proposals=("Trois collèges.", "Deux collèges.", "Un seul collège."))
+HOURS = Question(way=Way.MENTIONS, proposals=("7 h à 20 h, tous les jours", "7 h à 22 h, en semaine", "Avec un badge"))
+SIZES = pytest.mark.parametrize("size", [(1366, 720), (911, 485)])
+
+
+def sit(held: Held, hands: Hands, question: Question | None = None, size: tuple[int, int] = (1366, 720)) -> int:
+    """Seventeen sit before the first resolution; its id."""
+    first = held.app.voting.resolutions(held.meeting)[0].id
+    if question is not None:
+        held.app.voting.set_question(first, question)
+    held.page.resize(*size)
+    open_sitting(held)
+    held.page.activateWindow()
+    hands.wait()
+    held.page.take_focus()
+    return first
+
+
+def elect(held: Held, hands: Hands, seats: int, *names: str, rounds: int = 2) -> int:
+    """The sitting is open on an election by names."""
+    voting = held.app.voting
+    election = voting.save_election(
+        SaveElection(meeting_id=held.meeting, body_id=BodyKind.BUREAU, seats=seats, term_months=36, rounds=rounds)
+    )
+    for name in names:
+        voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
+    sit(held, hands)
+    held.page.choose_point(f"election:{election}")
+    hands.wait()
+    held.page.take_focus()
+    return election
+
+
+def room_of(held: Held, hands: Hands) -> RoomScreen:
+    held.page.show_screen()
+    held.page.activateWindow()
+    hands.wait()
+    assert held.page.screen_window is not None
+    return held.page.screen_window
+
+
+def look(held: Held) -> None:
+    assert_accessible(held.page)
+    assert_no_cut_text(held.page, allow_elided=True)
+
+
+def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: Held, hands: Hands) -> None:
+    first, page = sit(held, hands), held.page
+    hands.type("m")
+    hands.wait(1000)
+    assert page.ways.list.isVisible()
+    look(held)
+    hands.press("Esc")
+    assert not page.ways.list.isVisible()
+    choose_way(hands, 2, ["Ici"])
+    assert page.ways.editor.form.wrong_keys() == ("proposals",)
+    hands.type("Ailleurs")
+    hands.press("Ctrl+Return")
+    hands.wait()
+    assert page.vote.card.way.text() == "Entre 2 versions"
+    count_keys(hands, "a9 br")
+    assert strip_of(page)[:2] == ("Version A retenue", "9 voix sur 17, il en fallait 9.")
+    asked = answer(held)
+    choose_way(hands, 1)
+    assert [title for title, _text in asked] == ["Recommencer ce vote ?"]
+    count_keys(hands, "pr")
+    assert held.app.voting.vote_sheet(first).tally == Tally(for_count=17)
+
+
+@SIZES
+def test_versions_go_to_a_second_round_and_to_a_final_vote(held: Held, hands: Hands, size: tuple[int, int]) -> None:
+    first, page = sit(held, hands, VERSIONS, size), held.page
+    page.vote.versions.final.click()
+    hands.wait()
+    count_keys(hands, "a5 b7 c3 sr")
+    assert strip_of(page) == (
+        "Aucune version n’a 8 voix", "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.", "Second tour entre B et A",
+    )  # fmt: skip
+    look(held)
+    hands.press_twice("Return")
+    assert list(page.vote.boxes)[:3] == ["A", "B", Choice.ABSTENTION]
+    count_keys(hands, "6 br")
+    assert strip_of(page)[::2] == ("Version B retenue", "Passer au vote final")
+    hands.press("Return")
+    hands.wait()
+    assert page.vote.card.text.text() == "Deux collèges."
+    count_keys(hands, "p15 cr")
+    hands.press("Return")
+    hands.wait()
+    row = held.app.voting.resolutions(held.meeting)[0]
+    assert (row.id, row.state, len(row.earlier)) == (first, ResolutionState.ADOPTED, 2)
+
+
+def test_many_versions_are_lines_and_a_secret_count_shows_no_partial_result(held: Held, hands: Hands) -> None:
+    first = sit(held, hands, replace(VERSIONS, proposals=tuple("abcde")))
+    held.app.voting.set_method(first, VoteMethod.SECRET)
+    screen, vote = room_of(held, hands), held.page.vote
+    count_keys(hands, "e10 d2")
+    assert len({box.y() for box in vote.boxes.values()}) == 7
+    assert plain(vote.counts.counted.text()) == plain(screen.progress.text()) == "12 bulletins sur 17"
+    assert (vote.boxes["E"].detail.text(), {line[2] for line in screen.lines}) == ("", {""})
+    look(held)
+    count_keys(hands, "sr")
+    hands.press("Return")
+    held.page.choose_point(f"resolution:{first}")
+    hands.wait()
+    assert (screen.state.text(), screen.lines[4]) == ("Version E retenue", ("E", "e", "10", True))
+    screen.close()
+
+
+@SIZES
+def test_mentions_are_typed_line_by_line_and_explained(held: Held, hands: Hands, size: tuple[int, int]) -> None:
+    sit(held, hands, HOURS, size)
+    page = held.page
+    hands.type("a")
+    count_boxes(hands, 5, 6, 3, 2, "r", 4, 5, 4, 2, "r", 1, 2, 3, 5, 4)
+    assert (strip_of(page)[0], page.vote.proclaim.isEnabled()) == ("Proposition C : il manque 2 voix.", False)
+    hands.type("r")
+    assert strip_of(page)[:2] == ("Proposition A retenue", "Mention « Bien », devant B et C.")
+    panel = page.vote.mentions
+    assert [each.mention.text for each in panel.lines.values()] == ["Bien", "Bien", "Insuffisant"]
+    assert plain(panel.said[1].text()).endswith("Voix en dessous de « Bien » : 6 pour A, 8 pour B.")
+    look(held)
+    hands.type("b")
+    count_boxes(hands, 5, 6, 3, 2, 1)
+    assert (strip_of(page)[0], page.vote.proclaim.isEnabled()) == ("A et B sont à égalité parfaite", False)
+    page.vote.settle.click()
+    hands.wait()
+    assert strip_of(page)[0].endswith("retenue")
+    page.vote.act()
+    hands.wait()
+    assert held.states()[0] is ResolutionState.ADOPTED
+
+
+def test_mentions_are_typed_for_each_college(assembly: Held, hands: Hands) -> None:
+    app, page = assembly.app, assembly.page
+    with_colleges(assembly)
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title="Horaires", ballot=Ballot.OPEN))
+    app.voting.set_question(app.voting.make_resolutions(assembly.meeting)[0], HOURS)
+    come(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
+    page.opening.act()
+    page.activateWindow()
+    page.choose_point(next(each.key for each in page.points if each.resolution))
+    hands.wait()
+    page.vote.act()
+    hands.wait()
+    panel = page.vote.mentions
+    for college, boxes in (("Entreprises", ("A5", "B1", "C3")), ("Écoles", ("A1", "B5", "C3"))):
+        panel.college.set_value(college)
+        panel.college.activated.emit(0)
+        for box in boxes:
+            panel.go_to(box)
+            count_keys(hands, "r")
+            hands.wait(3000)
+    assert strip_of(page)[:2] == ("Proposition B retenue", "Mention « Très bien », devant C et A.")
+
+
+def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Hands) -> None:
+    election, page = elect(held, hands, 2, "Basile", "Clémence", "Damien", "Léa"), held.page
+    choose_way(hands, 3)
+    hands.press("Return")
+    hands.wait()
+    card = page.election.candidates
+    ballot = list(card.order)
+    count_boxes(hands, "r", 1, 0, 6, "r", 9, 5, 12, 3, 15)
+    assert card.order == ballot
+    hands.press("Tab")
+    count_boxes(hands, 0)
+    assert card.order == ballot[::-1]
+    states = [plain(card.lines[each].state.text) for each in card.order]
+    assert states == ["Élue", "Élu", "3e pour 2 sièges", "Plus de non"]
+    assert [bool(card.lines[each].rule.property("strong")) for each in card.order] == [False, False, True, False]
+    assert strip_of(page)[::2] == ("2 élus pour 3 ans", "Proclamer l’élection")
+    for size in ((1366, 720), (911, 485)):
+        page.resize(*size)
+        hands.wait()
+        look(held)
+    hands.press("Return", "Return")
+    hands.wait()
+    assert held.app.voting.election(election).is_closed
+    assert [line[2] for line in room_of(held, hands).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
+
+
+def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, hands: Hands) -> None:
+    election = elect(held, hands, 2, "Basile", "Clémence")
+    choose_way(hands, 3)
+    hands.press("Return")
+    count_boxes(hands, 17, 0, 0, 8, 8, 9, 1)
+    hands.press("Return", "Return")
+    hands.wait()
+    assert strip_of(held.page)[::2] == ("1 élu, 1 siège vacant", "Nouveau tour")
+    assert held.page.election.end.text() == "Laisser vacant"
+    held.page.election.end.click()
+    hands.wait()
+    assert held.app.voting.election(election).is_closed
+
+
+def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, hands: Hands) -> None:
+    election, page = elect(held, hands, 3, "Basile", "Clémence", "Damien"), held.page
+    assert page.election.whole.isVisible()
+    choose_way(hands, 4)
+    assert [each.key for each in page.points].count(f"election:{election}") == 1
+    hands.click(page.vote.card.part)
+    assert page.election.way.text() == "Oui ou non par candidat"
+    choose_way(hands, 4)
+    count_keys(hands, "p14 c1 ar")
+    text, detail, verb = strip_of(page)
+    assert (text, verb) == ("Les 3 candidats sont élus", "Proclamer l’élection")
+    assert detail.startswith("14 pour, 1 contre, 2 abstentions. Mandats jusqu’au ")
+    look(held)
+    hands.press("Return")
+    hands.wait()
+    assert all(each.mandate_id for each in held.app.voting.election(election).candidates)
+
+
+def test_the_first_election_of_an_association_makes_its_body(assembly: Held, hands: Hands) -> None:
+    """MEETINGS-09; and MEETINGS-19: an item under a secret ballot gives a secret election."""
+    app, page, title = assembly.app, assembly.page, "Élection du conseil"
+    assert not [each for each in app.bodies.bodies() if each.kind is BodyKind.BOARD]
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=assembly.meeting, title=title, ballot=Ballot.SECRET))
+    come(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
+    page.opening.act()
+    page.activateWindow()
+    hands.wait()
+    page.choose_point(next(each.key for each in page.points if each.title == title))
+    hands.wait()
+    page.take_focus()
+    assert page.centre.nobody_stands.enter.isVisible()
+    look(assembly)
+    choose_way(hands, 3)
+    dialog = next(each for each in QApplication.topLevelWidgets() if isinstance(each, CandidatesDialog))
+    dialog.form.set_typed({"term_months": 24})
+    for name in ("Claire Aubert", "Quelqu’un d’autre"):
+        dialog.person.setText(name)
+        dialog.add_candidate()
+        hands.wait()
+    dialog.save()
+    hands.wait()
+    (election,) = app.voting.elections(assembly.meeting)
+    assert (election.body, election.term_months, len(election.candidates)) == ("Conseil d’administration", 24, 2)
+    assert (election.kind, election.is_secret, page.current) == (ElectionKind.APPROVAL, True, f"election:{election.id}")
+
+
+@pytest.mark.parametrize(("rounds", "majority"), [(2, "majorité absolue"), (1, "majorité relative")])
+def test_a_running_round_says_its_own_majority(held: Held, hands: Hands, rounds: int, majority: str) -> None:
+    """MEETINGS-19."""
+    set_rule(held.app, "first_round_is_absolute", True)
+    elect(held, hands, 1, "Basile", "Clémence", rounds=rounds)
+    hands.press("Return")
+    count_boxes(hands, 17)
+    assert majority in held.page.election.expressed.text()
+
+
+def test_the_agenda_is_not_said_to_be_done_while_a_vote_waits(held: Held, hands: Hands) -> None:
+    """MEETINGS-08, where the vote comes back once the end was reached."""
+    sit(held, hands)
+    for row in held.app.voting.resolutions(held.meeting):
+        held.app.voting.withdraw_resolution(row.id)
+    hands.wait()
+    held.page.go_next()
+    hands.wait()
+    assert held.page.point() is None
+    held.app.undo()
+    hands.wait()
+    assert held.page.centre.is_on(held.page.vote)
+
+
+def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(held: Held, hands: Hands) -> None:
+    first = sit(held, hands)
+    with held.app.store.write("Online") as unit:
+        unit.add(VoteCount(resolution_id=first, counted_as=CountedAs.ELECTRONIC, for_count=5))
+    count_keys(hands, "p12")
+    assert held.page.vote.boxes[Choice.FOR].value == 17
