@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Signal
+from PySide6.QtGui import QFontMetrics
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.formats import day_month
@@ -13,6 +14,7 @@ from secretariat.meetings.phrases import capitalised
 from secretariat.meetings.register.rows import ApprovalRow, LaterMeeting
 from secretariat.meetings.rows import MeetingSheet
 from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
+from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.meetings.minutes_course import MinutesCourse
@@ -25,7 +27,7 @@ from secretariat.ui.widgets.steps import Step, StepsRail, StepState
 if TYPE_CHECKING:
     from secretariat.ui.meetings.minutes import MinutesView
 
-_STEP_WIDTH = 144
+_STEP_WIDTH, _BESIDE_DETAIL = 136, 42
 
 
 def later_name(sheet: MeetingSheet, later: LaterMeeting | None) -> str:
@@ -126,7 +128,9 @@ class MinutesHeader(Panel):
         is_locked, following = state in LOCKED_MINUTES, approval.next_step if approval else None
         steps = steps_of(sheet, approval) if sheet and approval else ()
         self.rail.set_steps(steps)
-        self.rail.setFixedWidth(_STEP_WIDTH * len(steps))
+        small = QFontMetrics(theme.current().font("small"))
+        widest = max((small.horizontalAdvance(each.detail) for each in steps), default=0)
+        self.rail.setFixedWidth(max(_STEP_WIDTH, widest + _BESIDE_DETAIL) * len(steps))
         set_shown(self.rail, not self._is_narrow)
         set_shown(self.subtitle, not self._is_narrow)
         said = capitalised(_(state.label)) if is_locked else _("Draft")
