@@ -1,4 +1,4 @@
-"""Who joins on the evening of the assembly is put on its roll, and a sitting ends by its closing only."""
+"""Who counts in a sitting, who joined that evening included; and a sitting ends by its closing only."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from secretariat.base.clock import FixedClock
 from secretariat.meetings.rules import ENDINGS, MeetingState
 from secretariat.meetings.service import WrongStep
 from secretariat.meetings.sitting.commands import CheckIn
+from secretariat.meetings.sitting.rules import Mode
 from secretariat.meetings.sitting.service.base import VoteDecided
 from secretariat.meetings.sitting.service.door import NotExpected
 from secretariat.members.commands import AddMember
@@ -77,3 +78,14 @@ def test_an_open_sitting_is_not_ended_from_outside(app: Application, clock: Fixe
     room = board_in_session(app, clock)
     with pytest.raises(WrongStep):
         app.meetings.end_meeting(room.meeting, state)
+
+
+def test_without_a_quorum_whoever_takes_part_is_counted(app: Application, clock: FixedClock) -> None:
+    """An assembly held by video showed « 0 » above everybody who was there."""
+    sample = prepare(app)
+    for name, value in (("quorum", None), ("quorum_counts_remote", False)):
+        rule = SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=value, effective_on=date(2021, 1, 1))
+        app.association.set_statute(rule)
+    clock.instant = at(18, 30)
+    app.sitting.check_in(CheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Abeille"], mode=Mode.REMOTE))
+    assert app.sitting.moment(sample.meeting_id).quorum.counted == 1

@@ -249,7 +249,7 @@ def moment_at(
             remote=remote,
             represented=by_proxy,
             counted=room
-            + (remote if statutes.quorum_counts_remote else 0)
+            + (remote if statutes.quorum_counts_remote or figures.threshold is None else 0)
             + (by_proxy if statutes.quorum_counts_represented else 0)
             + in_advance,
             counts_votes=counts_votes,

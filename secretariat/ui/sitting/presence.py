@@ -47,7 +47,7 @@ class QuorumPanel(Panel):
         """Show who counts now."""
         quorum, statutes = live.quorum, live.sheet.statutes
         self.title.setText(_("Quorum") if live.part_quorum is None else _("Quorum, extraordinary part"))
-        has_remote = statutes.quorum_counts_remote
+        has_remote = statutes.quorum_counts_remote or quorum.threshold is None
         parts = words.quorum_parts(quorum, with_remote=has_remote, with_proxies=statutes.quorum_counts_represented)
         margin = words.margin_sentence(quorum)
         caption = words.quorum_unit(quorum)

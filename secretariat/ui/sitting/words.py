@@ -43,7 +43,7 @@ def quorum_unit(quorum: QuorumNow) -> str:
     """« voix, 45 requises », « présents, 9 requis », or that none is asked for."""
     needed = quorum.threshold
     if needed is None:
-        return _("votes, no quorum") if quorum.counts_votes else _("counted, no quorum asked")
+        return _("votes, no quorum") if quorum.counts_votes else _("counted, no quorum")
     if quorum.counts_votes:
         return ngettext("votes, {count} required", "votes, {count} required", needed)
     return ngettext("there, {count} required (person)", "there, {count} required (persons)", needed)
