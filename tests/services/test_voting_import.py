@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.interchange.tables import read_table
 from secretariat.meetings.records import RollLine
+from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.sitting.commands import CheckOut
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.records import BallotMark, NamedVote, OnlineVote
@@ -241,6 +242,15 @@ def test_after_the_sitting_nothing_is_decided_without_the_quorum(app: Applicatio
         held.take(file_of(FIRST, "1;Pour"))
     assert tables_of(app.store) == before
     held.take(file_of(FIRST, "1;Pour", "5;Pour"))
+
+
+def test_a_meeting_held_wholly_online_is_decided_by_its_file(app: Application, clock: FixedClock) -> None:
+    held = online(app, clock)
+    clock.instant += timedelta(days=9)
+    app.meetings.end_meeting(held.meeting, MeetingState.CLOSED)
+    held.take(sample("google-forms.csv"))
+    assert {row.state for row in app.voting.resolutions(held.meeting)} == {ResolutionState.ADOPTED}
+    assert "Vote en ligne le 12 mai de 9 h 03 à 14 h 03 : 5 votants, 5 voix. Une réponse" in minutes(held)
 
 
 def test_a_vote_that_starts_again_forgets_its_file(app: Application, clock: FixedClock) -> None:

@@ -63,6 +63,7 @@ class OnlineDesk(SheetDialog):
         self.head.insertWidget(1, self.parts)
         self.preparing, self.taking, self._waiting = PreparingView(), TakingView(in_hand), self._empty_page()
         self._pages = stacked(self._waiting, self.taking, self.preparing)
+        self._pages.setMinimumSize(1, 1)  # pages that are not shown do not make the sheet larger than its window
         self.progress = JobBar()
         self.progress.setContentsMargins(26, 8, 26, 8)
         self.body.setContentsMargins(0, 0, 0, 0)
@@ -156,7 +157,10 @@ class OnlineDesk(SheetDialog):
             return "lock", _("This file holds addresses: delete it after the vote.")
         if ground is None or reading is None:
             return "info", ""
-        if any(box.poll.is_secret for box in reading.boxes):
+        secret = [box for box in reading.filled or reading.boxes if box.poll.is_secret]
+        if any(len(set(box.voters.values())) == 1 for box in secret):
+            return "alert", _("Secret ballot with one voter in this file: the totals would tell that choice.")
+        if secret:
             return "lock", _("Secret ballot: only the totals and the list of voters are kept, never the link.")
         if is_narrow and reading.quorum is not None and reading.quorum.threshold is not None:
             quorum = _("quorum reached") if reading.quorum.is_reached else _("quorum not reached")

@@ -27,7 +27,7 @@ from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 from secretariat.ui.widgets.tabbing import set_tab_order
 
-_WIDTHS = {Role.EMAIL: 170, Role.NAME: 130, Role.TOPIC: 160, Role.NUMBER: 134, Role.TIME: 96, Role.WEIGHT: 84}
+_WIDTHS = {Role.EMAIL: 170, Role.NAME: 130, Role.TOPIC: 160, Role.NUMBER: 134, Role.TIME: 90, Role.WEIGHT: 84}
 _WIDE = (Role.EMAIL, Role.NAME, Role.TOPIC)
 _SIGNS = {Standing.COUNTED: ("check", "text"), **dict.fromkeys(WAITING, ("alert", "warn"))}
 
@@ -129,7 +129,7 @@ class LinesTable(Card):
                 return words.answer_of(each, at, self._ground)[part]
 
             text, sign, tone = (partial(said, part) for part in range(3))
-            return made(kind="icon_text", width=132, text=text, sign=sign, tone=tone)
+            return made(kind="icon_text", width=122, text=text, sign=sign, tone=tone)
         role = Role(meaning)
         width = _WIDTHS.get(role, 124)
         if role is Role.TIME:

@@ -17,17 +17,17 @@ class Sides(QWidget):
         super().__init__()
         self.work = Panel("surface", margins=(26, 12, 16, 12), spacing=10)
         self.cards = Panel("window", margins=(16, 14), spacing=12)
-        self._edge, self._scroller = line(vertical=True), ScrollColumn(self.cards)
+        self._edge, self.scroller = line(vertical=True), ScrollColumn(self.cards)
         self.is_narrow = False
-        self.setLayout(row((self.work, 1), self._edge, self._scroller, spacing=0))
+        self.setLayout(row((self.work, 1), self._edge, self.scroller, spacing=0))
         self.arrange(is_narrow=False, shows_cards=True)
 
     def arrange(self, *, is_narrow: bool, shows_cards: bool) -> None:
         self.is_narrow = is_narrow
         self.work.content.setContentsMargins(*((20, 6, 20, 6) if is_narrow else (26, 12, 16, 12)))
         self.work.content.setSpacing(6 if is_narrow else 10)
-        self._scroller.setMinimumWidth(0 if is_narrow else _WIDTH)
-        self._scroller.setMaximumWidth(16_777_215 if is_narrow else _WIDTH)
-        self._scroller.setVisible(shows_cards)
+        self.scroller.setMinimumWidth(0 if is_narrow else _WIDTH)
+        self.scroller.setMaximumWidth(16_777_215 if is_narrow else _WIDTH)
+        self.scroller.setVisible(shows_cards)
         self._edge.setVisible(shows_cards and not is_narrow)
         self.work.setHidden(shows_cards and is_narrow)

@@ -65,7 +65,7 @@ class TakingView(Sides):
         self._more = Card(_("File of results"), link=_("Choose…"), on_link=self.file_asked.emit, spacing=4)
         self._more_text = label("", "small", wrap=True)
         self._more.add(self._more_text)
-        self.cards.add(self.totals, self._more, self.result, self.quorum, self.minutes, None)
+        self.cards.add(self._more, self.totals, self.result, self.quorum, self.minutes, None)
         self._connect()
 
     def _connect(self) -> None:
@@ -87,6 +87,7 @@ class TakingView(Sides):
         self.bar.left.connect(table.setFocus)
         self.totals.typed.connect(lambda key, counts: self.say(totals={**self.answers.totals, key: counts}))
         self.totals.ended.connect(self.ready)
+        self.totals.reached.connect(self.scroller.ensureWidgetVisible)
 
     # What is shown
 

@@ -41,6 +41,7 @@ class TotalsCard(Card):
 
     typed = Signal(str, object)
     ended = Signal()
+    reached = Signal(object)  # the field that is gone to
 
     def __init__(self) -> None:
         super().__init__(margins=(16, 12), spacing=8)
@@ -79,7 +80,11 @@ class TotalsCard(Card):
         wrong = next((place for place, state in self._states.items() if state.property("tone") != "ok"), None)
         fields = [field for place, field in self.fields.items() if wrong in (None, place[:2])]
         if fields:
-            next((each for each in fields if not each.text()), fields[0]).setFocus()
+            self._go(next((each for each in fields if not each.text()), fields[0]))
+
+    def _go(self, field: CountField) -> None:
+        field.setFocus()
+        self.reached.emit(field)
 
     def _build(self, typed: frozenset[str]) -> None:
         clear(self._polls)
@@ -99,7 +104,7 @@ class TotalsCard(Card):
         across = 3 if poll.stage is not None and not poll.is_by_mentions else 2
         for at, key in enumerate(keys):
             field = self.fields[poll.key, college, key] = _Field(
-                ", ".join(filter(None, (poll.name, college, poll.boxes[key]))), 80
+                ", ".join(filter(None, (poll.name, college, poll.boxes[key])))
             )
             field.textEdited.connect(partial(self._say, poll.key))
             field.moved.connect(self._move)
@@ -127,7 +132,7 @@ class TotalsCard(Card):
         if at >= len(order):
             self.ended.emit()
         elif at >= 0:
-            order[at].setFocus()
+            self._go(order[at])
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         place = next((each for each, field in self.fields.items() if field is self.focusWidget()), None)

@@ -10,6 +10,7 @@ from functools import cached_property
 from secretariat.association.rules import TieBreak
 from secretariat.base.i18n import N_, _
 from secretariat.meetings.proxies.rules import ANNOUNCED_STANDINGS
+from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.sitting.rules import Elector, Moment
 from secretariat.meetings.voting.rules.deciding import Scales
@@ -205,5 +206,5 @@ class Ground:
 
     @property
     def is_after(self) -> bool:
-        """Whether the sitting is closed: what is taken in now is decided at once."""
-        return self.sitting.closed_at is not None
+        """Whether the meeting was held: what is taken in now is decided at once."""
+        return self.sitting.meeting.state is MeetingState.CLOSED
