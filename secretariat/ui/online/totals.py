@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
@@ -65,7 +66,7 @@ class TotalsCard(Card):
             self._build(typed)
         for (key, college), state in self._states.items():
             box = self._boxes[key]
-            counts, votes = box.counts.get(college, {}), votes_in(box, college, ground)
+            counts, votes = box.counts.get(college, Counter()), votes_in(box, college, ground)
             self._votes[key, college] = votes
             for (own, of, name), field in self.fields.items():
                 if (own, of) == (key, college) and field.number != counts.get(name, 0):
@@ -155,7 +156,7 @@ def _keys(box: Box, typed: frozenset[str]) -> tuple[str, ...]:
 
 def _state(box: Box, college: str, votes: int) -> tuple[str, str]:
     """« 78 sur 78 », « reste 7 voix », and the tone."""
-    counts = box.counts.get(college, {})
+    counts = box.counts.get(college, Counter())
     if box.poll.seats is not None:
         said = ngettext("{count} ballot", "{count} ballots", counts.get(BALLOTS, votes))
         return said, "" if not counts else "bad" if disagreement(box.poll, counts, votes) else "ok"

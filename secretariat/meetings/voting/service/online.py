@@ -169,9 +169,9 @@ def _keep_box(unit: WriteUnit, file: OnlineVote, box: Box, ground: Ground) -> No
                 unit.delete(row)
         known, way = [], CountedAs.ALL
     for college, each in counts.items():
-        row = next((one for one in known if (one.college, one.counted_as) == (college, way)), None)
-        tally = Tally.from_json(each) + (made_from(Tally, row) if row else Tally())
-        row = row or VoteCount(resolution_id=poll.id, college=college, counted_as=way)
+        before = next((one for one in known if (one.college, one.counted_as) == (college, way)), None)
+        tally = Tally.from_json(each) + (made_from(Tally, before) if before else Tally())
+        row = before or VoteCount(resolution_id=poll.id, college=college, counted_as=way)
         row.hold(tally)
         unit.add(row)
     resolution = unit.get(Resolution, poll.id)

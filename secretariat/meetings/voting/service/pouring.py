@@ -63,7 +63,11 @@ def refuse_fewer(unit: WriteUnit, round_: ElectionRound, count: RoundCount) -> N
     """The counts of a round are one sum: raises ``CountsDisagree`` where they leave out what was cast online."""
     online = election_reads.online_count(unit.session, round_)
     standing = election_reads.standing(election_reads.candidate_records(unit.session, round_.election_id))
-    pairs = [(getattr(count, name), getattr(online, name)) for name in ("ballot_count", "blank_count", "null_count")]
+    pairs = [
+        (count.ballot_count, online.ballot_count),
+        (count.blank_count, online.blank_count),
+        (count.null_count, online.null_count),
+    ]
     for own, theirs in ((count.votes, online.votes), (count.against, online.against)):
         pairs += [(own.get(each.id, 0), theirs.get(each.id, 0)) for each in standing]
     if any(typed < cast for typed, cast in pairs):

@@ -49,7 +49,7 @@ def minutes_text(facts: MeetingFacts) -> str:
 
 def follows_facts(facts: MeetingFacts, body: str) -> bool:
     """Whether a kept text is woven with the facts: it refers to them, or nothing was typed yet about a sitting."""
-    return has_references(body) or (facts.opened_at is not None and not body.strip())
+    return has_references(body) or (bool(facts.opened_at or facts.online) and not body.strip())
 
 
 def plain_text(facts: MeetingFacts, body: str, entries: Sequence[Entry] | None = None) -> str:

@@ -99,11 +99,13 @@ def read_lines(
     hours = instants(cells, meeting.held_on, ZoneInfo(meeting.time_zone)) or [None] * len(file.rows)
     needs_hour = hour is not None and (not columns.has_choices or tells_the_end(file.headers[hour]))
     places = {role: columns.of(role) for role in Role}
+    nothing: dict[Role, list[str]] = {role: [] for role in Role}
+    used = [(role, own) for role, own in places.items() if own and role is not Role.UNREAD]
     votes, has_choices = columns.votes, columns.has_choices
     lines = []
     for row, at in zip(file.rows, hours, strict=True):
         line = Line(id=row.line, cells=row.cells, at=at)
-        said = {role: [row.cells[place] for place in own] for role, own in places.items()}
+        said = nothing | {role: [row.cells[place] for place in own] for role, own in used}
         line.written_votes = next(iter(said[Role.WEIGHT]), "")
         about: dict[int, str | None] = dict(votes)
         if said[Role.TOPIC]:

@@ -121,7 +121,7 @@ class Poll:
     @cached_property
     def boxes(self) -> dict[str, str]:
         """All that is counted, by key, in words."""
-        found = {}
+        found: dict[str, str] = {}
         for subject, name in self.subjects.items():
             short = subject if self.stage is not None and not self.is_plain else name
             found |= {key: f"{short} · {word}" for key, word in self.grades(subject).items()} or {subject: short}

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_, _
+from secretariat.interchange.layout import folded_words
 from secretariat.interchange.shapes import Asked, VoteFile
 from secretariat.meetings.rules import Reason
 from secretariat.meetings.voting.rules.deciding import uneven
@@ -18,9 +19,9 @@ from secretariat.meetings.voting.rules.online.lines import Topics
 from secretariat.meetings.voting.rules.online.polls import BALLOTS, BLANK, NULL, Ground, Poll
 from secretariat.meetings.voting.rules.online.words import Translator, choice_of, folded
 
-_OF_TOPICS = ("resolution", "question", "motion", "scrutin", "sujet", "titre")
-_OF_ANSWERS = ("reponse", "answer", "choix", "candidat", "option")
-_OF_TOTALS = ("total", "voix", "votes", "suffrages", "count")
+_OF_TOPICS = folded_words("résolution, question, motion, scrutin, sujet, titre")
+_OF_ANSWERS = folded_words("réponse, answer, choix, candidat, option")
+_OF_TOTALS = folded_words("total, voix, votes, suffrages, count")
 
 
 class Total(NamedTuple):

@@ -1,0 +1,38 @@
+"""The commands on online votes."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.base.clock import FixedClock
+from secretariat.store.store import Store
+from tests.cli.conftest import Run
+from tests.services.online_sample import EVENING, FILES, online
+
+
+@pytest.fixture
+def votes(tmp_path: Path) -> tuple[object, ...]:
+    clock, file = FixedClock(EVENING), tmp_path / "a.secretariat"
+    app = Application(Store.create(file, clock=clock, actor="Camille Morel", seat="s"))
+    reference = app.meetings.sheet(online(app, clock).meeting).reference
+    app.close()
+    return "--db", file, "votes", reference
+
+
+def test_the_voters_and_the_questions_leave(run: Run, votes: tuple[object, ...], tmp_path: Path) -> None:
+    assert run(*votes, "voters", "--tool", "belenios", tmp_path / "voters.txt").code == 0
+    assert (tmp_path / "voters.txt").read_text("utf-8").startswith("lucie.vannier@exemple.example,0001,1\n")
+    assert "Comptes 2025\nPour\nContre\nAbstention" in run(*votes, "questions").out
+
+
+def test_a_file_is_taken_once_and_unknown_words_only_when_told(run: Run, votes: tuple[object, ...]) -> None:
+    taking = (*votes, "import", FILES / "limesurvey-codes.csv")
+    refused = run(*taking)
+    assert (refused.code, "AO01" in refused.err) == (1, True)
+    assert "AO01 = Pour" in run(*taking, "--as-proposed", "--dry-run").out
+    assert "5 votants" in run(*taking, "--as-proposed").out
+    assert "a déjà voté" in run(*taking).err
+    assert run(*taking, "--replace").code == 0
