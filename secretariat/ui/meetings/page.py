@@ -43,7 +43,7 @@ from secretariat.ui.meetings.roll import RollView
 from secretariat.ui.meetings.seals import SealsView
 from secretariat.ui.meetings.sheet import MeetingView
 from secretariat.ui.meetings.words import is_of_today
-from secretariat.ui.online.opening import VoteDrops
+from secretariat.ui.online.drops import VoteDrops
 from secretariat.ui.page import Page
 from secretariat.ui.scans import TakesScans
 from secretariat.ui.shown_list import ShownList, list_of

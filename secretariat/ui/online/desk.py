@@ -31,8 +31,8 @@ from secretariat.ui.gestures import press
 from secretariat.ui.icons import set_icon
 from secretariat.ui.live import Live
 from secretariat.ui.online import words
+from secretariat.ui.online.drops import ENDINGS, VoteDrops
 from secretariat.ui.online.notes import taken_text
-from secretariat.ui.online.opening import ENDINGS, VoteDrops
 from secretariat.ui.online.preparing import PreparingView
 from secretariat.ui.online.taking import TakingView
 from secretariat.ui.sitting.entry import said

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from secretariat.meetings.voting.rules.words import Way
-from secretariat.ui.online.opening import VoteDrops
+from secretariat.ui.online.drops import VoteDrops
 
 if TYPE_CHECKING:
     from secretariat.ui.sitting.page import SittingPage
