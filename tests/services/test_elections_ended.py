@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Refusal
 from secretariat.bodies.commands import SaveMandate
 from secretariat.bodies.records import Mandate
 from secretariat.meetings.commands import SaveMinutes
@@ -265,6 +266,29 @@ def test_an_election_is_still_ended_after_the_sitting_and_the_minutes_ask_for_it
     assert_undoable(app, lambda: app.voting.close_election(election))
     assert sitting_people(room, election) == {"Hugo Delmas"}
     assert asked not in app.writing.missing(room.meeting)
+
+
+def test_after_an_election_the_minutes_ask_for_the_end_of_mandates_and_what_the_prefecture_will(
+    app: Application, clock: FixedClock
+) -> None:
+    room = board_in_session(app, clock)
+    election = add_election(room)
+    hugo, léa = stand(room, election, "Hugo", "Léa")
+    hold_round(room, clock, election, {hugo: 12, léa: 10})
+    app.sitting.close_sitting(room.meeting)
+
+    def asked() -> set[str]:
+        return {each.reason[0] for each in app.writing.checks(room.meeting) if not each.is_met}
+
+    assert {"the end of the mandates", "profession, address and nationality of those elected"} <= asked()
+    with pytest.raises(Refusal):
+        app.writing.end_mandates(election, HELD_ON)
+    ends_on = HELD_ON.replace(year=2030)
+    assert_undoable(app, lambda: app.writing.end_mandates(election, ends_on))
+    assert "the end of the mandates" not in asked()
+    assert "17 juin 2030" in told(room)
+    body = app.voting.election(election).body_id
+    assert {each.planned_end_on for each in app.bodies.mandates(body, HELD_ON)} == {ends_on}
 
 
 def test_an_election_that_was_not_voted_is_not_asked_for(app: Application, clock: FixedClock) -> None:

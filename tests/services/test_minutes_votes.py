@@ -102,6 +102,7 @@ def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, 
     assert first.count("quitte la séance à 15 h 10") == 9
     assert "pris part au vote" not in first
     assert f"{lost} pas mise aux voix." in second
+    assert "[15 h 30] La séance est levée à 15 h 30." in second  # and not that nothing is left on the agenda
 
 
 def test_what_is_not_put_to_the_vote_with_a_quorum_says_nothing_of_it(app: Application, clock: FixedClock) -> None:

@@ -114,7 +114,8 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
         f"{typed} (Mme Ève Hu) quitte la séance à 18 h 30.",
     ):
         assert words in minutes, words
-    assert minutes.partition("Décisions N°")[2].count(typed) == 3
+    closing, _heading, names = minutes.partition("Décisions N°")[2].partition("Présents (")
+    assert (closing.count(typed), names.count(typed)) == (3, 1)
     assert f"Première résolution : {typed} Texte." in printed(found["extract"])
 
 

@@ -203,7 +203,7 @@ def ask_opening(here: Here, first: str = "") -> FactDialog:
     values = {
         "chaired_by": officers.chaired_by or (facts.chair.text if facts.chair else ""),
         "secretary": officers.secretary or (facts.secretary.text if facts.secretary else ""),
-        "tellers": facts.tellers, "room": sheet.meeting.room,
+        "tellers": sheet.tellers, "room": sheet.meeting.room,
         "opened_at": facts.opened_at, "closed_at": facts.closed_at,
     }  # fmt: skip
     call = here.context.opened.writing.correct_opening

@@ -34,6 +34,7 @@ class MinutesGuide(QObject):
         self.missing: list[Check] = []
         self._current: Check | None = None
         self._left_at: Place | None = None
+        self._was_writing = False
         self.bar: ResultStrip | None = None
         for key, call in (("F4", self.go_next), ("Alt+Left", self.come_back)):
             QShortcut(QKeySequence(key), view).activated.connect(call)
@@ -114,9 +115,9 @@ class MinutesGuide(QObject):
     def _remember(self) -> None:
         """The line that one writes in; going from one missing thing to the next keeps it."""
         text = self._view.text
-        was_led = self._current is not None and self._current.goal is Goal.TEXT
+        was_led = self._was_writing and self._current is not None and self._current.goal is Goal.TEXT
         if self._left_at is None or (text.is_in_typed() and not was_led):
-            self._left_at = text.place()
+            self._left_at, self._was_writing = text.place(), text.is_in_typed()
 
     def come_back(self) -> None:
         """To the line that was left."""

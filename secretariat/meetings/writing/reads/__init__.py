@@ -107,7 +107,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         closed_at=timeline.local(sheet.closed_at) if sheet.closed_at else meeting.ends if attended else None,
         chair=typed_chair or names.chair(first),
         secretary=names.typed(first.secretary or last.secretary or minutes.secretary),
-        tellers=sheet.tellers,
+        tellers=", ".join(who.text for each in sheet.tellers.split(", ") if (who := names.typed(each))),
         attendance=_attendance(sheet, names, opening, attended, voted_in_advance(session, meeting.id) - later),
         online=online_sentences(session, meeting, sheet.closed_at),
         quorum=quorum,

@@ -155,7 +155,7 @@ def _of_resolution(
             is_met=bool(fact.text.strip()) or (bool(typed) and _is_written(fact, typed)),
             is_required=fact.state in _VOTED, usual=known.usual_texts.get(fact.id),
         )  # fmt: skip
-    yield asked
+    yield replace(asked, place=_place(item, _("not put to the vote? To be confirmed")))
 
 
 def _of_election(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known: Known | None) -> Iterator[Check]:

@@ -13,6 +13,7 @@ from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.meetings.rules import Part
 from secretariat.meetings.rules.subjects import own_words
+from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.writing.rules.elections import election_blocks
 from secretariat.meetings.writing.rules.entries import Entry, Told, has_references, key_of, spelled_out
 from secretariat.meetings.writing.rules.facts import (
@@ -73,7 +74,8 @@ def minutes_entries(facts: MeetingFacts) -> tuple[Entry, ...]:
         if facts.decisions:
             made.append(Entry(key=Told.DECISIONS.value, blocks=tuple(decision_blocks(typed.decisions))))
         made += [Entry(key=Told.CLOSING.value, blocks=(heading(_("Closing")),)), *last]
-    made.append(Entry(key=Told.END.value, blocks=tuple(closing_blocks(typed)), at=facts.closed_at))
+    closing = closing_blocks(typed, is_done=_is_done(facts))
+    made.append(Entry(key=Told.END.value, blocks=tuple(closing), at=facts.closed_at))
     made += _annexes(facts)
     zone, seen = ZoneInfo(facts.time_zone), Counter[str]()
     found = []
@@ -83,6 +85,12 @@ def minutes_entries(facts: MeetingFacts) -> tuple[Entry, ...]:
         at = each.instant.astimezone(zone).time().replace(second=0, microsecond=0) if each.instant else each.at
         found.append(replace(each, key=key, at=at))
     return tuple(each for each in found if each.blocks)
+
+
+def _is_done(facts: MeetingFacts) -> bool:
+    """Whether nothing was left that was to be voted."""
+    left = (ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT)
+    return not facts.has_failed and not any(each.state in left for item in facts.all_items for each in item.resolutions)
 
 
 def _course(facts: MeetingFacts) -> tuple[list[Entry], list[Entry]]:

@@ -262,20 +262,20 @@ def pause_sentence(pause: PauseFact) -> str:
     )
 
 
-def closing_blocks(facts: MeetingFacts) -> list[str]:
+def closing_blocks(facts: MeetingFacts, *, is_done: bool) -> list[str]:
     """« Plus rien n’étant à l’ordre du jour, la séance est levée à 20 h 15. … » (13.6)."""
     blocks = []
     if facts.closed_at is not None:
         closed = next_hour(facts.held_on, min(facts.starts, facts.opened_at or facts.starts), facts.closed_at)
         day, hour = date_text(closed.date()), time_text(facts.closed_at)
         if closed.date() != facts.held_on:  # a sitting that passed midnight
-            if facts.has_failed:
+            if not is_done:
                 blocks.append(_("The sitting is closed on {day} at {hour}.", day=day, hour=hour))
             else:
                 blocks.append(
                     _("Nothing being left on the agenda, the sitting is closed on {day} at {hour}.", day=day, hour=hour)
                 )
-        elif facts.has_failed:
+        elif not is_done:
             blocks.append(_("The sitting is closed at {hour}.", hour=hour))
         else:
             blocks.append(_("Nothing being left on the agenda, the sitting is closed at {hour}.", hour=hour))
