@@ -73,6 +73,7 @@ def test_a_sentence_of_the_minutes_is_found_with_its_meeting(opened: MainWindow,
     page = opened.page("meetings")
     assert page.view.sheet.id == meeting.id  # type: ignore[attr-defined]
     assert page.right.currentWidget() is page.minutes  # type: ignore[attr-defined]
+    hands.press("Esc")  # the minutes take the whole tab
     hands.type("videoproj", into=page.list.search)  # type: ignore[attr-defined]
     assert [each.id for each in page.list.shown_rows()] == [meeting.id]  # type: ignore[attr-defined]
     decision = app.decisions.decisions()[0]

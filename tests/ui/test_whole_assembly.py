@@ -43,7 +43,7 @@ from tests.services.assembly_sample import Network, found
 from tests.services.test_whole_assembly import words_of
 from tests.ui.signing import have_signed, record_as_approved, seal
 from tests.ui.windows import home, settle
-from tests.ui.writing import name_officers
+from tests.ui.writing import answer, name_officers
 
 __all__ = ["home"]
 
@@ -354,10 +354,14 @@ class Secretary:
         self.key(Qt.Key.Key_Return, CONTROL)
 
     def write_minutes(self, chair: str, secretary: str) -> None:
-        """The closing opened the minutes; the names of who signs them."""
+        """The closing opened the minutes; the names of who signs them, and the one text that nobody had typed."""
         self.settle()
         assert self.page.minutes.isVisible()
         name_officers(self.page.minutes, self.settle, chair, secretary)
+        guide = self.page.minutes.guide
+        (lacking,) = (each for each in guide.missing if each.is_required)
+        guide.mend(lacking)
+        answer(self.settle, text="L’association adhère à la fédération.")
 
     def vote(self, against: int, abstentions: int) -> None:
         """P opens; C and its number, A and its number; P and R take the rest; Enter proclaims and goes on."""

@@ -102,8 +102,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
 
     # What the window asks
 
-    def search_field(self) -> SearchField:
-        return self.list.search
+    def search_field(self) -> SearchField | None:
+        return None if self.list.isHidden() else self.list.search
 
     def take_scan(self, code: str) -> bool:
         """For the part that is shown."""
