@@ -45,6 +45,7 @@ if TYPE_CHECKING:
     from secretariat.meetings.service import MeetingsService
     from secretariat.meetings.sitting.service import SittingService
     from secretariat.meetings.sitting.service.desk import ProxiesDesk
+    from secretariat.meetings.statutes.service import StatutesService
     from secretariat.meetings.voting.service import VotingService
     from secretariat.meetings.writing.service import WritingService
     from secretariat.members.service import MembersService
@@ -129,6 +130,7 @@ class Application:
         end_votes="meetings.preparing.service.offers:end_votes",
     )
     register: RegisterService = _service("meetings.register.service:RegisterService")
+    statutes: StatutesService = _service("meetings.statutes.service:StatutesService")
     decisions: DecisionsService = _service("meetings.decisions.service:DecisionsService")
     writing: WritingService = _service("meetings.writing.service:WritingService")
     outbox: OutboxService = _service(

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, fields
-from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
-from secretariat.association.commands import CreateAssociation, SetStatute
-from secretariat.association.rules import MeetingKind, Territory, YearKind
+from secretariat.association.commands import CreateAssociation
+from secretariat.association.rules import Territory, YearKind
 from secretariat.base.i18n import _
 
 if TYPE_CHECKING:
@@ -17,31 +16,13 @@ if TYPE_CHECKING:
 
 ZONES = {Territory.METROPOLE: "Europe/Paris", Territory.CALEDONIE: "Pacific/Noumea"}
 CURRENCIES = {Territory.METROPOLE: "EUR", Territory.CALEDONIE: "XPF"}
-# The statutes hold for every meeting that will be recorded, whenever it was.
-_SINCE = date(1901, 7, 1)
-_RULES = (
-    ("notice_days", "notice_article"),
-    ("requires_up_to_date", "vote_article"),
-    ("quorum", "quorum_article"),
-    ("proxies_allowed", "proxy_article"),
-    ("max_proxies", "proxy_article"),
-)
-# What most statutes say: the assistant proposes it.
-USUAL_RULES: Mapping[str, Any] = {
-    "notice_days": 15,
-    "requires_up_to_date": True,
-    "quorum": None,
-    "proxies_allowed": True,
-    "max_proxies": 2,
-}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Founding:
-    """One association with its year, its first scale and its statutes."""
+    """One association with its year and its first scale; until its statutes are told, the law applies."""
 
     association: CreateAssociation
-    statutes: tuple[SetStatute, ...]
     due_amount: Decimal | None
     colleges: tuple[str, ...]
 
@@ -54,7 +35,6 @@ class Founding:
             del told["year_start_month"]
         return cls(
             association=CreateAssociation(**told),
-            statutes=_statutes(values),
             due_amount=values["due_amount"],
             colleges=tuple(values["colleges"]),
         )
@@ -62,7 +42,7 @@ class Founding:
     @classmethod
     def usual(cls, association: CreateAssociation) -> Founding:
         """An association of which only the identity is known."""
-        return cls(association=association, statutes=_statutes(USUAL_RULES), due_amount=None, colleges=())
+        return cls(association=association, due_amount=None, colleges=())
 
     def perform(self, app: Application) -> None:
         """Create everything (database lane)."""
@@ -71,8 +51,6 @@ class Founding:
         from secretariat.members.commands import SaveCategory, SaveCollege
 
         app.association.create_association(self.association)
-        for rule in self.statutes:
-            app.association.set_statute(rule)
         member = app.members.save_category(SaveCategory(name=_("Member"), position=1))
         honorary = app.members.save_category(
             SaveCategory(name=_("Honorary member"), position=2, is_voting=False, is_honorary=True)
@@ -91,14 +69,3 @@ class Founding:
                     ),
                 )
             )
-
-
-def _statutes(values: Mapping[str, Any]) -> tuple[SetStatute, ...]:
-    return tuple(
-        SetStatute(
-            meeting_kind=kind, name=name, value=values[name], article=values.get(article) or "", effective_on=_SINCE
-        )
-        for kind in (MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY)
-        for name, article in _RULES
-        if name != "max_proxies" or values["proxies_allowed"]
-    )

@@ -29,6 +29,7 @@ _FRACTIONS = {
     Fraction(3, 4): N_("three quarters"),
     Fraction(1, 5): N_("one fifth"),
     Fraction(1, 10): N_("one tenth"),
+    Fraction(1, 20): N_("one twentieth"),
     Fraction(1): N_("the whole"),
 }
 

@@ -355,6 +355,14 @@ class Identity(Program):
     """The name, the address and the hours of the association."""
 
 
+@dataclass(frozen=True)
+class YourStatutes(Program):
+    """The questions about the statutes; or the rule of an ``article``, to change from the day of a meeting on."""
+
+    article: str = ""
+    meeting_id: int | None = None
+
+
 class SendingAccount(Program):
     """The address that e-mails leave from, with its password."""
 

@@ -12,12 +12,13 @@ from tempfile import TemporaryDirectory
 from threading import Lock
 from typing import Any
 
-from secretariat.base.apart import Perished, remade
+from secretariat.base.apart import Perished, ask, remade
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.documents.target import Target, whole_file
 
 A4 = (595.276, 841.89)
+_MOST_PAGES, _MOST_LETTERS = 100, 20_000
 _REWRITTEN = "secretariat.documents.merging:rewritten"
 pdfium = Lock()
 """Held by whoever uses PDFium, which serves one thread at a time."""
@@ -127,6 +128,26 @@ def _import(source: Any, title: str, content: bytes) -> None:
         raise UnreadableDocument(
             N_("“{title}” cannot be put behind the letters: it is no readable PDF. Send it apart."), title=title
         ) from error
+
+
+def page_texts(content: bytes, file_name: str) -> list[str]:
+    """The text of each page of a PDF from outside, empty for a scan. Raises :class:`UnreadableDocument`."""
+    try:
+        return list(ask("secretariat.documents.merging:texts", content))
+    except Perished:
+        raise UnreadableDocument(
+            N_("“{name}” is no readable PDF: save it again as a PDF, without a password."), name=file_name
+        ) from None
+
+
+def texts(content: bytes) -> Iterator[str]:
+    """In the process apart: the text of the first pages of a PDF, as many as statutes can have."""
+    import pypdfium2
+
+    with pypdfium2.PdfDocument(content) as document:
+        for at in range(min(len(document), _MOST_PAGES)):
+            text = document[at].get_textpage().get_text_range()
+            yield text[:_MOST_LETTERS].replace("\ufffe", "").replace("\0", "")  # the mark of a word cut in two
 
 
 def rewritten(content: bytes) -> Iterator[str]:

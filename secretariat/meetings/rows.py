@@ -207,6 +207,7 @@ class MeetingSheet:
     roll_frozen_at: datetime | None
     presences: Mapping[Presence, int]
     gaps: tuple[Reason, ...]
+    latest_on: date | None = None  # the last day on which the statutes want it held
     candidacies_due_on: date | None = None
     first_meeting_id: int | None = None
     to_send_count: int = 0

@@ -54,6 +54,7 @@ class Opening(QObject):
         self.open_with = open_association
         self.new_with = new_association
         self._source: Path | None = None  # a list to import once its association is founded
+        self._is_new = False  # the statutes of an association that was just founded are asked next
         self._main: Opening | None = None
         self._safer: SaferPlace | AlteredFile | None = None
 
@@ -167,7 +168,7 @@ class Opening(QObject):
         if asked is None:
             return
         file, setup = asked
-        self._source = source
+        self._source, self._is_new = source, True
         settings = self._window.settings
         if risk_said(file):  # the assistant has warned of its folder
             from secretariat.ui.home.safer_place import keep_answer
@@ -346,8 +347,11 @@ class Opening(QObject):
         window.show_opened(opened.app, opened.name, opened.year, is_demonstration=opened.is_demonstration)
         self._warn_of_place(opened)
         source, self._source = self._source, None
+        is_new, self._is_new = self._is_new, False
         if source is not None:
             window.import_members(source)
+        elif is_new:
+            window.show_statutes()
 
     def _warn_of_place(self, opened: Opened) -> None:
         """Say of a file that it was altered, or once that its folder is synchronised or on the network."""

@@ -15,7 +15,10 @@ class WindowDialogs:
         self._settings("association")
 
     def show_statutes(self: Any) -> None:
-        self._settings("statutes")
+        from secretariat.directory.places import YourStatutes
+
+        if self.context.app is not None:
+            self.open_place(YourStatutes())
 
     def show_settings(self: Any) -> None:
         self._settings("seat")
@@ -36,6 +39,7 @@ class WindowDialogs:
             PageBefore,
             SameFile,
             SendingAccount,
+            YourStatutes,
         )
 
         match place:
@@ -43,6 +47,10 @@ class WindowDialogs:
                 self.import_members(file, payers)
             case Identity():
                 self.show_association()
+            case YourStatutes():
+                from secretariat.ui.statutes.dialog import open_statutes
+
+                open_statutes(self, self.context, place)
             case SendingAccount():
                 from secretariat.ui.mailing.account import open_kept_account
 

@@ -13,7 +13,7 @@ from xlsxwriter import Workbook
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.association.rules import MeetingKind, Territory
+from secretariat.association.rules import Territory
 from secretariat.base.settings import Settings
 from secretariat.dues.commands import SaveScale
 from secretariat.dues.rules.scales import ScaleLineRow
@@ -52,7 +52,7 @@ def test_the_first_member_of_a_new_association_finds_its_category(run: Run, tmp_
         category = app.members.categories()[0]
         assert category.is_voting
         app.members.add_member(AddMember(kind=PartyKind.PERSON, last_name="Roy", category_id=category.id))
-        assert app.association.statutes(MeetingKind.ORDINARY, date(2026, 1, 1)).notice_days == 15
+        assert app.association.statute_rows() == (), "no rule is recorded that nobody said"
     finally:
         app.store.close()
 

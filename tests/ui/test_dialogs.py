@@ -132,6 +132,7 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "PasswordDialog": opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
     "BugDialog": opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
     "SettingsDialog": lambda window: window.show_settings(),
+    "StatutesDialog": lambda window: window.show_statutes(),
     "HelpDialog": lambda window: window.show_help(),
     "AboutDialog": lambda window: window.show_about(),
     "NewAssociation": opened_by(lambda window: NewAssociation(window, window.context)),

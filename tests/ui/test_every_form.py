@@ -522,7 +522,7 @@ def test_the_assistant_whose_button_is_clicked_twice_makes_one_association(
     def answer(dialog: NewAssociation) -> int:
         QDialog.open(dialog)  # it stays to be read, as after exec
         dialog.identity.set_values({"name": "Les Amis du Marais"})
-        for _step in range(3):
+        for _step in range(2):
             hands.double_click(dialog.next)  # a step is not jumped over
         assert dialog.steps[dialog.stack.currentIndex()] is dialog.place
         dialog.place.path.setText(str(home / "marais.secretariat"))

@@ -11,7 +11,7 @@ from PySide6.QtCore import QCoreApplication, Qt
 from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
 
-from secretariat.association.rules import MeetingKind, Territory
+from secretariat.association.rules import Territory
 from secretariat.directory.agenda import TodayLine, Urgency
 from secretariat.directory.places import (
     Backups,
@@ -37,6 +37,7 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.pages import FRAMED, TABS, tab_of
 from secretariat.ui.settings.backups import BackupsSection
 from secretariat.ui.settings.dialog import SettingsDialog
+from secretariat.ui.statutes.dialog import StatutesDialog
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.windows import settle, until
 
@@ -179,10 +180,6 @@ def _fill(dialog: NewAssociation, file: Path) -> None:
     dialog.year.amount.setText("50")
     dialog.year.set_typed({"colleges": ["Usagers"]})
     dialog.go_on()
-    dialog.statutes.set_values(
-        {"quorum": dialog.statutes.fields["quorum"].control.itemData(1), "quorum_article": "art. 12"}
-    )
-    dialog.go_on()
     dialog.place.path.setText(str(file))
 
 
@@ -201,9 +198,11 @@ def test_the_assistant_founds_an_association(window: MainWindow, home: Path, mon
     app = window.context.app
     assert app is not None
     assert app.association.sheet().name == "Les Amis du Marais"
-    rules = app.association.statutes(MeetingKind.ORDINARY, app.clock.today(str(app.zone)))
-    assert str(rules.quorum) == "1/4"
-    assert rules.articles["quorum"] == "art. 12"
+    assert app.association.statute_rows() == (), "no rule is recorded that nobody said"
+    (asked,) = window.findChildren(StatutesDialog)
+    assert asked.isVisible()
+    assert asked.is_asking
+    asked.leave()
     assert [each.name for each in app.members.categories()] == ["Adhérent", "Membre d’honneur"]
     assert [each.name for each in app.members.colleges()] == ["Usagers"]
     assert app.dues.scale_sheet().scales

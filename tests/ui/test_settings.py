@@ -130,6 +130,8 @@ def test_a_dated_rule_is_added_explained_and_taken_back(
     section: StatutesSection = _section(settings, opened, "statutes")
     app = opened.context.app
     assert app is not None
+    section.kind.set_value(MeetingKind.BUREAU)
+    section._show_rules()
     section.view.select_id("quorum")
     until(opened, lambda: section.card.heading.text() == "Quorum", qtbot)
     form = section.card.form
@@ -139,11 +141,11 @@ def test_a_dated_rule_is_added_explained_and_taken_back(
     form.set_typed({"article": "art. 99"})
     section.card.save()
     settle(opened)
-    assert str(app.association.statutes(MeetingKind.ORDINARY, today).quorum) == "1/3"
+    assert str(app.association.statutes(MeetingKind.BUREAU, today).quorum) == "1/3"
     assert "art. 99" in section.card.meaning.accessibleName() or "art. 99" in _texts(section.card.meaning)
     assert "Un tiers au moins, soit" in _texts(section.card.meaning)
     app.undo()
-    assert str(app.association.statutes(MeetingKind.ORDINARY, today).quorum) != "1/3"
+    assert str(app.association.statutes(MeetingKind.BUREAU, today).quorum) != "1/3"
     settle(opened)
 
 
@@ -158,13 +160,14 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
     dialog = open_settings(opened, opened.context, "statutes")
     settle(opened)
     section: StatutesSection = _section(dialog, opened, "statutes")
-    section.view.select_id("notice_days")
+    section.view.select_id("documents_days")
     settle(opened)
     assert opened.context.drafts.names() == ()
     _type(section.card, "article", " bis")
     _type(section.card, "value", "0")
     if way == "rule":
-        section.view.select_id("quorum")
+        section.view.select_id("holder_leaves")
+        assert "non enregistrée" in [line.value for line in section.model.shown_rows()], "MEETINGS-20"
         assert not _article(section).endswith(" bis")
     elif way == "kind":
         section.kind.set_value(MeetingKind.BOARD)
@@ -178,7 +181,7 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
         dialog.close()
         dialog = open_settings(opened, opened.context, "statutes")
     section = _section(dialog, opened, "statutes")
-    section.view.select_id("notice_days")
+    section.view.select_id("documents_days")
     settle(opened)
     form = section.card.form
     assert form is not None
@@ -189,9 +192,21 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
     settle(opened)
     app = opened.context.app
     assert app is not None
-    assert app.association.statutes(MeetingKind.ORDINARY, since).notice_days == days
+    assert app.association.statutes(MeetingKind.ORDINARY, since).documents_days == days
     assert opened.context.drafts.names() == ()
     dialog.close()
+
+
+def test_the_day_of_a_rule_stays_for_the_next_one(opened: MainWindow, settings: SettingsDialog) -> None:
+    """MEETINGS-20"""
+    section: StatutesSection = _section(settings, opened, "statutes")
+    section.view.select_id("documents_days")
+    assert section.card.form is not None
+    section.card.form.set_typed({"effective_on": "14/03/2024"})
+    section.card.save()
+    settle(opened)
+    section.view.select_id("holder_leaves")
+    assert str(section.card.form.value("effective_on")) == "2024-03-14"
 
 
 def _article(section: StatutesSection) -> str:
@@ -201,7 +216,7 @@ def _article(section: StatutesSection) -> str:
 
 def test_a_number_out_of_bounds_is_refused_in_its_field(opened: MainWindow, settings: SettingsDialog) -> None:
     section: StatutesSection = _section(settings, opened, "statutes")
-    section.view.select_id("notice_days")
+    section.view.select_id("documents_days")
     settle(opened)
     form = section.card.form
     assert form is not None
@@ -610,6 +625,9 @@ def test_rules_stand_under_their_chapters_and_are_found_by_a_word(
 ) -> None:
     section: StatutesSection = _section(settings, opened, "statutes")
     until(opened, lambda: section.model.shown_count() > 0, qtbot)
+    assert "quorum" not in {line.id for line in section.model.shown_rows()}, "a question asks it"
+    section.kind.set_value(MeetingKind.BUREAU)
+    section._show_rules()
     headings = [section.model.heading_at(line) for line in section.model.heading_lines()]
     assert headings[:4] == ["Convocation", "Qui vote", "Quorum", "Pouvoirs"]
     section.kind.set_value(MeetingKind.COMMISSION)

@@ -135,6 +135,8 @@ PARAMETERS: tuple[Parameter, ...] = (
         _yes_no("request_plus_one", _PLUS_ONE, False, kinds=ASSEMBLIES, goes_with="request_share"),
         _fraction("agenda_share", N_("Members who may add an item to the agenda"), None, kinds=ASSEMBLIES),
         _count("agenda_days", N_("Days before the meeting when the agenda closes"), 0, kinds=ASSEMBLIES),
+        _yes_no("agenda_binds", N_("Items that were not announced"), True, kinds=ASSEMBLIES),
+        _limit("held_within_months", N_("Time after the end of the year"), None, kinds=ASSEMBLIES, most=12),
         _count("second_gap_days", N_("Days before a second meeting"), 0),
         _limit(
             "second_within_days", N_("Days within which a second meeting is called"), None,
@@ -195,6 +197,7 @@ PARAMETERS: tuple[Parameter, ...] = (
         _limit("max_proxies", N_("Proxies per person at most"), None),
         _yes_no("president_is_capped", N_("This limit holds for the president too"), True),
         _yes_no("proxies_members_only", N_("Only a member may hold a proxy"), False),
+        _yes_no("proxies_carry_over", N_("Proxies at a second assembly"), False, kinds=ASSEMBLIES),
         _yes_no("proxies_pass_on", N_("A represented holder may pass a proxy on"), False),
         _word(
             "blank_proxies", N_("Proxies without a holder"), BlankProxies.VOID, BLANK_PROXIES_LABELS, kinds=ASSEMBLIES
@@ -231,6 +234,7 @@ PARAMETERS: tuple[Parameter, ...] = (
         _word("tie_break", N_("Between candidates with as many votes"), TieBreak.LOT, TIE_BREAK_LABELS),
         _yes_no("candidates_up_to_date", N_("Candidates must be up to date with their dues"), False),
         _count("standing_seniority_months", N_("Months of membership needed to stand"), 0),
+        _count("standing_age", N_("Age of candidates"), 0, kinds=ASSEMBLIES, most=99),
         _limit("max_successive_mandates", N_("Successive mandates at most"), None),
         _yes_no("barred_candidates_refused", N_("A candidacy against these rules is refused"), False),
         _yes_no("has_board", N_("The association has a board"), True, kinds=_BOARD),

@@ -54,6 +54,8 @@ class Statutes:
     request_plus_one: bool = False
     agenda_share: Fraction | None = None
     agenda_days: int = 0
+    agenda_binds: bool = True
+    held_within_months: int | None = None
     second_gap_days: int = 0
     second_within_days: int | None = None
     second_without_quorum: bool = False
@@ -91,6 +93,7 @@ class Statutes:
     max_proxies: int | None = None
     president_is_capped: bool = True
     proxies_members_only: bool = False
+    proxies_carry_over: bool = False
     proxies_pass_on: bool = False
     blank_proxies: BlankProxies = BlankProxies.VOID
     holder_leaves: HolderLeaves = HolderLeaves.SUSPEND
@@ -113,6 +116,7 @@ class Statutes:
     tie_break: TieBreak = TieBreak.LOT
     candidates_up_to_date: bool = False
     standing_seniority_months: int = 0
+    standing_age: int = 0
     max_successive_mandates: int | None = None
     barred_candidates_refused: bool = False
     has_board: bool = True

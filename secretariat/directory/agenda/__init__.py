@@ -137,6 +137,7 @@ class Facts:
     copied_on: date | None = None
     first_used_on: date | None = None
     is_file: bool = True
+    open_questions: int = 0  # about the statutes
 
     @property
     def today(self) -> date:

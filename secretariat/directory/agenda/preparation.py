@@ -8,10 +8,12 @@ from secretariat.base import formats
 from secretariat.base.i18n import _, ngettext
 from secretariat.directory.agenda import Facts, TodayLine, Urgency
 from secretariat.directory.agenda.dates import said
-from secretariat.directory.places import Decisions, OneMeeting
+from secretariat.directory.places import Decisions, OneMeeting, YourStatutes
 from secretariat.meetings.preparing.phrases import how_text, standing_text
 from secretariat.meetings.preparing.rows import MeetingPlan
 from secretariat.meetings.preparing.rules import Deadline, Standing, Step
+from secretariat.meetings.statutes.phrases import waiting_text
+from secretariat.meetings.statutes.rules.questions import QUESTIONS
 
 _AHEAD_DAYS = 7
 _SOON_DAYS = 2
@@ -71,3 +73,19 @@ def _line(plan: MeetingPlan, deadline: Deadline) -> TodayLine:
         verb=_("Open"),
         place=OneMeeting(plan.meeting_id),
     )
+
+
+def statutes_lines(facts: Facts) -> Iterable[TodayLine]:
+    """The questions about the statutes, while some wait."""
+    if facts.open_questions:
+        is_begun = facts.open_questions < len(QUESTIONS)
+        yield TodayLine(
+            key="statutes",
+            urgency=Urgency.WEEK,
+            icon="vote",
+            tone="info",
+            title=_("Say what your statutes provide"),
+            detail=f"{waiting_text(facts.open_questions)} {_('Until then, the law applies.')}",
+            verb=_("Resume") if is_begun else _("Answer"),
+            place=YourStatutes(),
+        )

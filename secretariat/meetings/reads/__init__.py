@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association import reads as association_reads
-from secretariat.association.rows import StatuteRow
-from secretariat.association.rules import MeetingKind, Statutes, Territory, resolve
+from secretariat.association.rows import AssociationSheet, StatuteRow
+from secretariat.association.rules import MeetingKind, Statutes, Territory, membership_period, resolve
+from secretariat.base.dates import add_months
 from secretariat.base.fields import made_from
 from secretariat.base.text import search_key
 from secretariat.bodies.records import Body
@@ -84,7 +85,8 @@ def agenda_records(session: Session, meeting_id: int) -> list[AgendaItem]:
 def agenda_rows(session: Session, meeting: Meeting, last_sending_on: date) -> tuple[AgendaRow, ...]:
     """The agenda in order, numbered from 1."""
     items = agenda_records(session, meeting.id)
-    added = announcements(session, meeting, items, last_sending_on)
+    is_bound = any(item.is_late for item in items) and statutes_of(session, meeting).agenda_binds
+    added = announcements(session, meeting, items, last_sending_on) if is_bound else {}
     return tuple(
         made_from(
             AgendaRow,
@@ -178,7 +180,16 @@ def meeting_sheet(session: Session, meeting: Meeting, today: date) -> MeetingShe
         roll_frozen_at=frozen_at,
         presences=presence_counts(((row.presence, row.votes) for row in attended), statutes.quorum_base),
         gaps=gaps_of(session, meeting, len(agenda)),
+        latest_on=_latest_day(meeting, statutes, association),
     )
+
+
+def _latest_day(meeting: Meeting, statutes: Statutes, association: AssociationSheet) -> date | None:
+    """The last day for the assembly of the year, where the statutes want it within some months of the year's end."""
+    if statutes.held_within_months is None or meeting.kind is MeetingKind.EXTRAORDINARY:
+        return None
+    year = membership_period(association.year_kind, association.year_start_month, meeting.held_on)
+    return add_months(year.starts_on, statutes.held_within_months) - timedelta(days=1)
 
 
 def _leaving(made: Sequence[Any]) -> Leaving:

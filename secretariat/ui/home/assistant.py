@@ -1,4 +1,4 @@
-"""A new association in four short steps; what was typed becomes one call that creates everything."""
+"""A new association in three short steps; what was typed becomes one call that creates everything."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from secretariat.base.errors import Invalid
 from secretariat.base.i18n import _
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
-from secretariat.ui.home.assistant_steps import FileStep, IdentityStep, StatutesStep, YearStep
+from secretariat.ui.home.assistant_steps import FileStep, IdentityStep, YearStep
 from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
 from secretariat.ui.widgets.steps import Step, StepsRail
@@ -27,7 +27,7 @@ _SIZE = QSize(820, 640)
 
 
 class NewAssociation(SheetDialog):
-    """The four forms; Entrée in the last field of one goes to the next, the last one creates."""
+    """The three forms; Entrée in the last field of one goes to the next, the last one creates."""
 
     def __init__(self, parent: QWidget | None, context: UiContext, source: Path | None = None) -> None:
         """``source`` is the list of members that is imported once the association is there."""
@@ -39,9 +39,8 @@ class NewAssociation(SheetDialog):
         self._at = 0
         self.identity = IdentityStep(context.settings.actor)
         self.year = YearStep()
-        self.statutes = StatutesStep()
         self.place = FileStep(context)
-        self.steps: tuple[Form, ...] = (self.identity, self.year, self.statutes, self.place)
+        self.steps: tuple[Form, ...] = (self.identity, self.year, self.place)
         self.rail = StepsRail()
         self.rail.chosen.connect(self._choose)
         self.body.addWidget(self.rail)
@@ -88,7 +87,7 @@ class NewAssociation(SheetDialog):
 
     def founding(self) -> Founding:
         """What was typed, as one request. Raises ``Invalid``."""
-        return Founding.from_values({**self.identity.values(), **self.year.values(), **self.statutes.values()})
+        return Founding.from_values({**self.identity.values(), **self.year.values()})
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
@@ -119,7 +118,7 @@ class NewAssociation(SheetDialog):
 
     def _show(self, at: int) -> None:
         self._at = at
-        names = (_("Association"), _("Year and dues"), _("Statutes"), _("File"))
+        names = (_("Association"), _("Year and dues"), _("File"))
         self.rail.set_steps(
             [
                 Step(key=str(i), name=name, state="done" if i < at else "current" if i == at else "later")

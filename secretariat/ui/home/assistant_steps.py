@@ -1,16 +1,15 @@
-"""The four forms of the assistant for a new association."""
+"""The three forms of the assistant for a new association."""
 
 from __future__ import annotations
 
 from datetime import date
-from fractions import Fraction
 from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
-from secretariat.application.founding import CURRENCIES, USUAL_RULES
+from secretariat.application.founding import CURRENCIES
 from secretariat.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, Territory, YearKind
 from secretariat.base import formats
 from secretariat.base.errors import Refusal
@@ -28,7 +27,6 @@ from secretariat.ui.widgets.tags import TagsEdit
 from secretariat.ui.widgets.values import MoneyEdit
 
 CURRENCY_LABELS = (("EUR", N_("Euro")), ("XPF", N_("CFP franc")))
-_QUORUMS = (None, Fraction(1, 4), Fraction(1, 3), Fraction(1, 2))
 _MONTHS = tuple(range(1, 13))
 
 
@@ -126,32 +124,6 @@ class YearStep(Form):
 
     def _offer_month(self) -> None:
         self.month.setEnabled(self.kind.value() is YearKind.FIXED)
-
-
-class StatutesStep(Form):
-    """The rules that every general meeting needs, each with its article."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.allowed = QCheckBox(_("A member may give a proxy"))
-        self.allowed.setAccessibleName(_("A member may give a proxy"))
-        self.most = ComboField([(None, _("As many as one likes")), *[(n, str(n)) for n in (1, 2, 3, 4, 5, 10)]])
-        paid = ComboField([(True, _("Members whose dues are paid")), (False, _("All members"))])
-        days = ComboField([(n, _("{count} days", count=n)) for n in (8, 10, 15, 21, 30)])
-        quorum = ComboField([(q, formats.fraction_words(q) if q else _("No quorum")) for q in _QUORUMS])
-        self.section(_("General meetings"))
-        self.add("notice_days", _("Notice of the convocation"), days, 8)
-        self.add("notice_article", _("Article"), QLineEdit(), 4)
-        self.add("requires_up_to_date", _("Who votes"), paid, 8)
-        self.add("vote_article", _("Article"), QLineEdit(), 4)
-        self.add("quorum", _("Quorum: at least"), quorum, 8)
-        self.add("quorum_article", _("Article"), QLineEdit(), 4)
-        self.add("proxies_allowed", _("Proxies"), self.allowed, 4)
-        self.add("max_proxies", _("Proxies per person at most"), self.most, 4)
-        self.add("proxy_article", _("Article"), QLineEdit(), 4)
-        self.finish()
-        self.set_values(USUAL_RULES)
-        self.allowed.toggled.connect(self.most.setEnabled)
 
 
 class FileStep(Form):

@@ -87,6 +87,7 @@ class Gathering:
             },
         }
         self._facts |= {"plans": self._app.preparing.plans(), "late_decisions": self._app.decisions.late(self._today)}
+        self._facts["open_questions"] = len(self._app.statutes.interview().open_keys())
         self._assembly = _assembly(self._app, meetings, self._today)
 
     def _read_members(self) -> None:

@@ -121,6 +121,8 @@ class DocumentsCard(Card):
 class RulesCard(Card):
     """What the statutes ask of this meeting, met or not, with the computation in words on demand."""
 
+    statutes_asked = Signal()
+
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(16, 10, 16, 12), spacing=8, parent=parent)
         self.heading = SectionTitle(
@@ -131,7 +133,8 @@ class RulesCard(Card):
         self._holder.setLayout(self._lines)
         self.steps = label("", "small", wrap=True)
         self.steps.hide()
-        self.add(self.heading, self._holder, self.steps)
+        self.statutes = button(_("Your statutes…"), "link", compact=True, on=self.statutes_asked.emit)
+        self.add(self.heading, self._holder, self.steps, row(self.statutes, None))
 
     def toggle(self) -> None:
         """Show or hide the computation."""
@@ -187,6 +190,11 @@ def _judgements(sheet: MeetingSheet, plan: MeetingPlan | None) -> list[tuple[str
     if sheet.convened_by:
         article = sheet.statutes.articles.get("convening_organ", "")
         found.append(("checkcircle", "ok", _("Convened by {who}", who=sheet.convened_by), article))
+    if sheet.video_link and not sheet.statutes.remote_allowed:
+        why = _("Who is connected does not count for the quorum, unless your statutes say so.")
+        found.append(("alert", "warn", _("Video is not provided for by the recorded rules"), why))
+    if sheet.latest_on is not None and sheet.held_on > sheet.latest_on:
+        found.append(("alert", "warn", _("The statutes want it held by {date}", date=date_text(sheet.latest_on)), ""))
     if sheet.gaps:
         found.append(
             ("alert", "warn", _("Convocation to complete"), _("Missing: {what}.", what=reasons_text(sheet.gaps)))

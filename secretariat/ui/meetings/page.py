@@ -25,6 +25,7 @@ from secretariat.directory.places import (
     OneMeeting,
     Place,
     Sitting,
+    YourStatutes,
 )
 from secretariat.meetings.preparing.rows import AgendaOffer, MeetingPlan
 from secretariat.meetings.rows import MeetingRow, MeetingSheet, RollSheet
@@ -358,6 +359,7 @@ def connect(page: MeetingsPage) -> None:
     """Connect the parts of the page with each other and with what is recorded."""
     editing = page.editing
     page.list.chosen.connect(page.choose)
+    page.view.rules.statutes_asked.connect(lambda: page.context.go_to(YourStatutes()))
     page.list.clicked.connect(page.come_back)
     page.list.entered.connect(lambda _row: page.view.main.setFocus())
     page.list.create_asked.connect(page.new_record)

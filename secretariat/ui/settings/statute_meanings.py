@@ -184,10 +184,6 @@ YES_NO: Mapping[str, tuple[str, str]] = {
         N_("A candidacy that is late, or that seniority or earlier mandates bar, is refused when it is typed"),
         N_("A candidacy against the rules is shown with the reason: the meeting decides"),
     ),
-    "co_option_allowed": (
-        N_("The board fills an empty seat itself until the next assembly ratifies it"),
-        N_("An empty seat waits for the assembly: a co-option is refused"),
-    ),
     "remote_allowed": (
         N_("A member may take part by video: connection and disconnection are noted"),
         N_("Members take part in the room only"),

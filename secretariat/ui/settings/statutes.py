@@ -1,4 +1,4 @@
-"""The « fiche statuts »: each rule with its value, its article and its date of effect, and what it means."""
+"""The rules that no question asks: each with its value, its article and its date of effect, and what it means."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from secretariat.association.commands import SetStatute
 from secretariat.association.rows import StatuteRow
 from secretariat.association.rules import (
     MEETING_KIND_LABELS,
+    PARAMETER_OF,
     PARAMETERS,
     RULE_GROUP_LABELS,
     MeetingKind,
@@ -27,7 +28,9 @@ from secretariat.base import formats
 from secretariat.base.dates import Tense
 from secretariat.base.i18n import _
 from secretariat.base.text import search_key
+from secretariat.directory.places import YourStatutes
 from secretariat.directory.rows import DirectoryCounts
+from secretariat.meetings.statutes.rules.questions import ASKED
 from secretariat.ui.context import UiContext
 from secretariat.ui.settings.section import Section
 from secretariat.ui.settings.statute_editor import value_control
@@ -50,6 +53,7 @@ if TYPE_CHECKING:
 _NARROW = 700
 # Seven rules and a heading: the list scrolls by itself beside the rule that is chosen.
 _LEAST = 264
+_ADVISED = ("notice_days", "documents_days", "days_to_pay", "admissions_watch", "proxies_watch")
 _CHAPTERS = {group: rank for rank, group in enumerate(RuleGroup)}
 
 
@@ -102,13 +106,12 @@ class StatutesSection(Section):
             context,
             window,
             _("Statutes"),
-            _(
-                "Copy here what your statutes say. A meeting keeps the rules of its date: a change never rewrites the "
-                "past."
-            ),
+            _("The usual rules are asked in “Your statutes”. Here are the rarer ones, and those of other meetings."),
         )
         self._read_rows: _Read | None = None
         self._name = PARAMETERS[0].name
+        self.day: date | None = None  # of the last rule that was recorded: the next one is of the same statutes
+        self.head.insertWidget(1, button(_("Your statutes…"), "primary", icon="vote", on=self._ask))
         self.kind = EnumField(MeetingKind, MEETING_KIND_LABELS)
         self.kind.setMinimumContentsLength(24)
         self.kind.setAccessibleName(_("Kind of meeting"))
@@ -131,6 +134,10 @@ class StatutesSection(Section):
         fill(self._sides, (self.view, 7), (self.card, 4))
         self.body.add((holder, 1))
 
+    def _ask(self) -> None:
+        self.window().close()
+        self.context.go_to(YourStatutes())
+
     def load(self) -> None:
         self.read(_read, self._loaded)
 
@@ -143,7 +150,8 @@ class StatutesSection(Section):
             return
         kind: MeetingKind = self.kind.value()
         statutes = resolve(self._read_rows.rows, kind, self._read_rows.today)
-        lines = [self._line(each, statutes) for each in PARAMETERS if kind in each.kinds and is_explained(each)]
+        rarer = (each for each in PARAMETERS if kind in each.kinds and (kind, each.name) not in ASKED)
+        lines = [self._line(each, statutes) for each in rarer if is_explained(each)]
         self.model.replace(lines)
         if not self.view.select_id(self._name):
             self.view.select_id(lines[0].id)
@@ -152,15 +160,21 @@ class StatutesSection(Section):
     def _line(self, parameter: Parameter, statutes: Statutes) -> RuleLine:
         label_, value = _(parameter.label), value_text(parameter, getattr(statutes, parameter.name))
         chapter, article = _(RULE_GROUP_LABELS[parameter.group]), statutes.articles.get(parameter.name, "")
+        if not statutes.says(parameter.name):
+            article = _("advised") if parameter.name in _ADVISED else _("the law")
         return RuleLine(
             id=parameter.name,
             parameter=parameter,
             label=label_,
-            value=value,
+            value=_("not recorded") if self._is_typed(parameter) else value,
             article=article,
             chapter=(_CHAPTERS[parameter.group], chapter),
             search_key=search_key(chapter, label_, value, article),
         )
+
+    def _is_typed(self, parameter: Parameter) -> bool:
+        """Whether a new value of it was typed and left."""
+        return parameter.name != self._name and _draft_name(self.kind.value(), parameter) in self.context.drafts.names()
 
     def _values(self, name: str, kind: MeetingKind) -> list[StatuteRow]:
         """The values of a rule, latest first."""
@@ -171,7 +185,11 @@ class StatutesSection(Section):
     def _choose(self, line: RuleLine | None) -> None:
         if line is None or self._read_rows is None:
             return
-        self._name = line.id
+        left, self._name = self._name, line.id
+        drafted = (_draft_name(self.kind.value(), PARAMETER_OF[name]) for name in (left, line.id))
+        if left != line.id and not set(self.context.drafts.names()).isdisjoint(drafted):
+            self._show_rules()
+            return
         kind: MeetingKind = self.kind.value()
         statutes = resolve(self._read_rows.rows, kind, self._read_rows.today)
         self.card.show_rule(
@@ -198,10 +216,11 @@ class RuleCard(Card):
         self.meaning = ResultStrip("info")
         self._history = column(spacing=2)
         self._form_place = column(spacing=6)
+        self._pill_place = row()  # beside the button, which it never moves
         self.form: Form | None = None
         self.record = button(_("Record this value"), "primary", on=self.save)
         self.add(self.heading, self.meaning, label(_("Values through time"), "strong"), self._history)
-        self.add(label(_("New value"), "strong"), self._form_place, row(None, self.record), None)
+        self.add(label(_("New value"), "strong"), self._form_place, row(self._pill_place, None, self.record), None)
 
     def show_rule(
         self,
@@ -225,7 +244,7 @@ class RuleCard(Card):
             said = _(
                 "from {day}: {value}",
                 day=formats.short_date(each.effective_on),
-                value=value_text(parameter, each.value),
+                value=_("the law") if each.is_silent else value_text(parameter, each.value),
             )
             remove = icon_button(
                 "trash",
@@ -236,7 +255,7 @@ class RuleCard(Card):
             article = f" · {each.article}" if each.article else ""
             self._history.addWidget(boxed(row((label(said + article, "small", wrap=True), 1), remove)))
         if not values:
-            self._history.addWidget(label(_("Never recorded: the usual value holds."), "small", wrap=True))
+            self._history.addWidget(label(_("Never recorded: no paper prints it."), "small", wrap=True))
 
     def _show_form(self, parameter: Parameter, value: Any, values: Sequence[StatuteRow], today: date) -> None:
         clear(self._form_place)
@@ -247,14 +266,16 @@ class RuleCard(Card):
         form.add(
             "effective_on",
             _("From"),
-            DateEdit(Tense.ENTRY, today, today=lambda: today),
+            DateEdit(Tense.ENTRY, self._section.day or today, today=lambda: today),
             12,
             required=True,
             help=_("The day on which the meeting that adopted it was held."),
         )
         control.set_value(value)
         form.submitted.connect(self.save)
-        fill(self._form_place, form, DraftPill(self._section.context.drafts, self._draft_name(parameter), form))
+        fill(self._form_place, form)
+        clear(self._pill_place)
+        fill(self._pill_place, DraftPill(self._section.context.drafts, _draft_name(self._kind, parameter), form))
 
     def save(self) -> None:
         """Record the value that was typed."""
@@ -267,16 +288,18 @@ class RuleCard(Card):
         )
         if command is None:
             return
-        drafts, name = self._section.context.drafts, self._draft_name(parameter)
+        drafts, name = self._section.context.drafts, _draft_name(self._kind, parameter)
+        self._section.day = command.effective_on
         self._section.send(
             form, command, lambda app, given: app.association.set_statute(given), lambda _result: drafts.forget(name)
         )
 
-    def _draft_name(self, parameter: Parameter) -> str:
-        return f"statute:{self._kind}:{parameter.name}"
-
     def _remove(self, row_id: int) -> None:
         self._section.change(lambda app: app.association.remove_statute(row_id))
+
+
+def _draft_name(kind: MeetingKind, parameter: Parameter) -> str:
+    return f"statute:{kind}:{parameter.name}"
 
 
 def _read(app: Application) -> _Read:

@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from secretariat.base.i18n import _
 from secretariat.meetings import reads as meeting_reads
+from secretariat.meetings.proxies.records import Proxy
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.voting.records import Candidate, Election, Resolution
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState
@@ -37,6 +38,10 @@ def second_meeting(unit: WriteUnit, first: Meeting, reference: str, held_on: dat
         items[item.id] = _copy(unit, item, meeting_id=made.id, is_late=False).id
     for document in meeting_reads.document_records(unit.session, first.id):
         _copy(unit, document, meeting_id=made.id)
+    if meeting_reads.statutes_of(unit.session, first).proxies_carry_over:
+        for proxy in _of(unit, Proxy, first.id):
+            if proxy.withdrawn_at is None and not proxy.is_given_in_session:
+                _copy(unit, proxy, meeting_id=made.id)
     lists: dict[int | None, int | None] = {None: None}
     for election in _of(unit, Election, first.id):
         copied = _copy(

@@ -152,6 +152,8 @@ def late_resolutions(session: Session, resolutions: Sequence[Resolution]) -> fro
     meeting = session.get(Meeting, late[0].meeting_id) if late else None
     if meeting is None or (meeting.convened_on is None and meeting.kind not in ASSEMBLIES):
         return frozenset()
+    if not meeting_reads.statutes_of(session, meeting).agenda_binds:
+        return frozenset()
     announced = meeting_reads.announced_items(session, meeting)
     return frozenset(each.id for each in late if each.agenda_item_id not in announced)
 

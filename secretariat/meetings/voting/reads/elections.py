@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association import reads as association_reads
-from secretariat.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.association.rules import ASSEMBLIES, MeetingKind, ReferenceDay
 from secretariat.base.dates import add_months
 from secretariat.base.fields import made_from
 from secretariat.base.formats import short_date
@@ -21,7 +21,7 @@ from secretariat.bodies.rules import last_day
 from secretariat.dues.reads import standings
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import Meeting
-from secretariat.meetings.rules import Reason
+from secretariat.meetings.rules import Reason, reference_day
 from secretariat.meetings.voting.records import (
     BallotMark,
     Candidate,
@@ -167,7 +167,10 @@ def candidate_warnings(
     known = [each for each in candidates if each.withdrawn_at is None]
     members = {each.id: each.organisation_id or each.person_id for each in known}
     party_ids = [party_id for party_id in members.values() if party_id is not None]
-    found_standings = standings(session, min(today, meeting.held_on), party_ids) if party_ids else {}
+    paid_by = meeting.held_on
+    if statutes.reference_day is ReferenceDay.MONTH_BEFORE:
+        paid_by = reference_day(statutes, held_on=meeting.held_on, convened_on=None, fixed_on=None, today=today)
+    found_standings = standings(session, min(today, paid_by), party_ids) if party_ids else {}
     joined = joined_on(session, party_ids)
     taken = taken_seats(session, election.body_id, meeting.held_on)
     groups = _groups(session, [*party_ids, *taken])
@@ -190,6 +193,9 @@ def candidate_warnings(
                 reasons.append(_too_recent(since, months, statutes.articles.get("standing_seniority_months", "")))
             if statutes.candidates_up_to_date and standing_ is not None and not standing_.is_up_to_date:
                 reasons.append((_UNPAID, {}))
+        person = session.get(Party, each.person_id) if statutes.standing_age and each.person_id else None
+        if person and person.born_on and add_months(person.born_on, 12 * statutes.standing_age) > meeting.held_on:
+            reasons.append((_TOO_YOUNG, {"age": statutes.standing_age}))
         limit = statutes.max_successive_mandates
         if limit is not None and each.person_id is not None:
             held = successive_mandates(session, election.body_id, each.person_id, meeting.held_on)
@@ -213,6 +219,7 @@ _LATE = N_("candidacy received after {date}")
 _NOT_A_MEMBER = N_("not a member")
 _TOO_RECENT = N_("member since {since}, may stand from {day} on: {months} months are needed{article}")
 _SENIORITY_UNKNOWN = N_("nobody knows since when a member: {months} months are needed to stand{article}")
+_TOO_YOUNG = N_("not yet {age} years old")
 _UNPAID = N_("dues not paid")
 _TOO_MANY_MANDATES = N_("{held} mandates in succession, {limit} at most")
 _SEATS_PER_ORGANISATION = N_("seats of the same organisation: {limit} at most")
@@ -220,7 +227,7 @@ _SEATS_PER_GROUP = N_("seats of the same group of companies: {limit} at most")
 
 
 # What no payment and no withdrawal of another candidate can mend before the vote.
-_BARRING = frozenset((_LATE, _NOT_A_MEMBER, _TOO_RECENT, _SENIORITY_UNKNOWN, _TOO_MANY_MANDATES))
+_BARRING = frozenset((_LATE, _NOT_A_MEMBER, _TOO_RECENT, _SENIORITY_UNKNOWN, _TOO_YOUNG, _TOO_MANY_MANDATES))
 
 
 def barring(reasons: Iterable[Reason]) -> tuple[Reason, ...]:

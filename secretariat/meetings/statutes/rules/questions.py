@@ -1,0 +1,163 @@
+"""The twenty questions, in the order in which they are asked, and those that other answers make useless."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from secretariat.association.rules import MeetingKind, Statutes
+from secretariat.base.i18n import N_
+from secretariat.meetings.statutes.rules import Question
+from secretariat.meetings.statutes.rules import sentences as s
+from secretariat.meetings.statutes.rules.sentences import extraordinary
+
+_CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Who votes"), N_("Quorum"), N_("Proxies")
+_VOTES, _EXTRAORDINARY = N_("Votes and majorities"), N_("Extraordinary general meeting")
+_BOARD = N_("Board of directors")
+_DELIBERATES = "quorum|(?:deliber|statu)\\w+ valablement|valablement (?:deliberer|statuer)|ne (?:peut )?deliberer?"
+_SENIOR = "anciennete|depuis (?:au moins|plus d)"
+_PROXY = "pouvoirs?|procurations?"
+
+QUESTIONS: tuple[Question, ...] = (
+    Question(
+        key="convener", chapter=_CONVENING, title=N_("Who convenes the assembly"), effect="convener",
+        cue="convoqu|convocation", silence=N_("The president convenes."),
+        lines=(
+            s.CONVENER, extraordinary(s.CONVENER, N_("The extraordinary assembly is convened by {organ}.")),
+            s.REQUEST, s.EXTRAORDINARY_REQUEST, s.AGENDA, s.EXTRAORDINARY_AGENDA, s.UNANNOUNCED, s.WITHIN,
+        ),
+        links=((s.REQUEST.offer, ("request",)),),
+    ),
+    Question(
+        key="notice", chapter=_CONVENING, title=N_("Notice of the convocation"), effect="notice",
+        cue="(?:convoqu|convocation).*avant|avant.*(?:convoqu|convocation)",
+        silence=N_("The law asks for a reasonable notice: 15 days are advised, and never printed as a rule."),
+        lines=(
+            s.NOTICE,
+            extraordinary(s.NOTICE, N_("For an extraordinary assembly, they leave at least {delay} before, {mode}.")),
+            s.CHANNEL, s.CLAUSE,
+        ),
+    ),
+    Question(
+        key="voters", chapter=_VOTERS, title=N_("Right to vote"), effect="voters",
+        cue="droit de vote|votent|voix deliberative|assemblee.*(?:comprend|se compose|est composee)",
+        silence=N_("All members vote, whether they have paid or not."), lines=(s.VOTERS, s.LEGAL_PERSONS, s.ATTENDANCE),
+    ),
+    Question(
+        key="seniority", chapter=_VOTERS, title=N_("Seniority"), effect="voters",
+        cue=f"(?:vot|assemblee).*(?:{_SENIOR})|(?:{_SENIOR}).*vot",
+        silence=N_("New members vote too."), lines=(s.SENIORITY,),
+    ),
+    Question(
+        key="votes", chapter=_VOTERS, title=N_("Votes of each member"), effect="voters", cue="une (?:seule )?voix",
+        silence=N_("One vote each, unless you give more to a category."),
+        lines=(s.VOTES, extraordinary(s.VOTES, N_("At an extraordinary assembly, each member has {votes}."))),
+    ),
+    Question(
+        key="quorum", chapter=_QUORUM, title=N_("Quorum of the ordinary assembly"), effect="quorum", cue=_DELIBERATES,
+        silence=N_("There is then no quorum: the assembly decides whatever the number present."),
+        lines=(s.QUORUM, s.BOUNDS, s.HALVED, s.STATUTES_QUORUM, s.DISSOLUTION_QUORUM),
+        links=(
+            (N_("Another quorum for a subject"), ("statutes_quorum", "dissolution_quorum")),
+            (s.BOUNDS.offer, ("bounds",)),
+        ),
+    ),
+    Question(
+        key="second", chapter=_QUORUM, title=N_("Second assembly, when the quorum fails"), effect="second",
+        cue="(?:seconde|deuxieme|nouvelle) (?:assemblee|convocation|reunion)|convoquee? (?:de|a) nouveau",
+        silence=N_("A second assembly needs the same quorum as the first."),
+        lines=(
+            s.SECOND, s.SECOND_BOUNDS,
+            extraordinary(s.SECOND, N_("A second extraordinary assembly meets {gap}, {quorum}.")),
+            s.EXTRAORDINARY_SECOND_BOUNDS,
+        ),
+        links=((N_("Otherwise at an extraordinary assembly"), ("extraordinary_second",)),),
+    ),
+    Question(
+        key="remote", chapter=_QUORUM, title=N_("Members on video"), effect="quorum", cue="visio|a distance",
+        silence=N_("Video is not provided for: who is connected does not count for the quorum."),
+        lines=(s.REMOTE, extraordinary(s.REMOTE, N_("At an extraordinary assembly, they {count}."))),
+    ),
+    Question(
+        key="holder", chapter=_PROXIES, title=N_("Who may hold a proxy"), effect="proxies",
+        cue=f"(?:faire|etre) representer? par|faire representer|donner (?:un |une )?(?:{_PROXY})|vote par procuration",
+        silence=N_("A member is represented by whoever he or she likes."),
+        lines=(
+            s.HOLDER, extraordinary(s.HOLDER, N_("At an extraordinary assembly, by {holder}.")), s.PROXIES_DUE,
+            s.CARRIED,
+        ),
+    ),
+    Question(
+        key="cap", chapter=_PROXIES, title=N_("Number of proxies"), effect="proxies",
+        cue=f"(?:plus d|maximum|limite|au plus|qu'un).*(?:{_PROXY})|(?:{_PROXY}).*(?:maximum|limite|au plus)",
+        silence=N_("One may hold any number of them."), lines=(s.CAP, s.PRESIDENT_CAP),
+    ),
+    Question(
+        key="blank", chapter=_PROXIES, title=N_("Proxy without a name"), effect="proxies",
+        cue=f"(?:{_PROXY}).*(?:en blanc|sans (?:nom|indication|mandataire))",
+        silence=N_("It is not counted."), lines=(s.BLANK_PROXY,),
+    ),
+    Question(
+        key="majority", chapter=_VOTES, title=N_("Majority"), effect="majority", cue="majorite",
+        silence=N_("It takes more for than against."), lines=(s.MAJORITY,),
+    ),
+    Question(
+        key="tie", chapter=_VOTES, title=N_("As many for as against"), effect="majority",
+        cue="preponderante|en cas (?:de partage|d'egalite)", silence=N_("The proposal is rejected."), lines=(s.TIE,),
+    ),
+    Question(
+        key="secret", chapter=_VOTES, title=N_("Secret ballot"), effect="majority", cue="secret.*demand|demand.*secret",
+        silence=N_("Whoever chairs decides, with the assembly."),
+        lines=(s.SECRET, s.SECRET_ELECTIONS, s.SECRET_STATUTES),
+        links=((s.SECRET_ELECTIONS.offer, ("secret_elections",)),),
+    ),
+    Question(
+        key="advance", chapter=_VOTES, title=N_("Voting online or by post"), effect="majority",
+        cue="vot.*(?:electronique|en ligne|par internet|par correspondance)",
+        silence=N_("It is not provided for: one votes at the assembly."), lines=(s.ADVANCE, s.ADVANCE_FOR),
+    ),
+    Question(
+        key="extraordinary_quorum", chapter=_EXTRAORDINARY, title=N_("Quorum of the extraordinary assembly"),
+        effect="extraordinary", cue=f"{_DELIBERATES}|doit (?:se composer|reunir)",
+        silence=N_("It is that of the ordinary assembly."),
+        lines=(s.EXTRAORDINARY_QUORUM, replace(s.BOUNDS, kind=MeetingKind.EXTRAORDINARY)),
+        links=((s.BOUNDS.offer, ("bounds",)),),
+    ),
+    Question(
+        key="change", chapter=_EXTRAORDINARY, title=N_("Majority to change the statutes"), effect="change",
+        cue="majorite|deux.tiers|trois.quarts", silence=N_("It is that of the other decisions."),
+        lines=(s.CHANGE, s.DISSOLUTION), links=((s.DISSOLUTION.offer, ("dissolution",)),),
+    ),
+    Question(
+        key="board", chapter=_BOARD, title=N_("Members of the board"), effect="board",
+        cue="conseil.*(?:compose|compte|comprend|de .* membres)",
+        silence=N_("The law asks for no board: describe it among the bodies if you have one."),
+        lines=(s.BOARD, s.ELECTION, s.TIE_BREAK, s.STANDING, s.AGE, s.CANDIDACIES, s.CANDIDATES_DUES),
+        links=((s.ELECTION.offer, ("election",)),),
+    ),
+    Question(
+        key="board_meeting", chapter=_BOARD, title=N_("Meetings of the board"), effect="board",
+        cue=f"{_DELIBERATES}|presence d", silence=N_("It decides whatever the number present."),
+        lines=(s.BOARD_MEETING,),
+    ),
+    Question(
+        key="vacancy", chapter=_BOARD, title=N_("Vacant seat"), effect="board", cue="vacan|coopt",
+        silence=N_("The seat waits for the assembly: the board does not co-opt."), lines=(s.VACANCY,),
+    ),
+)  # fmt: skip
+QUESTION_OF: Mapping[str, Question] = {each.key: each for each in QUESTIONS}
+ASKED = frozenset((line.kind, name) for each in QUESTIONS for line in each.lines for name in line.names)
+"""The rules that the questions record, each with its kind of meeting."""
+
+
+def useless(ordinary: Statutes, extra: Statutes, board: Statutes, answered: Collection[str]) -> dict[str, str]:
+    """The questions that need no answer under these rules and answers, each with why (an ``N_`` message)."""
+    found: dict[str, str] = {}
+    quorums = (ordinary.quorum, extra.quorum, extra.statutes_quorum, extra.dissolution_quorum)
+    if "quorum" in answered and not any(quorums):
+        found["second"] = N_("No need to answer: there is no quorum.")
+    if not ordinary.proxies_allowed and not extra.proxies_allowed:
+        found["cap"] = found["blank"] = N_("No need to answer: there are no proxies.")
+    if not board.has_board:
+        found["board_meeting"] = found["vacancy"] = N_("No need to answer: there is no board.")
+    return found

@@ -1,0 +1,282 @@
+"""Eleven real statutes as answers to the interview, in the words of its blanks; docs/statutes.md tells their clauses.
+
+A line is « question[.sentence] | article | words of the blanks ». Of what is not there, the text does not speak.
+"""
+
+from __future__ import annotations
+
+from datetime import date
+
+from secretariat.application import Application
+from secretariat.meetings.statutes.commands import AnswerQuestion
+from secretariat.meetings.statutes.rules import Line, Value
+from secretariat.meetings.statutes.rules.questions import QUESTIONS
+
+SINCE = date(2020, 1, 1)
+TEXTS = {
+    "S-01": """
+convener | 16 | le conseil d’administration
+convener.request | 16 | le quart
+convener.extraordinary_request | 17 | la moitié
+notice | 16 | 15 jours
+notice.clause | RI | Si le bilan moral est refusé, les administrateurs élus sont démissionnaires.
+voters | 6 | les membres à jour de leur cotisation
+quorum | 16 | quel que soit le nombre de présents
+remote | 16 | comptent comme présents
+holder | 16 | la personne de son choix
+holder.extraordinary_holder | 17 | personne : pas de pouvoirs
+cap | 16 | 1 pouvoir
+majority | 16 | la majorité simple
+secret | 16 | d’un membre
+advance | 16 | n’est pas admis ; est admis
+extraordinary_quorum | 17 | les deux tiers au moins ; membres ; présents en personne
+change | 17 | la majorité simple ; en assemblée générale
+change.dissolution | 19 | la majorité ; suffrages exprimés ; en assemblée extraordinaire
+board | 8 | Le conseil compte ; 3 membres au moins ; 25 au plus ; pour 1 an
+board.election | 8 | un par un, avec plus de oui que de non
+board.standing | 8 | 6 mois
+board.age | 8 | 16 ans
+board_meeting | 10 | la moitié au moins ; sans délai fixé
+vacancy | 11 | est pourvu par le conseil
+""",
+    "S-02": """
+convener | 8 | le conseil d’administration
+convener.request | 8 | le quart
+convener.agenda | 8 | le quart des membres ; sans délai fixé
+convener.extraordinary_agenda | 16 | le dixième des membres ; sans délai fixé
+notice | 16 | 15 jours
+notice.channel | RI 8.2 | par lettre ou par e-mail
+voters | RI 8.3 | les membres à jour de leur cotisation ; plus d’un mois avant
+voters.legal_persons | 8 | vote par son représentant
+votes | RI 8.3 | une voix
+quorum | RI 8.5 | le dixième au moins ; membres ; présents, représentés ou ont voté à l’avance
+quorum.dissolution_quorum | 17 | la moitié plus un
+second | RI 8.5 | dans les 15 jours ; quel que soit le nombre de présents
+second.extraordinary_second | 16 | 15 jours après au moins ; quel que soit le nombre de présents
+holder | 8 | un autre membre
+holder.carried | RI 8.3 | vaut aussi
+cap | 8 | 5 pouvoirs
+cap.president_cap | RI 8.3 | ne vaut pas
+blank | RI 8.3 | attribué au président
+majority | RI 8.5 | la majorité ; membres présents ou représentés
+tie | 8 | est prépondérante
+secret.secret_elections | 5 | au scrutin secret
+advance | 8 | est admis ; est admis
+advance.advance_for | 8 | pour les élections seulement
+extraordinary_quorum | 16 | le quart au moins ; membres ; présents en personne
+change | 16 | la majorité des deux tiers ; membres présents ou représentés ; en assemblée générale
+change.dissolution | 17 | la majorité des deux tiers ; membres présents ou représentés ; en assemblée extraordinaire
+board | 5 | Le conseil compte ; 6 membres au moins ; 12 au plus ; pour 2 ans ; par moitié
+board.election | RI 6.4 | un par un, avec plus de oui que de non
+board.tie_break | RI 6.4 | le plus ancien membre est élu
+board.candidacies | RI 6.2 | 1 mois
+board.candidates_dues | RI 6.4 | est nécessaire
+board_meeting | 6 | le tiers au moins ; 8 jours après convocation
+vacancy | 5 | est pourvu par le conseil
+""",
+    "S-03": """
+convener | 16 | la présidence
+convener.extraordinary_request | 16 | le dixième
+convener.agenda | 17 | le vingtième des membres ; sans délai fixé
+notice | 16 | 21 jours
+voters | 12 | les membres à jour de leur cotisation ; à une date fixée pour chaque assemblée
+voters.legal_persons | 10 | vote par son représentant
+seniority | 12 | 6 mois
+votes | 18 | une voix
+quorum | 19 | le dixième au moins ; membres à jour ; présents, représentés ou ont voté à l’avance
+quorum.bounds | 19 | 10 ; 100
+quorum.halved | 19 | ne dépasse jamais la moitié des membres
+second | 19 | sans délai fixé ; quel que soit le nombre de présents
+second.extraordinary_second | 19 | sans délai fixé ; avec le dixième des membres
+second.extraordinary_second_bounds | 19 | 10 ; 100
+remote | 18 | comptent comme présents
+holder | 18 | un autre membre
+cap | 18 | 1 pouvoir
+majority | 19 | la majorité simple
+secret.secret_elections | 20 | au scrutin secret
+advance | 18 | est admis ; n’est pas admis
+extraordinary_quorum | 19 | le cinquième au moins ; membres à jour ; présents, représentés ou ont voté à l’avance
+extraordinary_quorum.bounds | 19 | 20 ; 200
+change | 19 | la majorité des deux tiers ; suffrages exprimés ; en assemblée générale
+change.dissolution | 19 | la majorité des trois quarts ; suffrages exprimés ; en assemblée générale
+board | 22 | Le conseil compte ; 7 membres au moins ; 11 au plus ; pour 2 ans ; par moitié
+board.election | 20 | un par un, avec plus de oui que de non
+board.standing | 22 | 12 mois
+board_meeting | 26 | la moitié au moins ; sans délai fixé
+vacancy | 23 | est pourvu par le conseil
+""",
+    "S-04": """
+convener | 12 | le ou la secrétaire
+convener.request | 13 | le quart
+convener.agenda | RI 3 | tout membre ; jusqu’à 7 jours avant
+notice | art. 12 et RI 3 | 30 jours
+voters | 12 | les membres à jour de leur cotisation
+voters.legal_persons | 12 | vote par son représentant
+seniority | 12 | 12 mois
+votes | 12 | une voix
+quorum | 14 | quel que soit le nombre de présents
+remote | 12 | ne sont pas admis
+remote.extraordinary_remote | 12 | comptent comme présents
+holder | 12 | la personne de son choix
+cap | 13 | sans limite
+majority | 13 | la majorité ; suffrages exprimés
+advance | 13 | est admis ; est admis
+extraordinary_quorum | 14 | les deux tiers au moins ; membres ; présents ou représentés
+change | 14 | la majorité des deux tiers ; suffrages exprimés ; en assemblée extraordinaire
+change.dissolution | 16 | la majorité des deux tiers ; suffrages exprimés ; en assemblée extraordinaire
+board | 8 | Il n’y a pas de conseil
+""",
+    "S-05": """
+convener | 11 | le conseil d’administration
+convener.extraordinary_convener | 12 | la présidence
+convener.extraordinary_request | 12 | la moitié plus un
+notice | 11 | 15 jours
+voters | 8 | les membres à jour de leur cotisation
+voters.legal_persons | 11 | ne vote pas
+holder | 11 | la personne de son choix
+cap | 11 | sans limite
+majority | 11 | la majorité ; suffrages exprimés
+change | 12 | la majorité ; suffrages exprimés ; en assemblée extraordinaire
+change.dissolution | 12 | la majorité ; suffrages exprimés ; en assemblée extraordinaire
+board | 13 | Le conseil compte ; 2 membres au moins ; sans maximum ; pour 3 ans
+vacancy | 13 | est pourvu par le conseil
+""",
+    "S-06": """
+convener | 11 | le ou la secrétaire
+convener.extraordinary_convener | 12 | la présidence
+convener.extraordinary_request | 12 | la moitié plus un
+notice | 11 | 15 jours
+voters | 11 | tous les membres
+seniority | 11 | 3 mois
+remote | 11 | comptent comme présents
+holder | RI 3 | un autre membre
+holder.extraordinary_holder | 12 | personne : pas de pouvoirs
+majority | 11 | la majorité ; membres présents ou représentés
+secret | RI 3 | du cinquième des présents
+secret.secret_elections | 11 | au scrutin secret
+change | 12 | la majorité ; membres présents ; en assemblée extraordinaire
+change.dissolution | 17 | la majorité ; membres présents ; en assemblée extraordinaire
+board | 13 | Le conseil compte ; 4 membres au moins ; sans maximum ; pour 1 an
+vacancy | 13 | est pourvu par le conseil
+""",
+    "S-07": """
+convener | RI 5.3 | les membres eux-mêmes
+notice | 6.2 | 15 jours
+voters | 6.2 | tous les membres
+voters.attendance | 6.2 | est nécessaire
+quorum | 6.2 | quel que soit le nombre de présents
+remote | 6.2 | comptent comme présents
+majority | 6.2 | la majorité ; membres inscrits
+secret.secret_elections | 6.3 | à main levée
+change | 6.2 | la majorité ; membres inscrits ; en assemblée générale
+board | 5 | Il n’y a pas de conseil
+board.election | 6.3 | au plus grand nombre de voix
+""",
+    "S-08": """
+convener.extraordinary_convener | 11 | la présidence
+convener.extraordinary_request | 11 | le quart
+notice | 10 | 15 jours
+notice.channel | 10 | par lettre ou par e-mail
+voters | 10 | les membres à jour de leur cotisation
+voters.legal_persons | 5 | vote par son représentant
+majority | 10 | la majorité du quart ; votants, avec moins de cette part contre
+secret.secret_elections | 12 | au scrutin secret
+change.dissolution | 18 | la majorité du quart ; votants, avec moins de cette part contre ; en assemblée extraordinaire
+board | 12 | Le conseil compte ; 3 membres au moins ; 13 au plus ; pour 2 ans ; tous ensemble
+board.standing | 12 | 6 mois
+""",
+    "S-09": """
+convener | 14 | le bureau
+convener.extraordinary_convener | 16 | la présidence
+convener.request | 14 | le tiers
+convener.extraordinary_request | 16 | la moitié plus un
+convener.agenda | 14 | tout membre ; jusqu’à 7 jours avant
+notice | 14 | 14 jours
+notice.channel | 14 | par lettre ou par e-mail
+voters | 14 | tous les membres
+holder | 14 | la personne de son choix
+majority | 14 | la majorité ; suffrages exprimés
+secret | 14 | d’un membre
+secret.secret_elections | 15 | au scrutin secret
+secret.secret_statutes | 20 | au scrutin secret
+change | 20 | la majorité des deux tiers ; votants, abstentions comprises ; en assemblée générale
+change.dissolution | 21 | la majorité ; suffrages exprimés ; en assemblée extraordinaire
+board | 12 | Le conseil compte ; 6 membres au moins ; 6 au plus ; sans durée fixée
+board.election | 15 | au plus grand nombre de voix
+vacancy | 12 | est pourvu par le conseil
+""",
+    "S-10": """
+convener | 11 | la présidence
+convener.extraordinary_request | 12 | la moitié plus un
+convener.unannounced | 11 | peut être voté
+notice | 11 | 7 jours
+notice.channel | 11 | par lettre ou par e-mail
+voters | 11 | les membres à jour de leur cotisation
+votes | 11 | une voix
+holder | 11 | la personne de son choix
+holder.proxies_due | 11 | 3 jours
+cap | 11 | 1 pouvoir
+majority | 11 | la majorité ; membres présents ou représentés
+tie | 11 | est prépondérante
+secret | 11 | de personne
+secret.secret_elections | 11 | à main levée
+change | 12 | la majorité simple ; en assemblée extraordinaire
+change.dissolution | 17 | la majorité ; suffrages exprimés ; en assemblée extraordinaire
+board | 13 | Le conseil compte ; 2 membres au moins ; sans maximum ; pour 2 ans
+board.candidacies | 11 | 3 jours
+board.candidates_dues | 11 | est nécessaire
+vacancy | 13 | est pourvu par le conseil
+""",
+    "S-11": """
+convener | Convocations | le conseil d’administration
+convener.agenda | Ordre du jour | le cinquième des membres ; jusqu’à 8 jours avant
+convener.within | AGO, Périodicité | 6 mois
+notice | Convocations | 15 jours
+voters | Composition | tous les membres
+voters.legal_persons | Composition | vote par son représentant
+votes | Feuille de présence | les voix de sa catégorie
+votes.extraordinary_votes | Voix | une voix
+quorum | AGO, Quorum | le quart au moins ; membres ; présents ou représentés
+second | AGO, Quorum | dans les 15 jours ; quel que soit le nombre de présents
+holder | AGO, Quorum | la personne de son choix
+holder.extraordinary_holder | AGE, Quorum | personne : pas de pouvoirs
+majority | AGO, Majorité | la majorité ; suffrages exprimés
+extraordinary_quorum | AGE, Quorum | le tiers au moins ; membres ; présents en personne
+change | AGE, Majorité | la majorité des deux tiers ; membres présents ; en assemblée extraordinaire
+change.dissolution | AGE | la majorité des deux tiers ; membres présents ; en assemblée extraordinaire
+board | Conseil | Le conseil compte ; des membres ; 30 au plus ; pour 3 ans ; par tiers
+board_meeting | Réunions | quel que soit le nombre de présents ; 8 jours après convocation
+""",
+}
+
+
+def filled_with(line: Line, words: str) -> dict[str, Value]:
+    """The blanks of a sentence that say these French words, taken in their order; the others stay as usual."""
+    filled, left = line.usual(), list(line.blanks)
+    for word in words.split(" ; "):
+        offers = ((key, value) for key in left for value in line.blanks[key].options or [(word,)])
+        key, filled[key] = next(each for each in offers if line.blanks[each[0]].word(each[1]).split() == word.split())
+        left = left[left.index(key) + 1 :]
+    return filled
+
+
+def answers(text: str, since: date = SINCE) -> list[AnswerQuestion]:
+    """One answer for each of the twenty questions."""
+    told = [[part.strip() for part in each.split("|")] for each in text.strip().splitlines()]
+    found = []
+    for question in QUESTIONS:
+        ours = {
+            key.partition(".")[2] or question.main.key: (article, words)
+            for key, article, words in told
+            if key.partition(".")[0] == question.key
+        }
+        lines = {key: filled_with(question.line(key), words) for key, (_article, words) in ours.items()}
+        articles = {key: article for key, (article, _words) in ours.items()}
+        found.append(AnswerQuestion(question=question.key, effective_on=since, lines=lines, articles=articles))
+    return found
+
+
+def tell(app: Application, text: str, since: date = SINCE) -> None:
+    """Answer every question as a text does."""
+    for each in answers(text, since):
+        app.statutes.answer(each)

@@ -1,0 +1,196 @@
+"""The sentences of the interview, the passages that fill them, and what real statutes make of a count."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from fractions import Fraction
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.association.rules import MeetingKind, Statutes, Territory, quorum_within, resolve
+from secretariat.base.errors import Invalid
+from secretariat.base.i18n import set_language
+from secretariat.meetings.rules import Voter, electoral_roll, quorum_figures, reference_day, sending_limit
+from secretariat.meetings.statutes.commands import AnswerQuestion
+from secretariat.meetings.statutes.rules.answers import answer_of
+from secretariat.meetings.statutes.rules.passages import passage_of, sentences_of
+from secretariat.meetings.statutes.rules.questions import ASKED, QUESTION_OF, QUESTIONS
+from secretariat.meetings.voting.reads import majority_rule
+from secretariat.meetings.voting.rules.majority import Bases, Tally, decide
+from tests.helpers.real_statutes import SINCE, TEXTS, answers
+from tests.helpers.statutes_pdf import PAGES
+
+AGO, AGE = MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY
+DAY = date(2027, 6, 17)
+
+
+@pytest.fixture(autouse=True)
+def _french() -> None:
+    set_language("fr")
+
+
+def rules_of(text: str, kind: MeetingKind = AGO) -> Statutes:
+    return resolve([rule for each in answers(TEXTS.get(text, text)) for rule in each.rules()], kind, DAY)
+
+
+def voters(count: int) -> list[Voter]:
+    return [
+        Voter(membership_id=at, party_id=at, number="", name="", sort_key="", category="", is_voting_category=True)
+        for at in range(count)
+    ]
+
+
+def needed(rules: Statutes, count: int) -> int | None:
+    return quorum_figures(electoral_roll(voters(count), reference_on=DAY, requires_up_to_date=False), rules).threshold
+
+
+def test_there_are_twenty_questions_and_no_rule_is_asked_twice() -> None:
+    assert len(QUESTIONS) == 20
+    assert len(ASKED) == sum(len(line.names) for each in QUESTIONS for line in each.lines)
+
+
+def test_every_choice_of_every_blank_reads_back_as_it_was_chosen() -> None:
+    for question in QUESTIONS:
+        for line in question.lines:
+            for key, blank in line.blanks.items():
+                assert len({blank.word(each) for each in blank.options}) == len(blank.options), (line.key, key)
+                for value in dict.fromkeys((*blank.options[:9], *blank.options[-4:])):
+                    filled = {name: each.usual for name, each in line.blanks.items()} | {key: value}
+                    if "floor" in filled:
+                        filled |= {"floor": (None,), key: value}
+                    if key == "most":
+                        filled["least"] = (None,)
+                    command = AnswerQuestion(question=question.key, effective_on=SINCE, lines={line.key: filled})
+                    read = answer_of(question, list(command.rules()), DAY, command.of_board())
+                    assert line.sentence(read.lines[line.key]) == line.sentence(filled)
+
+
+def test_a_rule_a_silence_and_no_answer_are_three_things() -> None:
+    quorum = QUESTION_OF["quorum"]
+    said, silent = (list(answers(text)[5].rules()) for text in (TEXTS["S-01"], TEXTS["S-05"]))
+    read = [answer_of(quorum, rows, DAY, {}) for rows in (said, silent, [])]
+    assert [(bool(each.lines), each.since) for each in read] == [(True, SINCE), (False, SINCE), (False, None)]
+    assert [resolve(rows, AGO, DAY).says("quorum") for rows in (said, silent, [])] == [True, False, False]
+
+
+def test_a_later_silence_ends_an_earlier_rule() -> None:
+    rows = [*answers(TEXTS["S-02"])[9].rules(), *answers("", date(2026, 1, 1))[9].rules()]
+    assert [resolve(rows, AGO, day).max_proxies for day in (date(2025, 12, 31), DAY)] == [5, None]
+
+
+def test_an_extraordinary_assembly_borrows_a_quorum_and_never_the_bounds_of_another() -> None:
+    ordinary = "quorum | 1 | le dixième au moins\nquorum.bounds | 1 | 10 ; 100"
+    assert needed(rules_of(ordinary, AGE), 20) == 10
+    assert needed(rules_of(f"{ordinary}\nextraordinary_quorum | 2 | le quart au moins", AGE), 20) == 5
+
+
+def test_a_meeting_convened_before_silence_was_told_apart_keeps_what_it_announced() -> None:
+    kept = Statutes.from_json({"max_proxies": 2, "majority": "1/2", "articles": {}})
+    assert (kept.max_proxies, kept.says("majority"), kept.says("quorum_floor")) == (2, True, False)
+
+
+@pytest.mark.parametrize(
+    ("text", "kind", "members", "expected", "with_proxies"),
+    [
+        ("S-01", AGE, 13, 9, False), ("S-02", AGO, 101, 11, True), ("S-02", AGE, 101, 26, False),
+        ("S-03", AGO, 60, 10, True), ("S-03", AGO, 450, 45, True), ("S-03", AGO, 2000, 100, True),
+        ("S-03", AGO, 15, 8, True), ("S-03", AGE, 30, 15, True), ("S-03", AGE, 60, 20, True),
+        ("S-03", AGE, 2000, 200, True), ("S-04", AGE, 10, 7, True), ("S-11", AGE, 90, 30, False),
+    ],
+)  # fmt: skip
+def test_the_quorums_of_real_statutes(
+    text: str, kind: MeetingKind, members: int, expected: int, with_proxies: bool
+) -> None:
+    rules = rules_of(text, kind)
+    assert (needed(rules, members), rules.quorum_counts_represented) == (expected, with_proxies)
+
+
+def test_the_quorums_of_a_dissolution_and_of_second_assemblies() -> None:
+    assert needed(rules_of("S-02", AGE).to_dissolve(), 500) == 251
+    assert needed(rules_of("S-02", AGE).on_second_call().to_dissolve(), 500) is None
+    assert needed(rules_of("S-03", AGE).on_second_call(), 60) == 10
+    assert needed(rules_of("S-03").on_second_call(), 60) is None
+    assert needed(rules_of("S-11", AGE).on_second_call(), 90) is None
+    assert needed(rules_of("S-04", AGE).on_second_call(), 10) == 7, "silence: the same quorum"
+
+
+def test_the_majorities_of_real_statutes() -> None:
+    of_present = majority_rule(rules_of("S-06", AGE))
+    assert decide(Tally(for_count=7), of_present, Bases(present=12, represented=8)).needed == 7
+    consent = majority_rule(rules_of("S-08"))
+    assert decide(Tally(for_count=6, against_count=4, abstention_count=10), consent, Bases()).is_adopted
+    assert not decide(Tally(for_count=6, against_count=5, abstention_count=9), consent, Bases()).is_adopted
+    assert not decide(Tally(for_count=4, abstention_count=16), consent, Bases()).is_adopted
+    grave = rules_of("S-03", AGE)
+    assert (grave.to_change_statutes().majority, grave.to_dissolve().majority) == (Fraction(2, 3), Fraction(3, 4))
+    assert rules_of("S-06").askers_of_secrecy(12) == 3
+
+
+@given(st.integers(0, 3000), st.integers(0, 3000), st.integers(1, 200), st.integers(0, 200), st.booleans())
+def test_a_bounded_quorum_stays_between_its_bounds(share: int, base: int, floor: int, more: int, halved: bool) -> None:
+    found = quorum_within(share, base, floor, floor + more, halved)
+    assert min(floor, (base + 1) // 2 if halved else floor) <= found <= floor + more
+    assert found == share or not floor <= share <= floor + more
+
+
+def test_months_are_those_of_the_calendar() -> None:
+    rules = rules_of("notice | 9 | 1 mois ; en jours calendaires")
+    last = [sending_limit(day, rules, Territory.METROPOLE, DAY).raw_on for day in (DAY, date(2027, 3, 31))]
+    assert last == [date(2027, 5, 17), date(2027, 2, 28)]
+    assert reference_day(rules_of("S-02"), held_on=DAY, convened_on=None, fixed_on=None, today=DAY) == date(2027, 5, 16)
+
+
+def test_legal_persons_and_those_who_stayed_away_may_have_no_vote() -> None:
+    first, second, third = voters(3)
+    roll = electoral_roll(
+        (replace(first, is_organisation=True), second, third), reference_on=DAY, requires_up_to_date=False,
+        organisations_vote=False, attended={0, 1},
+    )  # fmt: skip
+    assert [each.may_vote for each in roll] == [False, True, False]
+    assert quorum_figures(roll, Statutes()).base == 1
+
+
+def test_a_minimum_above_the_maximum_is_refused() -> None:
+    with pytest.raises(Invalid, match="minimum"):
+        answers("quorum.bounds | 1 | 50 ; 20")
+
+
+def test_each_question_finds_its_passage_and_reads_it() -> None:
+    sentences = sentences_of(PAGES)
+    found = {each.key: passage for each in QUESTIONS if (passage := passage_of(each, sentences))}
+    read = {}
+    for key, each in found.items():
+        blanks = QUESTION_OF[key].main.blanks
+        read[key] = each.article, " ; ".join(blanks[name].word(value) for name, value in each.blanks.items())
+    assert {key: (article, " ".join(words.split())) for key, (article, words) in read.items()} == {
+        "convener": ("11", "le ou la secrétaire"),
+        "notice": ("11", "15 jours ; en jours francs"),
+        "voters": ("7", "les membres à jour de leur cotisation ; au jour de l’assemblée"),
+        "seniority": ("7", "6 mois"),
+        "votes": ("7", "une voix"),
+        "quorum": ("12", "le quart au moins ; membres à jour ; présents ou représentés"),
+        "second": ("12", "8 jours après au moins ; quel que soit le nombre de présents"),
+        "holder": ("13", "un autre membre"),
+        "cap": ("13", "3 pouvoirs"),
+        "majority": ("13", "la majorité ; suffrages exprimés"),
+        "secret": ("13", "du quart des présents"),
+        "extraordinary_quorum": ("18", "la moitié plus un ; présents en personne"),
+        "change": ("18", "la majorité des deux tiers ; membres présents ou représentés"),
+        "board": ("9", "11 membres au moins ; 16 au plus ; pour 3 ans ; par tiers"),
+        "board_meeting": ("10", "la moitié au moins"),
+        "vacancy": ("9", "est pourvu par le conseil"),
+    }, "the casting vote of the board is not taken for that of the assembly"
+    quorum = found["quorum"]
+    assert quorum.page == 2
+    assert [quorum.text[start:end] for start, end in quorum.marks] == [
+        "le quart au moins", "à jour de leur cotisation", "présent ou représenté",
+    ]  # fmt: skip
+
+
+@given(st.lists(st.text(max_size=200) | st.sampled_from(PAGES[0].splitlines()), max_size=3))
+def test_any_text_gives_marks_inside_its_passages(pages: list[str]) -> None:
+    passage = passage_of(QUESTION_OF["voters"], sentences_of(pages))
+    assert passage is None or all(0 <= start < end <= len(passage.text) for start, end in passage.marks)

@@ -1,0 +1,197 @@
+"""« Vos statuts » in the real window: the interview, then one rule later."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+from datetime import date
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QDialog, QLabel, QWidget
+
+from secretariat import bootstrap
+from secretariat.association.commands import CreateAssociation
+from secretariat.association.rules import ASSEMBLIES, MeetingKind, resolve
+from secretariat.base.settings import Settings
+from secretariat.directory.places import YourStatutes
+from secretariat.meetings.rules import MeetingState
+from secretariat.ui.home.page import Gathering
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.printing import PrintPreview
+from secretariat.ui.statutes.dialog import StatutesDialog
+from tests.helpers.real_statutes import SINCE, TEXTS, answers
+from tests.helpers.statutes_pdf import statutes_pdf
+from tests.ui.hands import Hands
+from tests.ui.interview import answer_interview, open_statutes
+from tests.ui.windows import settle
+
+AGO = MeetingKind.ORDINARY
+
+
+@pytest.fixture(autouse=True)
+def _closed(window: MainWindow) -> Iterator[None]:
+    yield
+    for dialog in window.findChildren(QDialog):
+        dialog.done(0)
+
+
+@pytest.fixture
+def new(window: MainWindow, home: Path) -> MainWindow:
+    """The window on an association that recorded nothing."""
+    app = bootstrap.new_association(home / "amis.secretariat", Settings())
+    app.association.create_association(CreateAssociation(name="Amis"))
+    app.store.close()
+    window.open_target(str(home / "amis.secretariat"))
+    settle(window)
+    window.show_tab("events")  # the first page would be read again after each answer
+    return window
+
+
+def texts(widget: QWidget) -> str:
+    return " ".join(" ".join(each.text() for each in widget.findChildren(QLabel) if each.isVisible()).split())
+
+
+def asked(dialog: StatutesDialog) -> str:
+    return dialog.card.question.key if dialog.card is not None else ""
+
+
+@pytest.mark.parametrize("name", ["S-02", "S-03", "S-08"])  # the others take the same way: test_silence.py
+def test_real_statutes_are_entered_through_the_interview(new: MainWindow, name: str) -> None:
+    answer_interview(new, TEXTS[name])
+    app, meant = new.context.opened, [rule for each in answers(TEXTS[name]) for rule in each.rules()]
+    assert app.statutes.interview().open_keys() == []
+    for kind in (*ASSEMBLIES, MeetingKind.BOARD):
+        assert app.association.statutes(kind, SINCE) == resolve(meant, kind, SINCE)
+
+
+def test_the_note_counts_its_own_table() -> None:
+    note = (Path(__file__).parents[2] / "docs" / "statutes.md").read_text(encoding="utf-8")
+    marks = re.findall(r"^\| .* \| (rule|program|no) \| .*\|$", note, re.MULTILINE)
+    expressed = len(marks) - marks.count("no")
+    assert f"**{expressed} of {len(marks)}" in note
+    assert expressed >= 0.9 * len(marks)
+
+
+def test_the_interview_is_answered_by_keys_and_resumed_from_the_first_page(new: MainWindow, hands: Hands) -> None:
+    app, dialog = new.context.opened, open_statutes(new)
+    dialog._resting.setInterval(60_000)  # however slow the computer: it ends when the test says so
+    hands.press("Down", "Return")
+    hands.wait()
+    hands.type("21")
+    hands.press("Tab", "Down")
+    hands.wait()
+    assert "vingt et un jours francs avant" in texts(dialog.effects).replace("-", " ")
+    hands.press_twice("Return")
+    hands.wait()
+    assert asked(dialog) == "voters", "a key struck twice confirms one answer"
+    dialog._resting.stop()
+    hands.press("Alt+N")
+    hands.wait()
+    hands.press("Shift+Return")
+    hands.wait()
+    assert dialog.card is not None
+    assert (asked(dialog), dialog.card.silent.isChecked()) == ("voters", True)
+    hands.press("Esc")
+    hands.wait()
+    rules = app.association.statutes(AGO, app.today)
+    assert (rules.convening_organ, rules.notice_days, rules.says("notice_mode")) == ("board", 21, True)
+    (line,) = (each for each in Gathering(app, new.settings).sheet().lines if each.place == YourStatutes())
+    assert (line.verb, line.detail.split()[0]) == ("Reprendre", "17")
+    assert asked(open_statutes(new)) == "seniority"
+
+
+def test_what_was_chosen_is_kept_when_the_interview_is_left_and_what_was_proposed_is_not(new: MainWindow) -> None:
+    app, dialog = new.context.opened, open_statutes(new)
+    dialog.choose("cap")
+    assert dialog.card is not None
+    dialog.card.sentences["cap"].blanks["count"].setCurrentIndex(4)  # type: ignore[union-attr]
+    dialog.reject()
+    settle(new)
+    assert [(each.name, each.value) for each in app.association.statute_rows()] == [("max_proxies", 5)]
+
+
+def test_useless_questions_are_skipped_until_an_answer_needs_them(new: MainWindow) -> None:
+    text = "holder | 1 | personne : pas de pouvoirs\nextraordinary_quorum | 2 | le tiers au moins"
+    order = answer_interview(new, text)
+    assert not {"cap", "blank"} & set(order)
+    assert order[-1] == "second"
+    assert "Question inutile" in open_statutes(new).list.lines["cap"].said.text()
+
+
+def test_their_own_pdf_fills_the_blanks_and_records_nothing(new: MainWindow, home: Path) -> None:
+    (file := home / "Statuts 2024.pdf").write_bytes(statutes_pdf())
+    new.context.ask_open = lambda *_given: file
+    dialog = open_statutes(new)
+    dialog.file.click()
+    settle(new)
+    dialog.choose("quorum")
+    card = dialog.card
+    assert card is not None
+    assert "le quart au moins des membres à jour" in card.passage.text()
+    assert card.typed().lines["quorum"]["base"] == ("roll_up_to_date",)
+    assert card.articles["quorum"].text().split() == ["art.", "12"]
+    assert new.context.opened.association.statute_rows() == ()
+    card.page_asked.emit(2)
+    settle(new)
+    (shown,) = new.findChildren(PrintPreview)
+    assert shown.preview.page == 2
+    shown.reject()
+    file.write_bytes(statutes_pdf(is_scan=True))
+    dialog.file.click()
+    settle(new)
+    assert "Ce PDF est une image" in texts(dialog.strip)
+
+
+def to_a_third(window: MainWindow) -> tuple[StatutesDialog, date, Callable[[date], str]]:
+    """The quorum of the demonstration, opened from its last assembly and changed, not recorded."""
+    app = window.context.opened
+    held = next(each for each in app.meetings.meetings() if each.kind is AGO and each.state is MeetingState.CLOSED)
+    dialog = open_statutes(window, "12", held.id)
+    assert dialog.card is not None
+    dialog.card.sentences["quorum"].blanks["share"].fill(("1/3", False, False))  # type: ignore[union-attr]
+    settle(window)
+    return dialog, held.held_on, lambda day: str(app.association.statutes(AGO, day).quorum)
+
+
+@pytest.mark.leaves_home
+def test_one_rule_is_changed_from_the_assembly_that_voted_it(opened: MainWindow) -> None:
+    dialog, held_on, quorum = to_a_third(opened)
+    assert dialog.change is not None
+    assert dialog.change.day.value() == held_on
+    assert "Assemblée du" in dialog.change.said.text()
+    assert re.search(r"\d+ adhérents → \d+ adhérents.*inchangée", texts(dialog.effects))
+    dialog.change.day.setText("01/01/1999")
+    dialog.change.save.click()
+    assert "choisissez une date plus tardive" in texts(dialog.list)
+    dialog.change.day.set_value(held_on)
+    dialog.go_on()
+    settle(opened)
+    assert [quorum(day) for day in (date.fromordinal(held_on.toordinal() - 1), held_on)] == ["1/4", "1/3"]
+    assert "le tiers au moins" in dialog.list.lines["quorum"].said.text()
+
+
+@pytest.mark.leaves_home
+def test_a_slip_is_corrected_without_a_new_day_and_names_the_meetings_it_touches(opened: MainWindow) -> None:
+    dialog, _held_on, _quorum = to_a_third(opened)
+    dialog.choose("cap")
+    assert dialog.list.lines["quorum"].pill.text == "non enregistrée"
+    dialog.choose("quorum")
+    assert dialog.change is not None
+    dialog.change.correct.click()
+    assert "Assemblée générale ordinaire" in dialog.change.said.text()
+    dialog.go_on()
+    settle(opened)
+    (only,) = opened.context.opened.statutes.interview().histories["quorum"]
+    assert only.lines["quorum"]["share"][0] == "1/3"
+
+
+@pytest.mark.leaves_home
+def test_rules_are_found_by_a_word_and_printed(opened: MainWindow) -> None:
+    dialog = open_statutes(opened, "99")
+    assert "Aucune règle ne cite" in texts(dialog.strip)
+    dialog.list.seek("blanc")
+    assert [key for key, line in dialog.list.lines.items() if line.isVisible()] == ["blank"]
+    dialog.print_rules()
+    settle(opened)
+    assert opened.findChildren(PrintPreview)
