@@ -14,8 +14,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.association import reads
 from secretariat.association.actions import Actions, reading
+from secretariat.association.changes import record_rules
 from secretariat.association.commands import CreateAssociation, SaveSignatory, SetStatute, SetWording, UpdateAssociation
-from secretariat.association.entailed import record_rules
 from secretariat.association.phrases import delivered_subject, delivered_wording
 from secretariat.association.records import Association, Signatory, StatuteParameter, Wording
 from secretariat.association.rules import PARAMETER_OF, Period, membership_period

@@ -30,6 +30,7 @@ from secretariat.meetings.sitting.rules import Mode
 from secretariat.meetings.statutes.rules.questions import QUESTION_OF
 from secretariat.meetings.statutes.service import DayTaken
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.meetings.voting.rules.online.reading import Hitch
 from secretariat.meetings.voting.rules.words import VoteMethod
 from secretariat.meetings.voting.service.base import NoQuorum
 from secretariat.members.records import Category, Party
@@ -40,6 +41,7 @@ from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import at
 from tests.services.meetings_sample import COMPANIES, HELD_ON, Sample, assembly, convoke, note_left, prepare
+from tests.services.online_sample import file_of, online
 from tests.services.voting_sample import Room, add_resolution
 
 # How papers give a rule. That the statutes ask for no quorum is no rule, and neither is the law's majority.
@@ -236,6 +238,11 @@ def test_an_answer_is_one_step_and_moves_the_meetings_that_are_not_convened(app:
     assert_undoable(app, lambda: app.statutes.answer(command))
     rules = [app.voting.resolutions(each)[0].rule for each in (bare.meeting_id, convened)]
     assert [str(each.fraction) for each in rules] == ["2/3", "None"]
+
+
+def test_votes_in_advance_may_be_for_elections_only(app: Application, clock: FixedClock) -> None:
+    room = online(app, clock, advance_for_elections_only=True)
+    assert room.examine(file_of("N°;Rapport moral", "1;Pour")).hitch is Hitch.STATUTES
 
 
 def test_the_seats_of_the_board_found_it(app: Application, bare: Sample) -> None:

@@ -115,7 +115,7 @@ def test_useless_questions_are_skipped_until_an_answer_needs_them(new: MainWindo
     text = "holder | 1 | personne : pas de pouvoirs\nextraordinary_quorum | 2 | le tiers au moins"
     order = answer_interview(new, text)
     assert not {"cap", "blank"} & set(order)
-    assert order[-1] == "second"
+    assert order[-1] == "second", order
     assert "Question inutile" in open_statutes(new).list.lines["cap"].said.text()
 
 

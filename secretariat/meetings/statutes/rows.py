@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
@@ -37,6 +38,12 @@ class Interview:
     board: Mapping[str, Any]
     adoptions: tuple[Adoption, ...]
     drafts: tuple[tuple[str, date, MeetingKind], ...]
+
+    def citing(self, article: str) -> list[str]:
+        """The questions whose answer cites an article, given as « 12 » or « art. 12 »."""
+        number = re.sub(r"(?i)^art(?:icle|\.)?\s*", "", article.strip())
+        cited = re.compile(rf"(?<!\w)(?<!RI )(?<!\d\.){re.escape(number)}(?!\w)")
+        return [key for key, each in self.answers.items() if number and any(map(cited.search, each.articles.values()))]
 
     def open_keys(self, since: date = date.min) -> list[str]:
         """The questions that wait for an answer, or for one of that day or later."""

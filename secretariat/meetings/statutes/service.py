@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from secretariat.association import reads as association_reads
 from secretariat.association.actions import Actions, reading
-from secretariat.association.entailed import record_rules
+from secretariat.association.changes import record_rules
 from secretariat.association.records import StatuteParameter, StatuteText
 from secretariat.association.rules.statutes import in_force
 from secretariat.base.errors import Refusal

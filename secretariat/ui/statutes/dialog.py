@@ -74,7 +74,7 @@ class StatutesDialog(StatutesFrame):
 
     def _begin(self, interview: Interview) -> None:
         wanted = article_name(self._place.article)
-        cited = [key for key, each in interview.answers.items() if wanted and wanted in each.articles.values()]
+        cited = interview.citing(self._place.article)
         if wanted and not cited:
             self.say(_("No rule cites {article}: click the sentence that changed, if one did.", article=wanted), "info")
         self._open(next(iter(interview.open_keys() if self.is_asking else cited), ""))

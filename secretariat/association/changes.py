@@ -1,4 +1,4 @@
-"""What other features write of the association within their own actions."""
+"""What actions of several features write of the association."""
 
 from __future__ import annotations
 
