@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from pathlib import Path
 
@@ -96,7 +97,9 @@ def test_the_interview_is_answered_by_keys_and_resumed_from_the_first_page(new: 
     hands.wait()
     rules = app.association.statutes(AGO, app.today)
     assert (rules.convening_organ, rules.notice_days, rules.says("notice_mode")) == ("board", 21, True)
-    (line,) = (each for each in Gathering(app, new.settings).sheet().lines if each.place == YourStatutes())
+    with ThreadPoolExecutor(1) as away:
+        lines = away.submit(Gathering(app, new.settings).sheet).result().lines
+    (line,) = (each for each in lines if each.place == YourStatutes())
     assert (line.verb, line.detail.split()[0]) == ("Reprendre", "17")
     assert asked(open_statutes(new)) == "seniority"
 

@@ -165,7 +165,8 @@ class StatutesDialog(StatutesFrame):
     def _open_after(self, key: str) -> None:
         assert self.interview is not None
         later = [each for each in _KEYS[_KEYS.index(key) + 1 :] if each not in self.interview.useless]
-        following = next(iter((*later, *self.interview.open_keys(self._asked_since))), "")
+        waiting = self.interview.open_keys(self._asked_since)
+        following = next(iter(waiting if set(later).isdisjoint(waiting) else later), "")
         self.is_asking = bool(following)
         self._open(following)
         self._resting.start()
