@@ -30,7 +30,6 @@ from secretariat.meetings.sitting.rules import Mode
 from secretariat.meetings.statutes.rules.questions import QUESTION_OF
 from secretariat.meetings.statutes.service import DayTaken
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
-from secretariat.meetings.voting.rules.online.reading import Hitch
 from secretariat.meetings.voting.rules.words import VoteMethod
 from secretariat.meetings.voting.service.base import NoQuorum
 from secretariat.members.records import Category, Party
@@ -242,7 +241,7 @@ def test_an_answer_is_one_step_and_moves_the_meetings_that_are_not_convened(app:
 
 def test_votes_in_advance_may_be_for_elections_only(app: Application, clock: FixedClock) -> None:
     room = online(app, clock, advance_for_elections_only=True)
-    assert room.examine(file_of("N°;Rapport moral", "1;Pour")).hitch is Hitch.STATUTES
+    assert not room.examine(file_of("N°;Rapport moral", "1;Pour")).filled
 
 
 def test_the_seats_of_the_board_found_it(app: Application, bare: Sample) -> None:

@@ -171,8 +171,6 @@ def examine(ground: Ground, files: Sequence[VoteFile], answers: Answers) -> Read
     if found.asks:
         found.stop(Hitch.ASKS, N_("Say what “{text}” means."), text=found.asks[0].text)
     _fill(found, ground, answers, given)
-    if ground.sitting.statutes.advance_for_elections_only and any(box.poll.seats is None for box in found.filled):
-        found.stop(Hitch.STATUTES, N_("Your statutes admit this way of voting for elections only."))
     _count_voters(found, ground)
     _doubt(found, ground, answers)
     _weigh_waiting(found, ground)
