@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 from PySide6.QtCore import Qt
@@ -12,21 +13,26 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.i18n import set_language
+from secretariat.directory.places import MeetingStep
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.online.sending import Tool
 from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
 from secretariat.store.store import Store
 from secretariat.ui.jobs import JobRunner
+from secretariat.ui.main_window import MainWindow
 from secretariat.ui.online.desk import OnlineDesk
 from secretariat.ui.theme import Theme
 from tests.helpers.tables import tables_of
 from tests.services.online_sample import EVENING, FILES, online
+from tests.services.voting_sample import set_rule
 from tests.ui.held_assembly import come, rule
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.online_desk import drop, open_desk, press, record
 from tests.ui.test_sitting import Held, holding
+from tests.ui.windows import settle
 
 ENTER, DELETE = Qt.Key.Key_Return, Qt.Key.Key_Delete
 
@@ -196,6 +202,25 @@ def test_no_file_is_offered_where_the_statutes_know_no_vote_in_advance(held: Hel
     assert held.page.opening.advance.isHidden()
     with pytest.raises(AssertionError):
         drop(held.page, held.settle, FILES / "google-forms.csv")
+
+
+def test_the_step_of_a_meeting_and_a_drop_on_it_open_the_desk(opened: MainWindow) -> None:
+    app = opened.context.opened
+    set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
+    opened.show_tab("meetings")
+    settle(opened)
+    page: Any = opened.page("meetings")
+    page.show_record(next(row.id for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past))
+    settle(opened)
+    page.go(MeetingStep.VOTE)
+    settle(opened)
+    desk = open_desk()
+    assert desk is not None
+    assert desk.preparing.isVisible()
+    desk.reject()
+    desk = drop(page.view, lambda: settle(opened), FILES / "tally.csv")
+    assert desk.taking.about.whole_text() == "Tally reconnu · 4 lignes"
+    desk.reject()
 
 
 def test_a_wrong_file_is_told_where_it_was_dropped(held: Held, tmp_path: Path) -> None:

@@ -129,7 +129,8 @@ class LinesTable(Card):
                 return words.answer_of(each, at, self._ground)[part]
 
             text, sign, tone = (partial(said, part) for part in range(3))
-            return made(kind="icon_text", width=122, text=text, sign=sign, tone=tone)
+            whole = 132 + 8 * (len(self._ground.polls) > 9)  # the number of the resolution is never cut
+            return made(kind="icon_text", width=whole, text=text, sign=sign, tone=tone)
         role = Role(meaning)
         width = _WIDTHS.get(role, 124)
         if role is Role.TIME:
