@@ -11,6 +11,7 @@ from PySide6.QtCore import Qt
 from secretariat.bodies.commands import SaveMandate
 from secretariat.bodies.rules import BodyKind, Function
 from secretariat.directory.places import Sitting
+from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.sitting.rules import Mode
 from secretariat.ui.sitting.officer_names import whole_names
 from tests.services.meetings_sample import assembly
@@ -95,3 +96,13 @@ def test_what_succeeded_is_the_last_thing_said_and_stays_in_sight(typist: Typist
     typist.press(Qt.Key.Key_P, Qt.Key.Key_R, ENTER)
     assert typist.page.point().resolution.number == 2
     assert notice.text() == "Résolution 1 adoptée"
+
+
+def test_the_next_point_is_called_by_the_number_that_the_agenda_shows(typist: Typist) -> None:
+    """After the election, which is point 3, the button said « Passer à 3 »: the number of the resolution."""
+    meeting = typist.sample.meeting_id
+    typist.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Local"))
+    typist.app.voting.make_resolutions(meeting)
+    settle(typist.main)
+    typist.page.choose_point(typist.page.points[2].key)
+    assert typist.page._following() == "4"

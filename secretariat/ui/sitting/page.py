@@ -288,8 +288,7 @@ class SittingPage(Page, TakesScans):
         following = self.next_point()
         if following is None:
             return ""
-        resolution = following.resolution
-        return str(resolution.number) if resolution is not None else f"« {following.title} »"
+        return str(following.number) if following.resolution is not None else f"« {following.title} »"
 
     # Parts
 
