@@ -167,6 +167,8 @@ class OnlineDesk(SheetDialog):
             return "info", f"{votes_text(reading.votes)} · {quorum}"
         if ground.is_after:
             return "info", _("The sitting is closed: these votes are decided at once. Ctrl Z undoes all.")
+        if ground.is_past and not ground.is_sitting:
+            return "info", _("Results are proclaimed in the sitting; without one, record the meeting as held first.")
         if keeps_original(reading, ground):
             return "info", _("The file is attached to the meeting. Ctrl Z undoes all.")
         return "info", _("The list of its voters is attached to the meeting. Ctrl Z undoes all.")
