@@ -88,27 +88,29 @@ FACTS = (
     "Deuxième résolution : Rapport moral Le rapport moral est approuvé.",
     "est adoptée à l’unanimité des suffrages exprimés (126 voix), moins 2 abstentions.",
     "Troisième résolution : Rapport d’activité 2026",
+    "18 h 56 Kiosque Conseil (Mme Claire Évrard-Delmas) quitte la séance à 18 h 56 et n’a pas pris part au vote.",
     "Quatrième résolution : Comptes 2026 L’assemblée générale approuve les comptes de l’exercice écoulé tels qu’ils lui"
-    " ont été présentés. Kiosque Conseil (Mme Claire Évrard-Delmas) quitte la séance à 18 h 56 et n’a"
-    " pas pris part au vote. Le quorum demeure atteint : 127 présents ou représentés sur 180, pour 45 requis.",
+    " ont été présentés. Le quorum demeure atteint : 127 présents ou représentés sur 180, pour 45 requis.",
     "127 voix peuvent s’exprimer, détenues par 119 membres présents. Cette résolution, mise aux voix, est adoptée par"
     " 120 voix pour, 3 contre et 4 abstentions.",
     "Cinquième résolution : Quitus aux administrateurs",
     "par 125 voix pour, une contre et une abstention.",
     "Sixième résolution : Affectation du résultat",
-    "la proposition qui lui est faite. Kiosque Data (M. Basile Fournier-Delmas) quitte la séance à 19 h 04"
+    "la proposition qui lui est faite.",
+    "Kiosque Data (M. Basile Fournier-Delmas) quitte la séance à 19 h 04"
     " et donne pouvoir à Cobalt Conseil (Mme Claire Cordier-Aubert).",
     "127 voix peuvent s’exprimer, détenues par 118 membres présents.",
     "à l’unanimité des suffrages exprimés (126 voix), moins une abstention.",
     "Septième résolution : Budget 2027 L’assemblée générale adopte le budget prévisionnel tel qu’il lui a été"
-    " présenté. Abeille Formation (M. Karim Delmas-Aubert) quitte la séance à 19 h 08 et n’a pas"
+    " présenté. Le quorum demeure atteint : 124 présents ou représentés sur 180,",
+    "Abeille Formation (M. Karim Delmas-Aubert) quitte la séance à 19 h 08 et n’a pas"
     " pris part au vote ; les pouvoirs de Nacre Média (M. Basile Évrard-Évrard) et de Nacre Réseaux (Mme Édith"
-    " Fournier-Évrard) deviennent caducs. Le quorum demeure atteint : 124 présents ou représentés sur 180,",
+    " Fournier-Évrard) deviennent caducs.",
     "124 voix peuvent s’exprimer, détenues par 117 membres présents. Cette résolution, mise aux voix, est adoptée par"
     " 76 voix pour, 40 contre et 8 abstentions.",
     "Huitième résolution : Cotisations 2028",
     "est rejetée : 32 voix pour, 90 contre et 2 abstentions.",
-    "Neuvième résolution : Adhésion à la fédération",
+    "Neuvième résolution : Adhésion à la fédération L’association adhère à la fédération.",
     "est adoptée par 119 voix pour et 5 contre.",
     "Dixième résolution : Pouvoirs pour les formalités",
     "est adoptée à l’unanimité (124 voix).",
