@@ -14,10 +14,11 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.bodies.commands import EndMandate
-from secretariat.directory.places import Place, SendingMinutes
+from secretariat.directory.places import Place, SendingMinutes, YourStatutes
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.register.rules import SealKind
 from secretariat.meetings.rules import MeetingState, MinutesState
+from secretariat.ui.context import UiContext
 from secretariat.ui.meetings import minutes_pack
 from secretariat.ui.meetings.meeting_papers import ExtractDialog
 from secretariat.ui.meetings.minutes_dialogs import ApproveDialog, ErratumDialog, SignDialog
@@ -27,10 +28,12 @@ from secretariat.ui.meetings.minutes_standing import MinutesHeader
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.printing import PrintPreview
 from tests.services.board_sample import at
+from tests.services.test_after_the_assembly import held
 from tests.services.test_decisions import board
 from tests.services.voting_sample import set_rule
 from tests.ui.held_board import Settle, app, asked, clock, context, meeting, page, said, settle, write_up  # noqa: F401
 from tests.ui.looking import assert_accessible, assert_no_cut_text
+from tests.ui.page_parts import meetings_page
 from tests.ui.signing import dialog, header_of, panel_of, words
 
 
@@ -148,6 +151,27 @@ def test_whether_the_meeting_took_place_is_asked_on_the_spot(
     settle()
     sheet = app.meetings.sheet(past)
     assert (sheet.state, sheet.minutes_state) == (MeetingState.CLOSED, MinutesState.SIGNED)
+
+
+def test_a_changed_article_leads_to_its_rule_and_the_new_statutes_join_the_pack(
+    context: UiContext, app: Application, clock: FixedClock, settle: Settle, tmp_path: Path
+) -> None:
+    gone: list[Place] = []
+    context.go_to = gone.append
+    app.register.sign(assembly := held(app, clock))
+    app.register.print_minutes(assembly, statutes := tmp_path / "statuts.pdf")
+    context.ask_open = lambda *_asked: statutes
+    for made in meetings_page(context, settle):
+        _header, panel = shown(made, settle, assembly)
+        assert "L’article 12 a changé mettre à jour la règle ?" in words(panel)
+        panel.buttons["article 12"].click()
+        panel.buttons["pack"].click()
+        settle()
+        dialog(PackDialog).attach.click()
+        settle()
+        assert "Statuts.pdf" in words(dialog(PackDialog))
+        dialog(PackDialog).reject()
+    assert gone == [YourStatutes("12", assembly)]
 
 
 def test_signed_minutes_lead_to_all_that_follows_them(

@@ -115,6 +115,7 @@ class Pack:
     name: str
     files: tuple[tuple[str, bytes], ...]
     lacks: tuple[str, ...]
+    has_statutes: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

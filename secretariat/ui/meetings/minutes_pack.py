@@ -15,6 +15,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.dialogs.files import ask_folder
 from secretariat.ui.meetings.minutes_dialogs import point
+from secretariat.ui.statutes.papers import attach_statutes
 from secretariat.ui.widgets.basics import label
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
 from secretariat.ui.written import say_written
@@ -43,9 +44,18 @@ class PackDialog(SheetDialog):
         whole = Panel("surface", margins=(0,), spacing=0)
         whole.add(listed, None)
         self.body.addWidget(ScrollColumn(whole), 1)
+        if not pack.has_statutes and not context.opened.store.is_read_only:
+            self.attach = self.add_button(_("Attach the PDF of the statutes…"), on=lambda: self._attach(sheet))
         self.cancel = self.add_button(_("Cancel"), on=self.reject)
         self.verb = self.add_button(_("Save the folder…"), "primary", icon="folder", on=self.submit, is_default=True)
         self.verb.setFocus()
+
+    def _attach(self, sheet: MeetingSheet) -> None:
+        """The statutes as the meeting left them; the folder is made again behind that."""
+        context, owner = self._context, self._owner
+        self.reject()
+        attach_statutes(context, owner, sheet.held_on, lambda refusal: context.notify(str(refusal), kind="refused"))
+        ask_pack(context, owner, sheet)
 
     def submit(self) -> None:
         """Ask where, and write a new folder there."""

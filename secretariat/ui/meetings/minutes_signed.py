@@ -14,7 +14,15 @@ from secretariat.base.dates import add_months
 from secretariat.base.formats import date_text, day_month, enumeration, full_day_month
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.bodies.commands import RecordDeclaration
-from secretariat.directory.places import Bodies, MeetingStep, MinutesRegister, OneMeeting, Place, SendingMinutes
+from secretariat.directory.places import (
+    Bodies,
+    MeetingStep,
+    MinutesRegister,
+    OneMeeting,
+    Place,
+    SendingMinutes,
+    YourStatutes,
+)
 from secretariat.meetings.register.rows import Afterwards, ApprovalRow
 from secretariat.meetings.register.rules import SealKind, grouped
 from secretariat.meetings.register.rules.witnesses import SHORTEST
@@ -81,6 +89,7 @@ class SignedPanel(Panel):
         self._show_signatures(sheet, approval, left)
         self._tasks.add(line(), label(_("And now"), "sub"))
         self._show_declaration(sheet, left)
+        self._show_articles(sheet, left)
         self._show_sending(sheet, left)
         self._show_following(sheet, left)
         self._show_approval(sheet, approval)
@@ -144,6 +153,13 @@ class SignedPanel(Panel):
         if left.has_votes:
             choose = self._button("extract", _("Choose"), partial(self._papers.ask_extract, sheet), "list")
             self._task("file", "neutral", _("Extract for the bank"), _("one or several resolutions"), choose)
+
+    def _show_articles(self, sheet: MeetingSheet, left: Afterwards) -> None:
+        for article in left.articles:
+            title = _("Article {number} has changed", number=article) if article else _("The statutes have changed")
+            update = self._link(f"article {article}", _("Update"), YourStatutes(article, sheet.id), "edit", "secondary")
+            update.setEnabled(self._may_record)
+            self._task("settings", "warn", title, _("update the rule?"), update)
 
     def _show_following(self, sheet: MeetingSheet, left: Afterwards) -> None:
         if left.mandate_count:

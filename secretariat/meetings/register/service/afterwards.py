@@ -111,9 +111,10 @@ class AfterwardsActions(MeetingsPart, WritingActions):
                 officers = officers_list(draft.association, draft.logo, change, draft.signatories)
                 files.append((f"{officers.title}.pdf", _pdf(lambda file: write_officers(file, officers))))
             statutes = association_reads.statute_text(session, max(day, today) if left.amending else day)
+            has_statutes = statutes is not None and not (left.amending and statutes.effective_on < day)
             if statutes is None:
                 lacks.append(_("The statutes are not in the file: join their PDF."))
-            elif left.amending and statutes.effective_on < day:
+            elif not has_statutes:
                 lacks.append(_("The statutes in the file are those of before this meeting: join the updated ones."))
             else:
                 files.append((_("Statutes") + ".pdf", content_of(session, statutes.digest)))
@@ -123,6 +124,7 @@ class AfterwardsActions(MeetingsPart, WritingActions):
             name=safe_file_name(_("Prefecture and bank {reference}", reference=draft.meeting.reference)),
             files=((safe_file_name(f"00 {guide.title}.pdf"), _pdf(lambda file: write_minutes(file, guide))), *named),
             lacks=tuple(lacks),
+            has_statutes=has_statutes,
         )
 
     def write_pack(self, pack: Pack, parent: Path) -> Path:
