@@ -184,6 +184,6 @@ def _draw_texts(ink: Ink, paper: VotingPaper, left: float, top: float, room: flo
         for at, answer in enumerate(paper.answers):
             x = left + room - (len(paper.answers) - at) * each_wide
             ink.box(x, y, side, side, stroke=INK, weight=0.8)
-            word = fit_lines(answer, Face.REGULAR, size * (0.75 if is_below else 1), 4.0, each_wide - side - 1.6, 1)
+            word = fit_lines(answer, Face.REGULAR, size * (0.75 if is_below else 1), 4.0, each_wide - side - 3.0, 1)
             ink.line(x + side + 1.0, y + 0.75 * side, word.lines[0], size=word.size)
         top = end + pitch * (2.5 if is_below else 1)

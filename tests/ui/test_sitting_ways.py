@@ -130,6 +130,8 @@ def test_many_versions_are_lines_and_a_secret_count_shows_no_partial_result(held
     look(held)
     count_keys(hands, "sr")
     hands.press("Return")
+    hands.wait()
+    assert plain(screen.progress.text()).endswith(": version E retenue")
     held.page.choose_point(f"resolution:{first}")
     hands.wait()
     assert (screen.state.text(), screen.lines[4]) == ("Version E retenue", ("E", "e", "10", True))

@@ -311,7 +311,8 @@ class SittingPage(Page, TakesScans):
 
     def _show_room(self) -> None:
         if self.screen_window is not None and self.live is not None:
-            self.screen_window.show_live(self.live, self.vote if self.centre.is_on(self.vote) else None, self.point())
+            vote = self.vote if self.centre.is_on(self.vote) else None
+            self.screen_window.show_live(self.live, vote, self.point(), self.points)
 
     def toggle_agenda(self) -> None:
         """On a narrow window the agenda takes the place of the left column."""

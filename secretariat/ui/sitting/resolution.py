@@ -51,7 +51,7 @@ class ResolutionCard(Card):
         super().__init__(margins=(20, 14, 20, 14), spacing=8, parent=parent)
         self._text = ""
         self._is_whole = False
-        self.takes_files = False
+        self.takes_files = self.is_compact = False
         self.place = Pill()
         self.rule = Pill()
         self.late = Pill()
@@ -104,7 +104,7 @@ class ResolutionCard(Card):
         text = resolution.text
         if stage.is_final:
             text = resolution.question.text_of(stage.letters)
-        elif stage.way is Way.MENTIONS and not text:
+        elif stage.way is Way.MENTIONS and not text and not self.is_compact:
             text = _("Everybody gives each proposal a mention. The one that the majority judges best wins.")
         if text != self._text:
             self._is_whole = False

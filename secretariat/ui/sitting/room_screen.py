@@ -16,7 +16,7 @@ from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.words import CHOICE_LABELS, Choice, ElectionKind, ResolutionState, Way
 from secretariat.ui import theme
 from secretariat.ui.sitting import words
-from secretariat.ui.sitting.agenda import Point
+from secretariat.ui.sitting.agenda import Point, point_line
 from secretariat.ui.sitting.boxes import TOKENS
 from secretariat.ui.sitting.election_words import elected_text
 from secretariat.ui.sitting.resolution import plain_text, shortened
@@ -61,7 +61,7 @@ class RoomScreen(QWidget):
         self.lines: Sequence[Line] = ()
         self._lines = QGridLayout()
         self._lines.setHorizontalSpacing(48)
-        self.progress = label("", "title")
+        self.progress = label("", "title", wrap=True)
         self.gauge = Gauge(226)
         self.legend = Legend()
         said = column(None, self.state, self.progress, self.legend)
@@ -81,7 +81,7 @@ class RoomScreen(QWidget):
                 f"font-size: {look.px(FIGURE_PX)}px; font-weight: 600; color: {look.hex(TOKENS[choice])};"
             )
 
-    def show_live(self, live: LiveSitting, vote: VoteView | None, point: Point | None) -> None:
+    def show_live(self, live: LiveSitting, vote: VoteView | None, point: Point | None, points: Sequence[Point]) -> None:
         """Show what the room may see: of a secret or electronic vote, no count before its end."""
         quorum = live.quorum
         self.gauge.set_gauge(
@@ -95,7 +95,8 @@ class RoomScreen(QWidget):
         self.legend.set_parts(words.quorum_parts(quorum))
         entry = vote.entry if vote is not None else None
         self.place.setText(live.sheet.meeting.title)
-        self.progress.clear()
+        is_between = point is None or not (point.is_done or point.is_running)
+        self.progress.setText(_last_result(points) if is_between else "")
         if vote is None or entry is None:
             self.title.setText(point.title if point is not None else live.sheet.meeting.title)
             self.text.clear()
@@ -169,6 +170,15 @@ class RoomScreen(QWidget):
             self.setWindowState(self.windowState() ^ Qt.WindowState.WindowFullScreen)
         else:
             super().keyPressEvent(event)
+
+
+def _last_result(points: Sequence[Point]) -> str:
+    """What was proclaimed last: the window goes on at once, and the room has not read it yet."""
+    voted = {each.resolution.figures.at: each for each in points if each.resolution and each.resolution.figures}
+    if not voted:
+        return ""
+    last = voted[max(voted)]
+    return _("Last vote, “{title}”: {result}", title=last.title, result=point_line(last))
 
 
 def _proposals(resolution: ResolutionRow, tally: Tally | None) -> list[Line]:

@@ -266,7 +266,7 @@ class VoteView(QWidget):
 
     def set_compact(self, is_compact: bool) -> None:
         """Take less room on a small window."""
-        self._is_compact = is_compact
+        self._is_compact = self.card.is_compact = is_compact
         self.counts.set_compact(is_compact)
         self.people.show_list(self.whole, is_compact=is_compact)
         if "mentions" in vars(self):
