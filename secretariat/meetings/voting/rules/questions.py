@@ -57,8 +57,9 @@ class Question:
 
     def is_same_ballot(self, other: Question) -> bool:
         """Whether votes that were cast on one mean the same on the other."""
-        is_plain = self.way is other.way is Way.FOR_AGAINST
-        return is_plain or replace(self, has_final_vote=other.has_final_vote) == other
+        if self.way is Way.MENTIONS or self.way is not other.way:
+            return self == other
+        return self.way is Way.FOR_AGAINST or self.proposals == other.proposals
 
     def checked(self) -> Question:
         """The question in its one spelling; raises ``Invalid`` on ``proposals`` or ``mentions``."""
