@@ -230,8 +230,8 @@ def test_a_declined_seat_is_shown_and_offered_again(held: Held, size: tuple[int,
     assert view.main.text() == "Proclamer les élus"
     assert_no_cut_text(held.page, allow_elided=True)
     leave(held, "Basile Cordier renonce à son siège")
-    assert [each.state.text for each in view.candidates.lines.values()] == ["Renonce à son siège", "Élu au tour 1", ""]
-    assert plain(view.strip.text.text()) == "Élu : Clémence Vasseur"
+    assert [each.state.text for each in view.candidates.lines.values()] == ["Renonce à son siège", "Élue au tour 1", ""]
+    assert plain(view.strip.text.text()) == "Élue : Clémence Vasseur"
     assert view.main.text() == "Ouvrir le tour 2"
     assert view.strip.detail.text() == "1 siège à pourvoir"
     assert_no_cut_text(held.page, allow_elided=True)

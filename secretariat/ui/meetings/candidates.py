@@ -63,14 +63,14 @@ class CandidatesDialog(SheetDialog):
         self.form = Form()
         seats = QLineEdit()
         seats.setValidator(QIntValidator(1, _MOST_SEATS, seats))
-        self.form.add("body_id", _("Body"), body := ComboField(), 6)
-        self.form.add("seats", _("Seats to fill"), seats, 3, required=True)
-        self.form.add("rounds", _("Rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 3)
+        self.form.add("body_id", _("Body"), body := ComboField(), 8)
+        self.form.add("seats", _("Seats to fill"), seats, 4, required=True)
         kinds = [(each, _(ELECTION_KIND_LABELS[each])) for each in ElectionKind]
         self.form.add("kind", _("Way of voting"), way := ComboField(kinds), 6)
+        self.form.add("rounds", _("Rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 3)
         self.form.add("is_secret", _("Secret ballot"), QCheckBox(_("Yes")), 3)
         terms = [(12 * count, ngettext("{count} year", "{count} years", count)) for count in range(1, 7)]
-        self.form.add("term_months", _("Mandates of"), ComboField([(0, _("no set length")), *terms]), 3)
+        self.form.add("term_months", _("Mandates of"), ComboField([(0, _("no set length")), *terms]), 6)
         self.fault = ResultStrip("bad", "")
         self.count = label("", "group")
         holder = QWidget()

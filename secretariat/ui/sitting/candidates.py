@@ -121,17 +121,18 @@ class CandidatesCard(Card):
             for bar, field, token in zip(own.bars, own.fields, ("ok_fill", "bad_fill"), strict=False):
                 bar.set_parts([BarPart(value=field.number, token=token)], total=max(expressed, field.number, 1))
             set_prop(own.rule, strong=is_sorted and 0 < len(seated) == self.order.index(each.id))
+            is_woman = each.gender is Gender.WOMAN
             is_told = bool(no) and all(field.text() for field in own.fields) and (is_over or outcome is not None)
             if each.elected_in is not None and not keeps_seat(each):
                 own.state.set_state(_("Declines the seat"), "neutral")
             elif no and each.id in seated and (each.elected_in is not None or is_full):
-                is_woman = each.gender is Gender.WOMAN
                 own.state.set_state(pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok",
                                     "done")  # fmt: skip
             elif each.elected_in is not None:
-                own.state.set_state(_("Elected in round {number}", number=each.elected_in), "ok", "done")
+                said = _("She is elected in round {number}") if is_woman else _("Elected in round {number}")
+                own.state.set_state(said.format(number=each.elected_in), "ok", "done")
             elif each.id in seated:
-                own.state.set_state(_("Would be elected"), "info", "part")
+                own.state.set_state(_("She would be elected") if is_woman else _("Would be elected"), "info", "part")
             elif outcome is not None and outcome.tie is not None and each.id in outcome.tie.contender_ids:
                 own.state.set_state(_("As many votes"), "warn", "act")
             elif is_told and yes[each.id] <= no[each.id]:

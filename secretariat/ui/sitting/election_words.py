@@ -10,6 +10,7 @@ from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.voting.rows import ElectionRow, RoundRow
 from secretariat.meetings.voting.rules.elections import keeps_seat
 from secretariat.meetings.voting.rules.words import ElectionKind
+from secretariat.members.rules import Gender
 from secretariat.ui.sitting.reading import Preview
 
 
@@ -88,6 +89,9 @@ def elected_text(election: ElectionRow) -> str:
     names = [each.name for each in election.candidates if keeps_seat(each)]
     if not names:
         return _("Nobody is elected yet") if election.needs_next else _("Nobody is elected")
+    if all(each.gender is Gender.WOMAN for each in election.candidates if keeps_seat(each)):
+        return ngettext("Woman elected: {names}", "Women elected: {names} ({count})", len(names),
+                        names=", ".join(names))  # fmt: skip
     return ngettext("Elected: {names}", "Elected: {names} ({count})", len(names), names=", ".join(names))
 
 
