@@ -69,6 +69,7 @@ from tests.ui.forms import (
     sources,
 )
 from tests.ui.hands import Hands
+from tests.ui.interview import open_statutes
 from tests.ui.signing import header_of
 from tests.ui.test_mail_page import SENDER, write_to
 from tests.ui.windows import settle
@@ -535,6 +536,7 @@ def test_the_assistant_whose_button_is_clicked_twice_makes_one_association(
     assert [file.name for file in home.glob("*.secretariat")] == ["marais.secretariat"]
     assert window.context.app is not None
     assert window.context.app.association.sheet().name == "Les Amis du Marais"
+    open_statutes(window).leave()
 
 
 def test_the_assistant_asks_before_it_forgets_what_was_typed(window: MainWindow, hands: Hands) -> None:

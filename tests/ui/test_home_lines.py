@@ -41,7 +41,7 @@ def _made(kind: type[Place], opened: MainWindow) -> Place:
     if kind is places.Invoicing:
         due = app.dues.campaign_sheet().rows[0]
         ids["invoice_ids"] = app.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
-    return kind(*(ids[each.name] for each in fields(kind) if each.name in ids))
+    return kind(**{each.name: ids[each.name] for each in fields(kind) if each.name in ids})
 
 
 @pytest.mark.parametrize("kind", PLACES, ids=lambda kind: kind.__name__)

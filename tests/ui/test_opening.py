@@ -29,6 +29,7 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.association import IdentitySection
 from secretariat.ui.settings.dialog import open_settings
 from tests.ui.forms import sources
+from tests.ui.interview import open_statutes
 from tests.ui.windows import another_association, settle
 
 
@@ -201,6 +202,7 @@ def test_what_the_assistant_has_warned_of_is_not_said_again(
     settle(window)
     assert window.context.app is not None
     assert warned(window) is None
+    open_statutes(window).leave()
 
 
 def test_an_association_that_was_being_opened_is_closed_with_the_window(

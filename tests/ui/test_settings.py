@@ -163,7 +163,7 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
     section.view.select_id("documents_days")
     settle(opened)
     assert opened.context.drafts.names() == ()
-    _type(section.card, "article", " bis")
+    _type(section.card, "article", "9 bis")
     _type(section.card, "value", "0")
     if way == "rule":
         section.view.select_id("holder_leaves")
