@@ -59,7 +59,9 @@ def _take_the_vote_away(app: Application) -> None:
 def _change_the_statutes(app: Application) -> None:
     app.association.set_statute(SetStatute(
         meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/3", effective_on=date(2020, 1, 1), article="art. 99"
-    ), SetStatute(meeting_kind=MeetingKind.ORDINARY, name="documents_days", value=21, effective_on=date(2020, 1, 1)))  # fmt: skip
+    ), SetStatute(
+        meeting_kind=MeetingKind.ORDINARY, name="documents_days", value=21, effective_on=date(2020, 1, 1)
+    ))  # fmt: skip
 
 
 def _announce(app: Application) -> None:
