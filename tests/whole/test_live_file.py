@@ -53,6 +53,8 @@ OPENERS = {
     "interchange/spreadsheets.py": "a new file, made by replacing",
     "interchange/vcards.py": "a new file, made by replacing",
     "interchange/writers.py": "a new file, made by replacing",
+    "meetings/register/reads/seen.py": "what the seat remembers of fingerprints",
+    "meetings/register/service/afterwards.py": "new files, made by replacing",
     "selftest.py": "files of its own",
     "store/backup.py": "the notes beside backups",
     "store/copying.py": "a file that does not exist yet",
