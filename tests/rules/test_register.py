@@ -53,7 +53,7 @@ def chain(count: int) -> tuple[Link, ...]:
     previous, previous_pdf = "", ""
     for number in range(1, count + 1):
         facts = {"minutes": {"body": f"Texte {number}"}, "movement": [{"id": number, "at": "15 h"}]}
-        stated = {"number": number, "title": f"Réunion {number}"}
+        stated = {"number": number, "meeting_id": number, "title": f"Réunion {number}"}
         content = canonical({**stated, "previous_pdf": previous_pdf, "facts": facts})
         pdf = f"pdf{number}"
         link = Link(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import subprocess
 import threading
@@ -22,7 +23,11 @@ from secretariat.base.settings import Settings
 from secretariat.bootstrap import open_association
 from secretariat.interchange.shapes import UnreadableFile
 from secretariat.meetings.commands import SaveMeeting, SaveMinutes
+from secretariat.meetings.register.reads import last_seal
+from secretariat.meetings.register.records import Seal
+from secretariat.meetings.register.rules import SealKind, canonical, fingerprint_of
 from secretariat.meetings.register.rules.witnesses import NoFingerprint
+from secretariat.store.attachments import keep
 from tests.helpers.register import forge, seal_as_formerly, seal_minutes, send_minutes
 from tests.services.test_after_the_assembly import held, next_assembly
 from tests.services.test_register import change
@@ -224,3 +229,34 @@ def test_a_time_stamp_is_a_witness_that_others_can_check(
     assert disagreeing(app, [stamp]) == []
     forge(app, meeting)
     assert disagreeing(app, [stamp]) == [stamp]
+
+
+@pytest.mark.parametrize("kind", list(SealKind))
+@pytest.mark.parametrize("is_former", [False, True])
+def test_pages_that_nobody_signed_are_found_though_their_seal_follows_the_last_one(
+    app: Application, clock: FixedClock, kind: SealKind, is_former: bool
+) -> None:
+    meeting = held(app, clock)
+    if is_former:
+        seal_as_formerly(app, meeting)
+        if kind is SealKind.ERRATUM:
+            app.register.erratum(meeting, "Lire 16.")
+    else:
+        seal_minutes(app, meeting)
+    assert app.register.verify() is None
+    with app.store.write("Forged") as unit:
+        last, number = last_seal(unit.session), unit.take_number("register")
+        assert last is not None
+        digest = keep(unit.session, b"%PDF forged", file_name="a.pdf", media_type="application/pdf")
+        changed = {"format": 1, "kind": kind.value, "number": number, "pdf": digest, "previous_pdf": last.pdf_digest}
+        content = canonical(json.loads(last.content) | changed)
+        unit.add(
+            Seal(
+                number=number, meeting_id=meeting, kind=kind, title=last.title, content=content, pdf_digest=digest,
+                previous=last.fingerprint, fingerprint=fingerprint_of(last.fingerprint, content),
+                sealed_at=last.sealed_at,
+            )
+        )  # fmt: skip
+    broken = app.register.verify()
+    assert broken is not None
+    assert broken.number == number

@@ -99,7 +99,7 @@ def first_broken(seals: Sequence[Link], handed_out: int, signed: Sequence[Link] 
         if expected > len(seals) or seals[expected - 1].number != expected:
             missing = N_("No. {number} of the register is missing.")
             return BrokenLink(number=expected, reason=(missing, {"number": expected}))
-    return _first(seals) or _first(signed) or _first_quoting((*seals, *signed))
+    return _first(seals) or _first(signed) or _first_quoting((*seals, *signed)) or _first_unsigned(seals, signed)
 
 
 def _first(chain: Iterable[Link]) -> BrokenLink | None:
@@ -117,6 +117,26 @@ def _first_quoting(links: Sequence[Link]) -> BrokenLink | None:
     for link in links:
         if not json.loads(link.content).get("quotes", {}).items() <= known.items():
             message = N_("{paper} quotes a paper that is no longer in the file as it was.")
+            return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
+    return None
+
+
+def _first_unsigned(seals: Sequence[Link], signed: Sequence[Link]) -> BrokenLink | None:
+    """A meeting has one set of minutes, and since the first signature nothing is sealed that was not signed."""
+
+    def paper(link: Link) -> tuple[int, SealKind, str]:
+        return link.stated["meeting_id"], link.kind, link.pdf_digest
+
+    papers = set(map(paper, signed))
+    for link in seals[signed[0].stated["after_seal"] :] if signed else ():
+        if paper(link) not in papers:
+            message = N_("{paper}: the archived PDF is not one that was signed.")
+            return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
+    minutes: dict[int, str] = {}
+    for link in (*seals, *signed):
+        meeting_id, kind, pdf = paper(link)
+        if kind is SealKind.MINUTES and minutes.setdefault(meeting_id, pdf) != pdf:
+            message = N_("{paper}: this meeting already has other minutes.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     return None
 
