@@ -179,6 +179,21 @@ def test_a_dissolution_has_its_own_quorum_beside_a_change_of_the_statutes(
     app.voting.open_vote(change)
 
 
+@pytest.mark.parametrize("is_convened", [False, True])
+def test_the_majority_of_a_dissolution_is_not_that_of_the_other_items(
+    app: Application, bare: Sample, is_convened: bool
+) -> None:
+    tell(app, "S-03")
+    meeting = app.meetings.save_meeting(assembly(kind=MeetingKind.EXTRAORDINARY))
+    item(app, meeting, "Dissolution")
+    sale = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Vente", ballot=Ballot.OPEN))
+    assert re.search("Trois quarts au moins.*pour dissoudre.*sinon deux tiers au moins", letter(app, meeting))
+    if is_convened:
+        convoke(app, meeting)
+    add_resolution(app, meeting, "Vente", agenda_item_id=sale)
+    assert [str(each.rule.fraction) for each in app.voting.resolutions(meeting)] == ["3/4", "2/3"]
+
+
 def test_a_change_of_the_statutes_is_voted_by_its_rules_or_kept_for_another_assembly(
     app: Application, bare: Sample
 ) -> None:

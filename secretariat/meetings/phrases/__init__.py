@@ -240,7 +240,7 @@ def quorum_sentence(figures: QuorumFigures) -> str:
     else:
         base = _("{votes}: {members}.", votes=capitalised(votes), members=members)
     if figures.threshold is None:
-        return f"{base} {_('The statutes set no quorum.')}"
+        return base + " " + _("The statutes set no quorum.")
     share = capitalised(quorum_share(figures)) + bounds_text(figures.floor, figures.cap)
     article = f"{NO_BREAK}({figures.article})" if figures.article else ""
     need = _("{share}, that is {threshold}{article}.", share=share, threshold=figures.threshold, article=article)
@@ -272,6 +272,17 @@ def majority_text(statutes: Statutes) -> str:
         else _("at least {fraction}", fraction=words)
     )
     return _("{share} of {base}", share=share, base=base)
+
+
+def majorities_text(statutes: Statutes, dissolving: Statutes | None) -> str:
+    """The majority of an assembly, after that of a dissolution on its agenda where the statutes give it its own."""
+    if dissolving is None or majority_text(dissolving) == majority_text(statutes):
+        return majority_text(statutes)
+    article = dissolving.articles.get("majority")
+    return _(
+        "{own} to dissolve{article}; otherwise {usual}", own=majority_text(dissolving), usual=majority_text(statutes),
+        article=f"{NO_BREAK}({article})" if article else "",
+    )  # fmt: skip
 
 
 def gap_text(statutes: Statutes) -> str:

@@ -29,7 +29,7 @@ from secretariat.meetings.phrases import (
     gap_text,
     kind_text,
     limit_text,
-    majority_text,
+    majorities_text,
     number_words,
     reasons_text,
     short_label,
@@ -39,7 +39,7 @@ from secretariat.meetings.phrases import (
 from secretariat.meetings.phrases.wordings import CONVOCATION, PROXY
 from secretariat.meetings.rows import AgendaRow, ConvocationDraft, MeetingSheet, RecipientRow
 from secretariat.meetings.rules import DocumentState, Part, proxies_day
-from secretariat.meetings.rules.subjects import own_words
+from secretariat.meetings.rules.subjects import Subject, own_words
 
 _BASES = {
     QuorumBase.ROLL: N_("members on the roll"),
@@ -222,6 +222,8 @@ def common_values(draft: ConvocationDraft, options: LetterOptions, *, allows_pro
     statutes = meeting.statutes
     proxies = statutes.max_proxies if allows_proxies else None
     forbids_proxies = not statutes.proxies_allowed
+    dissolves = any(item.subject is Subject.DISSOLUTION for item in meeting.agenda)
+    dissolving = (draft.extraordinary or statutes).to_dissolve() if dissolves else None
     due_on = proxies_day(meeting.held_on, statutes, meeting.proxies_due_on) if allows_proxies else None
     proxies_article = statutes.articles.get("proxies_allowed", "")
     if allows_proxies:
@@ -253,10 +255,10 @@ def common_values(draft: ConvocationDraft, options: LetterOptions, *, allows_pro
         "documents": ", ".join(each.title for each in meeting.documents if each.state is DocumentState.ATTACHED),
         "coming_documents": ", ".join(each.title for each in meeting.documents if each.state is DocumentState.EXPECTED),
         "joins_files": options.joins_files,
-        "has_majority": statutes.says_majority or bool(draft.extraordinary and draft.extraordinary.says_majority),
-        "majority": majority_text(statutes),
+        "has_majority": any(each and each.says_majority for each in (statutes, draft.extraordinary, dissolving)),
+        "majority": majorities_text(statutes, None if draft.extraordinary else dissolving),
         "majority_article": statutes.articles.get("majority", ""),
-        "extraordinary_majority": majority_text(draft.extraordinary) if draft.extraordinary is not None else "",
+        "extraordinary_majority": majorities_text(draft.extraordinary, dissolving) if draft.extraordinary else "",
         "proxies_article": proxies_article,
         "vote_article": statutes.articles.get("requires_up_to_date", ""),
         "second_meeting": _("second assembly") if meeting.kind in ASSEMBLIES else _("second meeting"),

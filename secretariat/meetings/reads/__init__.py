@@ -33,7 +33,7 @@ from secretariat.meetings.records import (
 )
 from secretariat.meetings.rows import AgendaRow, DocumentRow, Leaving, MeetingRow, MeetingSheet, MinutesRow
 from secretariat.meetings.rules import MeetingState, Reason, convocation_gaps, presence_counts, sending_limit
-from secretariat.meetings.rules.subjects import GRAVE, for_subject
+from secretariat.meetings.rules.subjects import GRAVE, opening_for
 from secretariat.members.rules import Channel
 from secretariat.store.statements import Query, built_once, record_with, records_with
 
@@ -139,9 +139,8 @@ def statutes_of(session: Session, meeting: Meeting) -> Statutes:
         return Statutes.from_json(meeting.statutes)
     statutes = association_reads.statutes_on(session, meeting.kind, meeting.held_on)
     if meeting.kind is MeetingKind.EXTRAORDINARY:
-        # Called for one such subject, an assembly opens under the quorum of that subject.
         grave = {item.subject for item in agenda_records(session, meeting.id)} & GRAVE
-        statutes = for_subject(statutes, *grave) if len(grave) == 1 else statutes
+        statutes = opening_for(statutes, *grave) if len(grave) == 1 else statutes
     return statutes.on_second_call() if meeting.rank == 2 else statutes
 
 

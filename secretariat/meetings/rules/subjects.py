@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 
 from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.base.i18n import N_, Labelled, _
@@ -41,6 +42,12 @@ def for_subject(statutes: Statutes, subject: Subject) -> Statutes:
     if subject is Subject.DISSOLUTION:
         return statutes.to_dissolve()
     return statutes.to_change_statutes() if subject is Subject.STATUTES else statutes
+
+
+def opening_for(statutes: Statutes, subject: Subject) -> Statutes:
+    """The rules of an assembly called for a subject: it opens under that quorum, and each item keeps its majority."""
+    rules = for_subject(replace(statutes, dissolution_majority=None), subject)
+    return replace(rules, dissolution_majority=statutes.dissolution_majority)
 
 
 # The first that fits wins: « Élection du commissaire aux comptes » is an election.
