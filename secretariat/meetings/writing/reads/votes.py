@@ -16,7 +16,7 @@ from secretariat.base.i18n import _
 from secretariat.bodies.records import Body, Mandate
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.rows import SittingSheet
-from secretariat.meetings.voting.reads import earlier_of, late_resolutions, resolution_records, stages_of
+from secretariat.meetings.voting.reads import earlier_of, late_resolutions, resolution_records, stages_of, with_advance
 from secretariat.meetings.voting.records import (
     BallotMark,
     Candidate,
@@ -244,6 +244,8 @@ class Votes:
                 if each.id in votes
             ),
             is_approved=kind is ElectionKind.APPROVAL,
+            has_quorum=self._sheet.opened_at is None
+            or with_advance(self._session, self._sheet).moment(record.closed_at).quorum.is_reached,
             is_absolute=bool(figures.get("is_absolute")),
             needed=figures.get("needed"),
             seats=figures.get("seats"),

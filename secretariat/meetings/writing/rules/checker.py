@@ -118,7 +118,7 @@ def _of_meeting(facts: MeetingFacts, text: str) -> Iterator[Check]:
          _("to write: “convened on 1 June”")),
         (N_("how the convocation was sent"), facts.channels or any(_plain(_(way)) in text for way in CHANNELS.values()),
          _("to write: “by e-mail”, “by post”")),
-        (N_("the agenda"), facts.agenda or re.search(rf"{_plain(_('Agenda'))} ?:", text),
+        (N_("the agenda"), facts.agenda or re.search(_plain(_("Agenda")) + " ?:", text),
          _("to write: “Agenda: …”")),
     ):  # fmt: skip
         yield replace(_check(message, found, Goal.TEXT, place=example), is_required=False)
@@ -156,6 +156,14 @@ def _of_resolution(
             is_required=fact.state in _VOTED, usual=known.usual_texts.get(fact.id),
         )  # fmt: skip
     yield replace(asked, place=_place(item, _("not put to the vote? To be confirmed")))
+    if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
+        yield _without_quorum(asked, item, (N_("the quorum at the vote on resolution {number}"), values))
+
+
+def _without_quorum(asked: Check, item: ItemFact, reason: Reason) -> Check:
+    """Only a correction leaves a vote so; it may be what happened, so the minutes can be signed."""
+    place = _place(item, _("check the arrivals and departures before it"))
+    return replace(asked, reason=reason, is_met=False, is_required=False, goal=Goal.TEXT, place=place)
 
 
 def _of_election(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known: Known | None) -> Iterator[Check]:
@@ -166,6 +174,8 @@ def _of_election(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known:
         goal=Goal.SITTING, key=key_of(Told.ELECTION, fact.id), place=_place(item), subject_id=fact.id,
     )  # fmt: skip
     yield asked
+    if not all(each.has_quorum for each in fact.rounds):
+        yield _without_quorum(asked, item, (N_("the quorum at the election “{title}”"), {"title": fact.title}))
     if known is None:
         return
     advised = replace(asked, is_required=False)

@@ -197,6 +197,7 @@ class RoundFact:
     declined: tuple[Named, ...] = ()
     withdrawn: tuple[Named, ...] = ()
     is_approved: bool = False  # by yes or no on each candidate
+    has_quorum: bool = True
     movements: tuple[MovementFact, ...] = ()
 
     @property

@@ -162,7 +162,13 @@ class CourseActions(TextActions):
         if (opened_at, closed_at) == (sitting.opened_at, sitting.closed_at):
             return
         before = self._read(unit, meeting)
-        held = [at for at in vote_instants(unit.session, meeting.id) if at <= (sitting.closed_at or at)]
+        votes = vote_instants(unit.session, meeting.id)
+        held = [at for at in votes if at <= (sitting.closed_at or at)]
+        if late := [at for at in votes if at not in held and at <= closed_at]:
+            raise WrongMoment(
+                N_("A vote was taken at {time}, after the sitting: the closing comes before it."),
+                time=clock_text(min(late), meeting),
+            )
         held += [at for each in before.pauses for at in (each.from_at, each.to_at) if at is not None]
         outside = [at for at in held if not opened_at <= at <= closed_at]
         outside += [each.at for each in before.movements if each.at > closed_at]

@@ -95,9 +95,11 @@ def _voters(unit: WriteUnit, meeting: Meeting, resolution: Resolution, at: datet
     """Those of an instant; where no sitting was recorded, those of the attendance list."""
     session = unit.session
     moment = reads.moment_of_part(session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id)
+    sitting = sitting_reads.sitting_record(session, meeting.id)
+    if sitting is not None and sitting.closed_at is not None and at > sitting.closed_at:
+        moment = replace(moment, present={}, represented={})  # held online afterwards: the room never had this vote
     voters = reads.electorate(session, meeting, moment, resolution_id=resolution.id)
     quorum = made_from(QuorumThen, moment.quorum)
-    sitting = sitting_reads.sitting_record(session, meeting.id)
     if sitting is not None and sitting.opened_at is not None:
         return voters, quorum
     ways = {

@@ -1,0 +1,67 @@
+"""A sitting that is corrected afterwards: a vote held after it keeps its voters, and a quorum that is lost is told."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Refusal
+from secretariat.meetings.sitting.rules import MovementKind
+from secretariat.meetings.voting.commands import RecordCounts
+from secretariat.meetings.voting.rules.figures import Counted
+from secretariat.meetings.voting.rules.majority import Tally
+from secretariat.meetings.writing.commands import CorrectMovement, CorrectOpening
+from tests.services.online_sample import EVENING, FILES, Online, file_of, online
+
+MINUTE = timedelta(minutes=1)
+
+
+def forgotten(sample: Online, number: int, kind: MovementKind) -> None:
+    sample.app.writing.correct_movement(
+        CorrectMovement(meeting_id=sample.meeting, party_id=sample.members[number], kind=kind, at=EVENING + MINUTE)
+    )
+
+
+def close(sample: Online) -> None:
+    sample.clock.instant = EVENING + 60 * MINUTE
+    sample.app.sitting.close_sitting(sample.meeting)
+    sample.clock.instant += 60 * MINUTE
+
+
+def test_a_vote_held_after_the_sitting_never_gets_the_voters_of_the_room(app: Application, clock: FixedClock) -> None:
+    sample = online(app, clock)
+    sample.sit(3, 4, 5, 6)
+    close(sample)
+    emails = [line.split(";")[3] for line in (FILES / "membres.csv").read_text("utf-8-sig").splitlines()[1:3]]
+    sample.take(file_of("E-mail;Résolution 1", *(f"{each};Pour" for each in emails)))
+    before = app.voting.resolutions(sample.meeting)[0].figures
+    forgotten(sample, 8, MovementKind.ARRIVED)
+    after = app.voting.resolutions(sample.meeting)[0].figures
+    assert before is not None
+    assert after is not None
+    assert (after.votes_present, after.ways) == (2, before.ways)
+    clock.instant += 60 * MINUTE
+    with pytest.raises(Refusal, match=r"20.h.30"):
+        app.writing.correct_opening(
+            CorrectOpening(meeting_id=sample.meeting, chaired_by="A", secretary="B", closed_at=EVENING + 150 * MINUTE)
+        )
+
+
+def test_votes_that_a_correction_leaves_without_quorum_are_told(app: Application, clock: FixedClock) -> None:
+    sample = online(app, clock, quorum="1/2")
+    sample.sit(3, 4, 5, 6)
+    clock.instant += 30 * MINUTE
+    app.voting.open_vote(sample.first)
+    app.voting.record_counts(RecordCounts(resolution_id=sample.first, counts=(Counted(tally=Tally(for_count=3)),)))
+    app.voting.proclaim(sample.first, explanation="Un membre ne vote pas.")
+    close(sample)
+
+    def told() -> list[bool]:
+        return [each.is_required for each in app.writing.checks(sample.meeting) if "quorum au vote" in each.text]
+
+    assert told() == []
+    forgotten(sample, 6, MovementKind.LEFT)
+    assert told() == [False], "it may be what happened, and minutes say what happened"
