@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import re
 import string
 from pathlib import Path
@@ -63,3 +64,16 @@ def test_placeholders_are_the_same_in_both_languages() -> None:
 def test_french_typography(rule: str, pattern: str) -> None:
     wrong = [repr(text) for entry in _entries() for text in _texts(entry) if re.search(pattern, text)]
     assert not wrong, rule + "\n" + "\n".join(wrong)
+
+
+def test_no_message_stands_inside_an_f_string_where_the_catalogue_would_not_find_it() -> None:
+    hidden = [
+        f"{path.name}:{call.lineno}"
+        for path in (ROOT / "secretariat").rglob("*.py")
+        if re.search(r"(?:_|gettext)\('", source := path.read_text("utf-8"))  # inside "…" its quotes are these
+        for part in ast.walk(ast.parse(source))
+        if isinstance(part, ast.FormattedValue)
+        for call in ast.walk(part)
+        if isinstance(call, ast.Call) and re.match(r"(?:N?_|[np]gettext)\(['\"]", ast.unparse(call))
+    ]
+    assert not hidden

@@ -85,7 +85,7 @@ def statutes_lines(facts: Facts) -> Iterable[TodayLine]:
             icon="vote",
             tone="info",
             title=_("Say what your statutes provide"),
-            detail=f"{waiting_text(facts.open_questions)} {_('Until then, the law applies.')}",
+            detail=waiting_text(facts.open_questions) + " " + _("Until then, the law applies."),
             verb=_("Resume") if is_begun else _("Answer"),
             place=YourStatutes(),
         )

@@ -53,7 +53,7 @@ def _last_on(row: DebtRow) -> date | None:
 def _years(row: DebtRow) -> str:
     """« 2026, 2027 », « Impayé · 2027 »."""
     years = ", ".join(dict.fromkeys(due.label for due in row.dues))
-    return f"{pgettext('payment', 'Bounced')} · {years}" if row.bounced_on else years
+    return pgettext("payment", "Bounced") + f" · {years}" if row.bounced_on else years
 
 
 def debt_totals(rows: Iterable[DebtRow], code: str) -> tuple[str, str]:

@@ -241,7 +241,7 @@ class DebtsView(QWidget):
         menu = PlainMenu(self)
         if not self._split.is_panel_shown:
             keys = QKeySequence(_DETAIL).toString(QKeySequence.SequenceFormat.NativeText)
-            menu.addAction(f"{_('See the detail')}\t{keys}", self._show_debtor)
+            menu.addAction(_("See the detail") + f"\t{keys}", self._show_debtor)
         menu.addAction(_("Record a payment"), self.collect).setEnabled(self.sheet.pay.isEnabled())
         menu.addAction(_("Note an exchange"), self._note_exchange).setEnabled(self.sheet.pay.isEnabled())
         if row.late:

@@ -312,7 +312,7 @@ class MeetingActions:
         sheet = self._sheet
         if sheet is None:
             return
-        name = f"{_('Planning')} {sheet.reference}.ics"
+        name = _("Planning") + f" {sheet.reference}.ics"
         target = self._context.ask_save(
             self._page, _("Planning to my calendar"), name, ((_("Calendar"), "*.ics"),)
         )

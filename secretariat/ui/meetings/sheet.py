@@ -94,7 +94,7 @@ class MeetingView(QFrame):
         self.quorum.show_roll(sheet, roll)
         self.quorum.roll.setVisible(sheet.kind in ASSEMBLIES)
         count = len(sheet.documents)
-        self.papers.setText(f"{_('Documents')}  {count}" if count else _("Documents"))
+        self.papers.setText(_("Documents") + (f"  {count}" if count else ""))
         self._choose_main(sheet)
 
     def _choose_main(self, sheet: MeetingSheet) -> None:

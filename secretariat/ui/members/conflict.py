@@ -66,7 +66,8 @@ class ConflictDialog(SheetDialog):
         group = QButtonGroup(self)
         for at, value in enumerate((self._theirs[key], self._mine[key])):
             choice = QRadioButton(self._shown(key, value))
-            choice.setAccessibleName(f"{title}, {(_('Recorded meanwhile'), _('Yours'))[at]}: {choice.text()}")
+            whose = (_("Recorded meanwhile"), _("Yours"))[at]
+            choice.setAccessibleName(f"{title}, {whose}: {choice.text()}")
             group.addButton(choice, at)
             grid.addWidget(choice, line, at + 1)
         group.button(1).setChecked(True)

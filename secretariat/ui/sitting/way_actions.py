@@ -145,7 +145,7 @@ class WayActions:
                 return writing.print_ballots(election.id, target, progress)
             return writing.print_voting_papers(meeting.id, target, [resolution.number] if resolution else [], progress)
 
-        name = f"{_('Ballots')} {meeting.reference}"
+        name = _("Ballots") + f" {meeting.reference}"
         preview_print(self._context, page, write, title=name, file_name=f"{name}.pdf", waiting=_("Ballots"))
 
     def _go_to_election(self, point: Point) -> None:

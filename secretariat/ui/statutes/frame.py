@@ -136,7 +136,7 @@ class StatutesFrame(SheetDialog):
                 theirs, law=count - theirs,
             )  # fmt: skip
             is_bare = is_narrow or self.is_read_only
-            self.set_subtitle(rules if is_bare else f"{rules} {_('Click a sentence to change it.')}")
+            self.set_subtitle(rules if is_bare else rules + " " + _("Click a sentence to change it."))
             rewritten = _("Statutes rewritten as a whole? Take up the questions with the new day.")
             left = waiting_text(waiting)
             self.standing.setText("" if is_bare else left if waiting else rewritten)

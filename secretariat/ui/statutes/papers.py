@@ -52,7 +52,7 @@ def print_rules(context: UiContext, owner: QWidget, interview: Interview) -> Non
         answer = interview.answers[question.key]
         articles = ", ".join(dict.fromkeys(filter(None, answer.articles.values())))
         source = (articles or _("the statutes")) if answer.lines else _("the law")
-        said = answer_text(question, answer) if answer.since else f"{_('No answer yet.')} {_(question.silence)}"
+        said = answer_text(question, answer) if answer.since else _("No answer yet.") + " " + _(question.silence)
         if answer.since is not None or question.key not in interview.useless:
             rows.append((_(question.title), said, source))
     columns = (
