@@ -190,6 +190,28 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
     ]  # fmt: skip
 
 
+@pytest.mark.parametrize(("key", "expected"), [
+    ("convener", "le conseil d’administration"),
+    ("notice", "15 jours ; sans autre précision"),
+    ("quorum", "le dixième au moins ; membres ; présents ou représentés"),
+    ("second", "dans les 15 jours ; quel que soit le nombre de présents"),
+    ("majority", "la majorité ; membres présents ou représentés"),
+    ("extraordinary_quorum", "le quart au moins ; membres ; présents en personne"),
+])  # fmt: skip
+def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(key: str, expected: str) -> None:
+    text = (
+        "Article 8 - Assemblée générale ordinaire\nLe conseil d’administration convoque l’assemblée. La convocation"
+        " part quinze jours avant l’assemblée. Un dixième des membres doit prendre part au vote ou être représenté."
+        " Sans quorum, on en convoque une autre dans les quinze jours, sans quorum. Il faut la majorité des membres"
+        " participants et représentés.\nArticle 16 - Modification des statuts\nUn quart des membres doit être présent."
+        " La seconde assemblée se tient huit jours plus tard au moins, sans quorum."
+    )
+    line, passage = QUESTION_OF[key].main, passage_of(QUESTION_OF[key], sentences_of([text]))
+    assert passage is not None
+    filled = passage.filling(line, line.usual() | ({"mode": ("clear",)} if key == "notice" else {}))
+    assert " ; ".join(words for words, name in line.pieces(filled) if name).split() == expected.split()
+
+
 @given(st.lists(st.text(max_size=200) | st.sampled_from(PAGES[0].splitlines()), max_size=3))
 def test_any_text_gives_marks_inside_its_passages(pages: list[str]) -> None:
     passage = passage_of(QUESTION_OF["voters"], sentences_of(pages))

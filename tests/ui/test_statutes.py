@@ -135,6 +135,7 @@ def test_their_own_pdf_fills_the_blanks_and_records_nothing(new: MainWindow, hom
     assert card.typed().lines["quorum"]["base"] == ("roll_up_to_date",)
     assert card.articles["quorum"].text().split() == ["art.", "12"]
     assert new.context.opened.association.statute_rows() == ()
+    assert card.doubt.isHidden()
     card.page_asked.emit(2)
     settle(new)
     (shown,) = new.findChildren(PrintPreview)
@@ -144,6 +145,22 @@ def test_their_own_pdf_fills_the_blanks_and_records_nothing(new: MainWindow, hom
     dialog.file.click()
     settle(new)
     assert "Ce PDF est une image" in texts(dialog.strip)
+
+
+def test_what_was_not_read_in_the_pdf_never_passes_for_its_words(new: MainWindow) -> None:
+    app = new.context.opened
+    app.statutes.attach(statutes_pdf(), "Statuts.pdf", SINCE)
+    dialog = open_statutes(new)
+    dialog.choose("tie")
+    assert dialog.card is not None
+    assert "Aucun passage" in dialog.card.note.text()
+    dialog.choose("change")
+    card = dialog.card
+    assert card.doubt.isVisibleTo(card)
+    assert "extraordinaire" in card.doubt.text()
+    assert "tiers" not in card.doubt.text()
+    card.sentences["change"].blanks["where"].fill((False,))  # type: ignore[union-attr]
+    assert card.doubt.isHidden()
 
 
 def to_a_third(window: MainWindow) -> tuple[StatutesDialog, date, Callable[[date], str]]:

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 from secretariat.association.rules.statutes import article_name
 from secretariat.base.i18n import _
 from secretariat.meetings.statutes.commands import AnswerQuestion
-from secretariat.meetings.statutes.rules import Answer, Filled, Line, Question
+from secretariat.meetings.statutes.rules import UNSAID, Answer, Filled, Line, Question, Value
 from secretariat.meetings.statutes.rules.answers import proposed
 from secretariat.meetings.statutes.rules.passages import Passage
 from secretariat.ui.statutes.marked import MarkedText
@@ -39,7 +39,10 @@ _TOP = Qt.AlignmentFlag.AlignTop
 
 
 class QuestionCard(Card):
-    """Shows an answer; where there is none, what the passage seems to say, else the usual. It records nothing."""
+    """Shows an answer; where there is none, what the passage seems to say, else the usual. It records nothing.
+
+    Beside a passage, a blank that was not read in it is named as such until somebody changes it.
+    """
 
     changed = Signal()
     page_asked = Signal(int)
@@ -56,8 +59,11 @@ class QuestionCard(Card):
         main = question.main
         filled = dict(answer.lines.get(main.key) or proposed(main, board))
         article = answer.articles.get(main.key, "")
+        self._unread: dict[str, Value] = {}
         if passage is not None and answer.since is None:
-            filled, article = filled | dict(passage.blanks), article_name(passage.article)
+            filled, article = passage.filling(main, filled), article_name(passage.article)
+            self._unread = {key: each for key, each in filled.items() if key not in passage.blanks}
+        self.doubt = label("", tone="warn", wrap=True)
         self.place = label("", "small")
         self.note = label("", "muted", wrap=True)
         self.note.hide()
@@ -83,7 +89,8 @@ class QuestionCard(Card):
         self.foot = column(spacing=10)
         law = row(26, (label(_(question.silence), "small", wrap=True), 1), spacing=0)
         silence = column(row(self.silent, KeyCap(SILENCE_KEY), None), law, spacing=2)
-        self.add(self._sentences, row(*self.links.values(), self.more, None, spacing=12), self.effect, line())
+        self.add(self._sentences, self.doubt, row(*self.links.values(), self.more, None, spacing=12))
+        self.add(self.effect, line())
         self.add(row((silence, 1), self.beside), self.refusal, self.foot)
         for each in question.lines[1:]:
             if each.key in answer.lines:
@@ -208,6 +215,15 @@ class QuestionCard(Card):
         if self.silent.isChecked() and main.isAncestorOf(self.focusWidget() or self):
             self.silent.setFocus()
         main.setEnabled(not self.silent.isChecked())
+        filled = main.filled()
+        unread = [
+            _("“{text}”", text=words)
+            for words, key in main.line.pieces(filled)
+            if key in self._unread and filled[key] == self._unread[key] != (UNSAID,)
+        ]
+        said = _("Not read in this passage, to be checked: {words}.", words=", ".join(unread))
+        self.doubt.setText(said if unread else "")
+        set_shown(self.doubt, bool(unread) and not self.silent.isChecked())
         for keys, link in self.links.items():
             set_shown(link, not self._is_narrow and not self.sentences.keys() >= set(keys))
 

@@ -125,7 +125,8 @@ class StatutesDialog(StatutesFrame):
         question, answer = QUESTION_OF[key], interview.answers[key]
         passage = self._text.passages.get(key) if self._text and self.is_asking else None
         shown = self._typed.get(key, answer)
-        if passage is not None and (answer.since or date.min) < self._asked_since:
+        is_former = (answer.since or date.min) < self._asked_since
+        if passage is not None and is_former:
             shown = replace(shown, since=None)  # new statutes: their words come before the former answer
         card = QuestionCard(question, shown, interview.board, passage)
         card.is_edited = self._typed.pop(key, None) is not None
@@ -136,6 +137,9 @@ class StatutesDialog(StatutesFrame):
             card.place.setText(_("{at} of {count}", at=_KEYS.index(key) + 1, count=len(_KEYS)))
             self._next = boxed(row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.go_on)))
             card.beside.addWidget(self._next)
+            if passage is None and self._text and self._text.has_text and (is_former or answer.since is None):
+                card.note.setText(_("No passage was found in your PDF: check this sentence, or say that it is silent."))
+                card.note.show()
             return card
         if answer.since is not None:
             card.note.setText(_("Since {day}: {rule}", day=date_text(answer.since), rule=answer_text(question, answer)))

@@ -176,7 +176,9 @@ def majority(names: str, usual: Value, *, may_be_simple: bool = True) -> Blank:
 def majority_base(name: str) -> Blank:
     return choice(name, {
         "expressed": (N_("votes cast"), "(?:suffrages|votes|voix) (?:valablement )?exprimee?s"),
-        "present_and_represented": (N_("members present or represented"), "presents (?:ou|et) representes"),
+        "present_and_represented": (
+            N_("members present or represented"), "(?:presents|participants) (?:ou|et) representes",
+        ),
         "present": (N_("members present"), "membres presents"),
         "voters": (N_("voters, abstentions included"), "votants"),
         "ballots": (N_("ballots, blank and null ones included"), ""),

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from secretariat.association.rules import MeetingKind
-from secretariat.meetings.statutes.rules import Blank, Question, Value
+from secretariat.meetings.statutes.rules import UNSAID, Blank, Filled, Line, Question, Value
 
 _HEADING = re.compile(r"\s*art(?:icle|\.)\s*(\d+(?:[.-]\d+)*(?: (?:bis|ter|quater))?|premier|[ivx]+)(?:er)?\b(.*)")
 _END = re.compile(r"(?<=[.;!?])(?<!art\.)\s+(?=[A-ZÀ-ÖØ-Ý«•–-])")
@@ -35,6 +35,11 @@ class Passage:
     article: str
     blanks: Mapping[str, Value]
     marks: tuple[tuple[int, int], ...]
+
+    def filling(self, line: Line, known: Filled) -> dict[str, Value]:
+        """The blanks as they were read; one that was not says nothing where it can, else what was ``known``."""
+        unsaid = {key: (UNSAID,) for key, blank in line.blanks.items() if (UNSAID,) in blank.options}
+        return {**known, **unsaid, **self.blanks}
 
 
 def plain(text: str) -> str:
@@ -79,10 +84,20 @@ def _lines(pages: Sequence[str]) -> Iterator[tuple[int, str]]:
 
 
 def passage_of(question: Question, sentences: Sequence[Sentence]) -> Passage | None:
-    """Of the sentences about the right kind of meeting, the first of those that fill most blanks."""
+    """Of the sentences about the right kind of meeting, the first of those that fill most blanks.
+
+    What an extraordinary assembly does for want of a quorum is taken only where nothing is said of an ordinary one.
+    """
     cue = re.compile(question.cue)
-    found = (_read(question, each) for each in sentences if _is_about(question, each) and cue.search(plain(each.text)))
-    return max(found, key=lambda each: len(each.blanks), default=None)
+    about = [each for each in sentences if _is_about(question, each) and cue.search(plain(each.text))]
+    if question.key == "second":
+        about = [each for each in about if not _is_grave(each)] or about
+    return max((_read(question, each) for each in about), key=lambda each: len(each.blanks), default=None)
+
+
+def _is_grave(sentence: Sentence) -> bool:
+    words = f"{sentence.heading} {plain(sentence.text)}"
+    return bool(re.search("extraordinaire|modifi.*statuts|statuts.*modifi", words))
 
 
 def _is_about(question: Question, sentence: Sentence) -> bool:
@@ -91,8 +106,8 @@ def _is_about(question: Question, sentence: Sentence) -> bool:
     of_board = of_board or ("assemblee" not in f"{heading} {text}" and bool(re.search("conseil|bureau", text)))
     if question.main.kind is MeetingKind.BOARD:
         return of_board or (question.key != "board_meeting" and "conseil" in text)
-    is_grave = bool(re.search("extraordinaire|modifi.*statuts|statuts.*modifi", f"{heading} {text}"))
-    is_second = bool(re.search("seconde|deuxieme|nouveau|cette fois", text))
+    is_grave = _is_grave(sentence)
+    is_second = bool(re.search("seconde|deuxieme|nouveau|cette fois|nouvelle assemblee|convoque une autre", text))
     if of_board or ("dissol" in heading and "modifi" not in heading):
         return False
     if question.key.endswith(("quorum", "notice")) and is_second:

@@ -14,7 +14,10 @@ from secretariat.meetings.statutes.rules.sentences import extraordinary
 _CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Who votes"), N_("Quorum"), N_("Proxies")
 _VOTES, _EXTRAORDINARY = N_("Votes and majorities"), N_("Extraordinary general meeting")
 _BOARD = N_("Board of directors")
-_DELIBERATES = "quorum|(?:deliber|statu)\\w+ valablement|valablement (?:deliberer|statuer)|ne (?:peut )?deliberer?"
+_DELIBERATES = (
+    "quorum|(?:deliber|statu)\\w+ valablement|valablement (?:deliberer|statuer)|ne (?:peut )?deliberer?"
+    "|(?:membres|conseil) doi(?:t|vent) (?:etre present|prendre part)"
+)
 _SENIOR = "anciennete|depuis (?:au moins|plus d)"
 _PROXY = "pouvoirs?|procurations?"
 
@@ -64,7 +67,8 @@ QUESTIONS: tuple[Question, ...] = (
     ),
     Question(
         key="second", chapter=_QUORUM, title=N_("Second assembly, when the quorum fails"), effect="second",
-        cue="(?:seconde|deuxieme|nouvelle) (?:assemblee|convocation|reunion)|convoquee? (?:de|a) nouveau",
+        cue="(?:seconde|deuxieme|nouvelle) (?:assemblee|convocation|reunion)"
+        "|convoquee? (?:de nouveau|a nouveau|une autre)",
         silence=N_("A second assembly needs the same quorum as the first."),
         lines=(
             s.SECOND, s.SECOND_BOUNDS,

@@ -20,12 +20,17 @@ def extraordinary(line: Line, text: str) -> Line:
     return replace(line, key=f"extraordinary_{line.key}", text=text, kind=_EXTRA, offer=offer, otherwise={})
 
 
+def _convening(who: str) -> str:
+    """« par le conseil », « du conseil », « le conseil convoque »."""
+    return f"(?:par|du) (?:le |la )?{who}|l[ea] {who}(?= convoque\\b)"
+
+
 CONVENER = Line(key="convener", text=N_("The assembly is convened by {organ}."), blanks={
     "organ": choice("convening_organ", {
-        "president": (N_("the presidency"), "(?:par|du) (?:le |la )?presiden(?:te?|ce)"),
-        "board": (N_("the board of directors"), "(?:par le|du) conseil(?: d'administration)?"),
-        "bureau": (N_("the bureau"), "(?:par le|du) bureau"),
-        "secretary": (N_("whoever is secretary"), "(?:par|du) (?:le |la )?secretaire"),
+        "president": (N_("the presidency"), _convening("presiden(?:te?|ce)")),
+        "board": (N_("the board of directors"), _convening("conseil(?: d'administration)?")),
+        "bureau": (N_("the bureau"), _convening("bureau")),
+        "secretary": (N_("whoever is secretary"), _convening("secretaire")),
         "members": (N_("the members themselves"), ""),
     }),
 })  # fmt: skip
@@ -113,7 +118,7 @@ QUORUM = Line(
             "votes": (N_("votes of the roll"), "des voix"),
         }),
         "who": choice("quorum_counts_represented quorum_counts_advance", {
-            (True, False): (N_("present or represented"), "presente?s? (?:ou|et) representee?s?"),
+            (True, False): (N_("present or represented"), "(?:presente?s? )?(?:ou|et) (?:etre )?representee?s?"),
             (False, False): (N_("present in person"), "presente?s?"),
             (True, True): (N_("present, represented or have voted in advance"), ""),
             (False, True): (N_("present or have voted in advance"), ""),
