@@ -147,6 +147,19 @@ def test_a_register_sealed_in_the_former_order_holds_goes_on_and_is_witnessed(
     assert "le texte du procès-verbal a été modifié" in app.register.compare([paper]).verdict
 
 
+def test_the_first_erratum_to_minutes_signed_in_the_former_order_is_undone_and_made_again(
+    app: Application, clock: FixedClock
+) -> None:
+    meeting = held(app, clock)
+    app.register.sign(meeting)
+    change(app, "DELETE FROM signed_paper WHERE meeting_id = :meeting", meeting=meeting)
+    app.register.erratum(meeting, "Une précision.")
+    app.undo()
+    assert app.register.approval(meeting).papers == ()
+    app.redo()
+    assert (len(app.register.approval(meeting).papers), app.register.verify()) == (2, None)
+
+
 def test_a_paper_without_a_fingerprint_proves_nothing_and_says_so(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:

@@ -56,9 +56,8 @@ def refuse_replaying(unit: WriteUnit, images: Sequence[Image]) -> None:
 
     The signature itself is taken back: it stands in the rows of the meeting and of its minutes.
     """
-    for image in images:
-        if image.table == SignedPaper.__tablename__:
-            _refuse_signature(unit.session, image)
+    if papers := [image for image in images if image.table == SignedPaper.__tablename__]:
+        _refuse_signature(unit.session, papers)
     for meeting_id, tables in _touched(unit.session, images).items():
         meeting = unit.session.get(Meeting, meeting_id)
         if meeting is None:
@@ -71,10 +70,10 @@ def refuse_replaying(unit: WriteUnit, images: Sequence[Image]) -> None:
             refuse_signed(meeting)
 
 
-def _refuse_signature(session: Session, image: Image) -> None:
-    """Only the end of the chain is taken off, or put back."""
-    values, last, seal = image.after or image.before, last_signed(session), last_seal(session)
-    is_there = last is not None and last.id == image.first_id
+def _refuse_signature(session: Session, papers: Sequence[Image]) -> None:
+    """Only the end of the chain is taken off, or put back; an erratum may have brought former minutes with it."""
+    values, last, seal = papers[0].after or papers[0].before, last_signed(session), last_seal(session)
+    is_there = last is not None and last.id in {each.first_id for each in papers}
     is_next = values["previous"] == (last.fingerprint if last else "")
     if not (is_there or is_next) or values["after_seal"] != (seal.number if seal else 0):
         raise SignatureStays(N_("This signature stays as it is: other minutes were signed or sealed since."))
