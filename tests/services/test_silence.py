@@ -26,12 +26,13 @@ from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import Ballot, MeetingState
 from secretariat.meetings.service.agenda import NotForThisAssembly
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
-from secretariat.meetings.sitting.rules import Mode
+from secretariat.meetings.sitting.rules import Mode, MovementKind
 from secretariat.meetings.statutes.rules.questions import QUESTION_OF
 from secretariat.meetings.statutes.service import DayTaken
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.rules.words import VoteMethod
 from secretariat.meetings.voting.service.base import NoQuorum
+from secretariat.meetings.writing.commands import CorrectMovement
 from secretariat.members.records import Category, Party
 from secretariat.members.rules import Channel
 from tests.helpers.reading import pages_of, said
@@ -150,6 +151,21 @@ def test_who_was_sent_a_link_comes_in_and_counts_for_no_quorum_that_does_not_say
     app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=bare.members["Abeille"], mode=Mode.REMOTE))
     quorum = app.sitting.moment(meeting).quorum
     assert (quorum.remote, quorum.counted) == (1, 0)
+
+
+def test_who_came_by_the_link_is_added_to_the_minutes_afterwards(
+    app: Application, clock: FixedClock, bare: Sample
+) -> None:
+    sit(app, clock, bare.meeting_id, bare.members["Abeille"])
+    clock.instant = at(20, 0)
+    app.sitting.close_sitting(bare.meeting_id)
+    app.writing.correct_movement(
+        CorrectMovement(
+            meeting_id=bare.meeting_id, party_id=bare.members["Tramontane"], kind=MovementKind.ARRIVED,
+            mode=Mode.REMOTE, at=at(19, 0),
+        )
+    )  # fmt: skip
+    assert [each.mode for each in app.sitting.sheet(bare.meeting_id).movements].count(Mode.REMOTE) == 1
 
 
 def test_the_convocation_says_what_was_recorded(app: Application, bare: Sample) -> None:

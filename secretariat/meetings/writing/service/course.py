@@ -47,7 +47,8 @@ class CourseActions(TextActions):
             is_arrival = command.kind is MovementKind.ARRIVED
             label = N_("Arrival of {name} recorded") if is_arrival else N_("Departure of {name} recorded")
             unit.label(label, name=elector.name)
-            if is_arrival and command.mode is Mode.REMOTE and not before.statutes.remote_allowed:
+            may_connect = before.statutes.lets_connect(has_link=bool(meeting.video_link))
+            if is_arrival and command.mode is Mode.REMOTE and not may_connect:
                 raise NotInRoom(
                     N_("The statutes do not provide for taking part by video: {name} is in the room or represented."),
                     name=elector.name,
