@@ -57,7 +57,8 @@ def test_a_vote_is_never_cast_twice_nor_by_who_steps_aside(
         assert voters.ways[giver] is CountedAs.PROXY
         assert holder not in recused
     for party_id in set(advance) - recused:
-        is_outvoted = not prevails and party_id in now.represented
+        # A holder who voted in advance cast the votes of the pouvoirs with their own.
+        is_outvoted = not prevails and party_id in now.represented and now.represented[party_id] not in advance
         assert (voters.ways.get(party_id) in ADVANCE) is not is_outvoted
 
 
