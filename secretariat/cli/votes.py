@@ -28,6 +28,7 @@ def add_commands(commands: Any) -> None:
     taking.add_argument("--postal", action="store_true", help=_("the votes came by post"))
     taking.add_argument("--replace", action="store_true", help=_("in the place of those taken in before"))
     taking.add_argument("--as-proposed", action="store_true", help=_("read unknown words and columns as is proposed"))
+    taking.add_argument("--confirm", action="store_true", help=_("the file is that of this meeting and of this round"))
     taking.add_argument("--dry-run", action="store_true", help=_("say what would be taken, and record nothing"))
 
 
@@ -70,7 +71,7 @@ def take_votes(context: CommandContext, arguments: Any) -> None:
     meeting_id = _meeting(context, arguments)
     ground = context.app.voting.online_ground(meeting_id)
     way = CountedAs.POSTAL if arguments.postal else CountedAs.ELECTRONIC
-    answers = Answers(counted_as=way, replaces=arguments.replace)
+    answers = Answers(counted_as=way, replaces=arguments.replace, is_confirmed=arguments.confirm)
     reading = examine(ground, files, answers)
     while arguments.as_proposed and (proposed := {ask.key: ask.proposal for ask in reading.asks if ask.proposal}):
         for ask in reading.asks:

@@ -36,3 +36,8 @@ def test_a_file_is_taken_once_and_unknown_words_only_when_told(run: Run, votes: 
     assert "5 votants" in run(*taking, "--as-proposed").out
     assert "a déjà voté" in run(*taking).err
     assert run(*taking, "--replace").code == 0
+
+
+def test_a_doubtful_file_is_taken_once_confirmed(run: Run, votes: tuple[object, ...], tmp_path: Path) -> None:
+    (file := tmp_path / "old.txt").write_text("2025-05-12T10:03:10 0001\n2025-05-12T11:03:10 0002\n", "utf-8")
+    assert [run(*votes, "import", file, *said).code for said in ((), ("--confirm",))] == [1, 0]

@@ -45,5 +45,5 @@ def kept_file(reading: Reading, ground: Ground) -> tuple[str, bytes]:
                 _(box.choices[party_id].label) if party_id in box.choices else _("Took part") * (party_id in box.voters)
                 for box in boxes
             ]
-            writer.writerow([each.number, protect(each.name), each.votes, protect(ground.electors[by].name), *said])
+            writer.writerow(map(protect, (each.number, each.name, str(each.votes), ground.electors[by].name, *said)))
     return _("voters of {name}.csv", name=Path(file.name).stem), text.getvalue().encode("utf-8-sig")

@@ -7,12 +7,17 @@ from zoneinfo import ZoneInfo
 from PySide6.QtCore import Signal
 
 from secretariat.base.formats import full_day_month
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import N_, _, ngettext
 from secretariat.meetings.voting.rules.online.polls import Ground, Taken
 from secretariat.meetings.voting.rules.online.reading import Answers, Hitch, Reading
 from secretariat.ui.sitting.entry import said
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.notices import ResultStrip
+
+_DOUBTS = {
+    Hitch.ELSEWHERE: N_("Is this file of another meeting?"),
+    Hitch.ROUND: N_("Is this file of an earlier round?"),
+}
 
 
 def taken_text(taken: Taken, ground: Ground) -> str:
@@ -43,9 +48,8 @@ class NoteStrip(ResultStrip):
     def show_reading(self, reading: Reading, ground: Ground, answers: Answers) -> None:
         obstacle = said(reading.obstacle) if reading.obstacle else ""
         warnings = " ".join(reading.table.warnings) if reading.table is not None else ""
-        if reading.hitch is Hitch.ELSEWHERE:
-            self._say("warn", _("Is this file of another meeting?"), obstacle, _("It is the right one"),
-                      is_confirmed=True)  # fmt: skip
+        if reading.hitch in _DOUBTS:
+            self._say("warn", _(_DOUBTS[reading.hitch]), obstacle, _("It is the right one"), is_confirmed=True)
         elif reading.hitch in (Hitch.STATUTES, Hitch.COLUMNS):
             self._say("warn", obstacle)
         elif reading.earlier and answers.replaces:
@@ -70,7 +74,7 @@ class NoteStrip(ResultStrip):
         else:
             self._say("info", "")
         is_all_known = bool(reading.earlier) and not reading.replaces and reading.hitch is Hitch.FILE
-        self.has_question = bool(self._told) and (reading.hitch is Hitch.ELSEWHERE or is_all_known)
+        self.has_question = bool(self._told) and (reading.hitch in _DOUBTS or is_all_known)
 
     def _say(self, tone: str, text: str, detail: str = "", verb: str = "", **told: object) -> None:
         self._told = told

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import select
-from sqlalchemy.orm import Session
+from sqlalchemy import func, select
+from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.association.rules.codes import token_code
 from secretariat.base.fields import made_from
@@ -63,6 +63,24 @@ def election_boxes(session: Session, election_id: int, number: int) -> list[tupl
     query = select(OnlineBox, OnlineVote.counted_as).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
     query = query.where(OnlineBox.election_id == election_id, OnlineBox.number == number)
     return [(box, way) for box, way in session.execute(query.order_by(OnlineBox.id))]
+
+
+def has_ballots(session: Session, owner: InstrumentedAttribute[int | None], id_: int) -> bool:
+    """Whether a file brought voters and their counts to a resolution or an election, which ``owner`` tells."""
+    return any(box.counts and box.voters for box in records_with(session, owner, id_, OnlineBox.id))
+
+
+def votes_before(session: Session, resolution_id: int, number: int, at: datetime) -> int:
+    """The votes of one round of a resolution that came in files whose last answer is older than an instant."""
+    query = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
+    query = query.where(OnlineBox.resolution_id == resolution_id, OnlineBox.number == number)
+    lists = session.scalars(query.where(func.coalesce(OnlineVote.last_at, OnlineVote.taken_at) < at))
+    return sum(votes for voters in lists for _party_id, votes, _by in voters)
+
+
+def carried_in(boxes: Iterable[OnlineBox]) -> dict[int, int]:
+    """The givers whose votes are in boxes, and the holders who cast them."""
+    return {party_id: by for box in boxes for party_id, _votes, by in box.voters if party_id != by}
 
 
 def ground_of(session: Session, meeting: Meeting, *, now: datetime, today: date) -> Ground:
@@ -123,6 +141,7 @@ def _resolutions(session: Session, meeting: Meeting, sitting: SittingSheet) -> I
         cast = {party_id: each.counted_as for party_id, each in reads.named_votes(session, row.id).items()}
         marks = reads.ballot_marks(session, resolution_id=row.id)
         cast |= {party_id: each.counted_as for party_id, each in marks.items()}
+        boxes = records_with(session, OnlineBox.resolution_id, row.id, OnlineBox.id) if cast else []
         yield Poll(
             id=row.id,
             title=row.title,
@@ -136,6 +155,7 @@ def _resolutions(session: Session, meeting: Meeting, sitting: SittingSheet) -> I
             is_online_only=row.method is VoteMethod.ELECTRONIC,
             recused=recused,
             cast=cast,
+            carried=frozenset(carried_in(box for box in boxes if box.number == row.stage.number)),
             counted=reads.counts(session, row.id),
         )
 
@@ -151,7 +171,8 @@ def _elections(session: Session, meeting: Meeting, sitting: SittingSheet) -> Ite
         number = len(rounds) + (not is_running)
         contenders = election_reads.standing(candidates)
         is_due = bool(contenders) and not election.is_closed and election_reads.needs_next(election, candidates, rounds)
-        cast = {each[0]: way for box, way in election_boxes(session, election.id, number) for each in box.voters}
+        boxes = election_boxes(session, election.id, number)
+        cast = {each[0]: way for box, way in boxes for each in box.voters}
         if is_running:
             marks = reads.ballot_marks(session, round_id=rounds[-1].id)
             cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
@@ -171,6 +192,7 @@ def _elections(session: Session, meeting: Meeting, sitting: SittingSheet) -> Ite
             bar="" if is_running or is_due else OVER if election.is_closed or rounds else N_("nobody stands yet"),
             is_running=is_running,
             cast=cast,
+            carried=frozenset(carried_in(box for box, _way in boxes)),
         )
 
 

@@ -19,14 +19,14 @@ from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.reads import elections as election_reads
-from secretariat.meetings.voting.reads.online import election_boxes
-from secretariat.meetings.voting.records import Candidate, Election, Resolution
+from secretariat.meetings.voting.reads.online import election_boxes, has_ballots
+from secretariat.meetings.voting.records import Candidate, Election, OnlineBox, Resolution
 from secretariat.meetings.voting.rows import ElectionRow
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState
 from secretariat.meetings.voting.service.base import VotingPart, WrongStep
 from secretariat.meetings.voting.service.resolutions import give_way
 from secretariat.meetings.voting.service.together import drop_vote, follow_kind
-from secretariat.meetings.voting.service.wiping import COUNTED, VotesCounted, cast_on
+from secretariat.meetings.voting.service.wiping import COUNTED, TAKEN_OPENLY, VotesCounted, cast_on
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
@@ -63,6 +63,7 @@ class ElectionActions(VotingPart):
             body = _body(unit, command)
             title = squeeze(command.title) or body.name
             unit.label(N_("Election “{title}” recorded"), title=title)
+            is_told = False
             if command.election_id is None:
                 meeting = self._locked(unit, command.meeting_id)
             else:
@@ -70,6 +71,7 @@ class ElectionActions(VotingPart):
                 is_other_ballot = (command.kind or known.kind, command.seats) != (known.kind, known.seats)
                 if is_other_ballot and election_boxes(unit.session, known.id, 1):
                     raise VotesCounted(COUNTED)
+                is_told = not known.is_secret and has_ballots(unit.session, OnlineBox.election_id, known.id)
             statutes = meeting_reads.statutes_of(unit.session, meeting)
             is_secret = statutes.elections_are_secret
             if command.agenda_item_id is not None:
@@ -81,6 +83,8 @@ class ElectionActions(VotingPart):
                 title=title, tie_break=command.tie_break or statutes.tie_break,
                 is_secret=is_secret if command.is_secret is None else command.is_secret,
             )  # fmt: skip
+            if is_told and election.is_secret:
+                raise WrongStep(TAKEN_OPENLY)
             follow_kind(unit, meeting, election)
             return election.id
 

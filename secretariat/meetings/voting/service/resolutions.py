@@ -20,12 +20,13 @@ from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.reads import elections as election_reads
-from secretariat.meetings.voting.records import Election, NamedVote, Resolution, VoteCount
+from secretariat.meetings.voting.reads.online import has_ballots
+from secretariat.meetings.voting.records import Election, NamedVote, OnlineBox, Resolution, VoteCount
 from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.majority import MajorityRule, fraction_text
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState, VoteMethod
 from secretariat.meetings.voting.service.base import NotInStatutes, VotingPart, WrongStep
-from secretariat.meetings.voting.service.wiping import ask
+from secretariat.meetings.voting.service.wiping import TAKEN_OPENLY, ask
 from secretariat.store.units import WriteUnit
 
 _BEFORE = (ResolutionState.PENDING,)
@@ -316,6 +317,8 @@ def refuse_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, met
         return
     if reads.named_votes(unit.session, resolution.id):
         raise WrongStep(N_("Votes by name are recorded: take them back before the vote becomes secret."))
+    if resolution.method is not method and has_ballots(unit.session, OnlineBox.resolution_id, resolution.id):
+        raise WrongStep(TAKEN_OPENLY)
 
 
 def _refuse_once_voted(known: Sequence[Resolution]) -> None:

@@ -16,6 +16,7 @@ from secretariat.store.base import Record
 from secretariat.store.units import WriteUnit
 
 COUNTED = N_("Votes are counted already: the vote would have to start again.")
+TAKEN_OPENLY = N_("A file of votes was taken in while this vote was not secret: it can no longer become so.")
 
 
 class VotesCounted(Refusal):

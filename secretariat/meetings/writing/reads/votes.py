@@ -17,6 +17,7 @@ from secretariat.bodies.records import Body, Mandate
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.voting.reads import earlier_of, late_resolutions, resolution_records, stages_of, with_advance
+from secretariat.meetings.voting.reads.online import votes_before
 from secretariat.meetings.voting.records import (
     BallotMark,
     Candidate,
@@ -166,6 +167,8 @@ class Votes:
         rule: MajorityRule = figures.rule
         quorum, is_new, has_new_rule = self._quorums.told(record, figures.quorum)
         is_lost = self._sheet.statutes.empty_college is EmptyCollege.LOST
+        if record.presented_text and (opened_at := self._sheet.opened_at) is not None:
+            fact = replace(fact, unamended_count=votes_before(self._session, record.id, fact.stage.number, opened_at))
         return replace(
             fact,
             chair=self._names.chair(self._sheet.officers_at(figures.at)),

@@ -153,6 +153,7 @@ class ResolutionFact:
     vote_count: int = 0
     advance_count: int = 0
     postal_count: int = 0
+    unamended_count: int = 0  # of the votes, those cast before the sitting that changed the text
     movements: tuple[MovementFact, ...] = ()
     recused: tuple[tuple[Named, str], ...] = ()
     not_voting: tuple[Named, ...] = ()

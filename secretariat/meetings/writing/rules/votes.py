@@ -134,7 +134,12 @@ def _voters(fact: ResolutionFact) -> list[str]:
             parts.append(ngettext("one cast online", "{count} cast online", online))
         if fact.postal_count:
             parts.append(ngettext("one cast by post", "{count} cast by post", fact.postal_count))
-        return [_("{votes}: {parts}.", votes=votes, parts=enumeration(parts))]
+        early = ngettext(
+            "One vote was cast before the sitting, on the text presented.",
+            "{count} votes were cast before the sitting, on the text presented.",
+            fact.unamended_count,
+        )
+        return [_("{votes}: {parts}.", votes=votes, parts=enumeration(parts)), *[early] * bool(fact.unamended_count)]
     if not people:
         return [ngettext("One vote can be cast.", "{count} votes can be cast.", fact.vote_count)]
     return [

@@ -213,6 +213,8 @@ def givers_of(ground: Ground, voters: Iterable[int]) -> dict[int, list[int]]:
 def _barred(poll: Poll, party_id: int, voted: set[int], ground: Ground) -> str:
     if not poll.is_open:
         return poll.bar
+    if party_id in voted and party_id in poll.carried:
+        return N_("voted by proxy in an earlier file: replace that one by the whole file")
     if party_id in voted:
         return N_("has voted already")
     if party_id in poll.recused:

@@ -10,7 +10,8 @@ from functools import cached_property
 from secretariat.association.rules import TieBreak
 from secretariat.base.i18n import N_, _
 from secretariat.meetings.proxies.rules import ANNOUNCED_STANDINGS
-from secretariat.meetings.rules import MeetingState
+from secretariat.meetings.rules import Ballot, MeetingState
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.sitting.rules import Elector, Moment
 from secretariat.meetings.voting.rules.deciding import Scales
@@ -45,7 +46,8 @@ class Poll:
     """A resolution with its ``stage`` and ``scales``, or an election with its ``seats``, in its round ``round``.
 
     ``number`` is that of a resolution. ``bar`` says why it takes no votes; it ``is_running`` while it is voted in
-    the sitting. ``cast`` voted on it already, and ``counted`` is what they brought to a resolution.
+    the sitting. ``cast`` voted on it already, and ``counted`` is what they brought to a resolution; the votes of
+    those ``carried`` came in a file with those of their holder.
     """
 
     id: int
@@ -61,6 +63,7 @@ class Poll:
     is_online_only: bool = False
     recused: frozenset[int] = frozenset()
     cast: Mapping[int, CountedAs] = field(default_factory=dict)
+    carried: frozenset[int] = frozenset()
     counted: tuple[Counted, ...] = ()
 
     @cached_property
@@ -199,6 +202,15 @@ class Ground:
     @property
     def open_polls(self) -> tuple[Poll, ...]:
         return tuple(poll for poll in self.polls if poll.is_open)
+
+    @property
+    def has_secret(self) -> bool:
+        """Whether a vote is secret, or will be once it is prepared from its item."""
+        elections_are_secret = self.sitting.statutes.elections_are_secret
+        return any(poll.is_secret for poll in self.polls) or any(
+            item.ballot is Ballot.SECRET or (elections_are_secret and item.subject is Subject.ELECTION)
+            for item in self.sitting.meeting.agenda
+        )
 
     @property
     def is_sitting(self) -> bool:

@@ -65,6 +65,7 @@ class Hitch(enum.Enum):
     COLUMNS = enum.auto()
     ASKS = enum.auto()
     ELSEWHERE = enum.auto()
+    ROUND = enum.auto()
     LINES = enum.auto()
     TOTALS = enum.auto()
 
@@ -185,7 +186,7 @@ def examine(ground: Ground, files: Sequence[VoteFile], answers: Answers) -> Read
 
 def keeps_original(reading: Reading, ground: Ground) -> bool:
     """Whether the file itself may be attached: no cell of it, read or not, can tell a secret choice (AG-31)."""
-    if reading.table is None or not any(poll.is_secret for poll in ground.polls):
+    if reading.table is None or not ground.has_secret:
         return True
     return reading.takes_totals and all(reading.columns.meanings)
 
@@ -278,7 +279,7 @@ def _polls(found: Reading) -> list[Poll]:
 
 
 def _doubt(found: Reading, ground: Ground, answers: Answers) -> None:
-    """A file of another meeting is taken on the user's word only."""
+    """A file that may be of another meeting, or of a round before, is taken on the user's word only."""
     if answers.is_confirmed:
         return
     for file in filter(None, (found.table, found.result)):
@@ -288,6 +289,10 @@ def _doubt(found: Reading, ground: Ground, answers: Answers) -> None:
     if last is not None and abs((last.date() - ground.sitting.meeting.held_on).days) > _FAR_DAYS:
         said = N_("The last of these votes is of {date}, far from the day of this meeting.")
         found.stop(Hitch.ELSEWHERE, said, date=long_date(last.date()))
+    for poll in _polls(found):
+        if poll.round > 1:
+            said = N_("These votes would be counted in round {number} of “{name}”.")
+            found.stop(Hitch.ROUND, said, number=poll.round, name=poll.name)
 
 
 def _weigh_waiting(found: Reading, ground: Ground) -> None:

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from secretariat.base.i18n import N_, Labelled, _, ngettext
+from secretariat.interchange.writers import protect
 from secretariat.meetings.voting.rules.elections import max_names
 from secretariat.meetings.voting.rules.online.polls import ABSTENTION, Ground, Poll, Reached
 
@@ -104,6 +105,8 @@ def voters_text(tool: Tool, rows: Sequence[Invited]) -> str:
     headers, lines = voters_table(tool, rows)
     if tool is Tool.FORM:
         return ", ".join(str(line[0]) for line in lines)
+    if tool is not Tool.BELENIOS:  # the others may be opened in a spreadsheet
+        lines = [tuple(protect(str(cell)) for cell in line) for line in lines]
     text = io.StringIO()
     writer = csv.writer(text, delimiter="\t" if tool is Tool.TABLE else ",", lineterminator="\n")
     writer.writerows([*filter(None, [headers]), *lines])
