@@ -243,7 +243,8 @@ def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, hands: Han
     assert all(each.mandate_id for each in held.app.voting.election(election).candidates)
 
 
-def test_the_first_election_of_an_association_makes_its_body(assembly: Held, hands: Hands) -> None:
+@pytest.mark.parametrize("is_by_enter", [False, True])
+def test_the_first_election_of_an_association_makes_its_body(assembly: Held, hands: Hands, is_by_enter: bool) -> None:
     """MEETINGS-09; and MEETINGS-19: an item under a secret ballot gives a secret election."""
     app, page, title = assembly.app, assembly.page, "Élection du conseil"
     assert not [each for each in app.bodies.bodies() if each.kind is BodyKind.BOARD]
@@ -256,9 +257,15 @@ def test_the_first_election_of_an_association_makes_its_body(assembly: Held, han
     hands.wait()
     page.take_focus()
     assert page.centre.nobody_stands.enter.isVisible()
+    assert not page.vote.enter_key.isVisible()
     look(assembly)
-    choose_way(hands, 3)
-    dialog = next(each for each in QApplication.topLevelWidgets() if isinstance(each, CandidatesDialog))
+    if is_by_enter:
+        hands.press("Return")
+        hands.wait()
+    else:
+        choose_way(hands, 3)
+    shown = (each for each in QApplication.topLevelWidgets() if each.isVisible())
+    dialog = next(each for each in shown if isinstance(each, CandidatesDialog))
     dialog.form.set_typed({"term_months": 24})
     for name in ("Claire Aubert", "Quelqu’un d’autre"):
         dialog.person.setText(name)
@@ -268,7 +275,8 @@ def test_the_first_election_of_an_association_makes_its_body(assembly: Held, han
     hands.wait()
     (election,) = app.voting.elections(assembly.meeting)
     assert (election.body, election.term_months, len(election.candidates)) == ("Conseil d’administration", 24, 2)
-    assert (election.kind, election.is_secret, page.current) == (ElectionKind.APPROVAL, True, f"election:{election.id}")
+    kind = ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL
+    assert (election.kind, election.is_secret, page.current) == (kind, True, f"election:{election.id}")
 
 
 @pytest.mark.parametrize(("rounds", "majority"), [(2, "majorité absolue"), (1, "majorité relative")])

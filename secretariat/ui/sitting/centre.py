@@ -80,6 +80,9 @@ class Centre(QStackedWidget):
         if self.is_on(self.vote) and not self.secrecy.isHidden():
             self.secrecy.act()
             return True
+        if self.is_on(self.vote) and not self.nobody_stands.isHidden():
+            self.nobody_stands.enter.click()
+            return True
         for part in (self.opening, self.vote, self.election, self.talk, self.closed):
             if self.is_on(part):
                 part.act()
@@ -103,6 +106,7 @@ class Centre(QStackedWidget):
         for part in (self.vote, self.election):
             part.voters.codes = live.sheet.codes
         self.nobody_stands.show_point(point)
+        self.vote.enter_key.setVisible(self.nobody_stands.isHidden())
         if read.vote is not None:
             is_done = read.vote.resolution.closed_at is not None or read.vote.has_ended
             moment = live.sheet.moment(read.vote.at) if is_done else live.moment

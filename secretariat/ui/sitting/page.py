@@ -345,7 +345,7 @@ class SittingPage(Page, TakesScans):
             if is_running:
                 self.vote.take_focus()
             else:
-                self.vote.proclaim.setFocus()
+                (self.vote.proclaim if (bare := self.centre.nobody_stands).isHidden() else bare.enter).setFocus()
         elif point is not None and point.election is not None:
             self.election.take_focus()
         else:

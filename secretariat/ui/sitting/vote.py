@@ -68,7 +68,8 @@ class VoteView(QWidget):
         self.proclaim = button("", "primary", icon="right", large=True, on=self.act)
         self.enter_key = KeyCap(pgettext("key", "Enter"))
         self.settle = button("", icon="grid", large=True, on=self.tie_asked.emit)
-        for each in (self.settle, self.proclaim, self.enter_key):
+        self._key_place = boxed(row(self.enter_key))
+        for each in (self.settle, self.proclaim, self._key_place):
             self.strip.add_action(each)
         self.explanation = named_line(_("Why the counts and the votes present differ"))
         self.casting = Segment(
@@ -271,7 +272,7 @@ class VoteView(QWidget):
         self.people.show_list(self.whole, is_compact=is_compact)
         if "mentions" in vars(self):
             self._fit_mentions(self.mentions)
-        self.enter_key.setVisible(not is_compact)
+        self._key_place.setVisible(not is_compact)
 
     # Counting
 
