@@ -157,6 +157,7 @@ class Application:
             _later("events.entailed:events_entailed"),
             _later("meetings.proxies.entailed:meetings_entailed"),
             _later("meetings.voting.entailed:votes_entailed"),
+            _later("meetings.statutes.entailed:rules_entailed"),
             _later("bodies.entailed:mandates_entailed"),
             _later("dues.entailed:dues_entailed"),
             _later("application.matches:lines_entailed"),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from datetime import date, timedelta
+from fractions import Fraction
 from io import BytesIO
 
 import pytest
@@ -24,6 +25,7 @@ from secretariat.meetings.preparing.commands import CallSecond
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import Ballot, MeetingState
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.service.agenda import NotForThisAssembly
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.sitting.rules import Mode, MovementKind
@@ -220,6 +222,21 @@ def test_a_change_of_the_statutes_is_voted_by_its_rules_or_kept_for_another_asse
     with pytest.raises(NotForThisAssembly):
         item(app, bare.meeting_id, "Dissolution")
     assert len(app.meetings.sheet(bare.meeting_id).agenda) == 4
+
+
+def test_a_resolution_takes_the_majority_of_the_subject_that_its_item_is_given(app: Application, bare: Sample) -> None:
+    tell(app, "S-09")
+    item(app, bare.meeting_id, "Changement de nom")
+    (before,) = app.voting.resolutions(bare.meeting_id)
+    for subject, fraction in ((Subject.STATUTES, Fraction(2, 3)), (Subject.OTHER, before.rule.fraction)):
+        app.meetings.save_agenda_item(
+            SaveAgendaItem(
+                meeting_id=bare.meeting_id, item_id=before.agenda_item_id, title="Changement de nom", subject=subject,
+                ballot=Ballot.OPEN,
+            )
+        )  # fmt: skip
+        assert app.voting.resolutions(bare.meeting_id)[0].rule.fraction == fraction
+    assert before.rule.fraction != Fraction(2, 3)
 
 
 def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(app: Application, bare: Sample) -> None:

@@ -49,7 +49,12 @@ def statutes_of_part(session: Session, meeting: Meeting, part: Part, item_id: in
     or a dissolution wherever it is voted, with the quorum and the majority of its own subject.
     """
     item = session.get(AgendaItem, item_id) if item_id is not None and meeting.kind in ASSEMBLIES else None
-    subject = Subject.OTHER if item is None else item.subject
+    return statutes_of_subject(session, meeting, part, Subject.OTHER if item is None else item.subject)
+
+
+def statutes_of_subject(session: Session, meeting: Meeting, part: Part, subject: Subject) -> Statutes:
+    """The rules of a vote on a subject; only an assembly has some of its own for it."""
+    subject = subject if meeting.kind in ASSEMBLIES else Subject.OTHER
     is_extraordinary = subject in GRAVE or (meeting.kind is MeetingKind.MIXED and part is Part.EXTRAORDINARY)
     rules = _extraordinary(session, meeting) if is_extraordinary else reads.statutes_of(session, meeting)
     return for_subject(rules, subject)
