@@ -9,11 +9,14 @@ import pytest
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
+from secretariat.bodies.commands import SaveBody
+from secretariat.bodies.rules import BodyKind
 from secretariat.meetings.sitting.rules import MovementKind
-from secretariat.meetings.voting.commands import RecordCounts
+from secretariat.meetings.voting.commands import RecordCounts, RecordRound
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.writing.commands import CorrectMovement, CorrectOpening
+from secretariat.meetings.writing.rules.checker import Goal
 from tests.services.online_sample import EVENING, FILES, Online, file_of, online
 
 MINUTE = timedelta(minutes=1)
@@ -65,3 +68,21 @@ def test_votes_that_a_correction_leaves_without_quorum_are_told(app: Application
     assert told() == []
     forgotten(sample, 6, MovementKind.LEFT)
     assert told() == [False], "it may be what happened, and minutes say what happened"
+
+
+def test_of_an_election_the_minutes_ask_the_quorum_and_lead_to_the_member_for_whom_one_sits(
+    app: Application, clock: FixedClock
+) -> None:
+    sample = online(app, clock, quorum="1/2")
+    board = app.bodies.save_body(SaveBody(kind=BodyKind.BOARD, name="Conseil"))
+    election, (lucie,) = sample.election("Lucie Vannier", body_id=board, seats=1)
+    sample.sit(3, 4, 5, 6)
+    clock.instant += 30 * MINUTE
+    round_ = app.voting.open_round(election)
+    app.voting.record_round(RecordRound(round_id=round_, ballot_count=3, votes={lucie: 3}))
+    app.voting.close_round(round_)
+    close(sample)
+    forgotten(sample, 6, MovementKind.LEFT)
+    lacking = [each for each in app.writing.checks(sample.meeting) if not each.is_met]
+    assert any("quorum à l’élection" in each.text for each in lacking)
+    assert [each.subject_id for each in lacking if each.goal is Goal.PERSON] == [sample.members[1]]

@@ -144,7 +144,8 @@ class MinutesGuide(QObject):
             QShortcut(QKeySequence("Alt+Left"), bar).activated.connect(self.come_back)
             _put_above(self._view, bar)
             self._view.destroyed.connect(bar.deleteLater)
-        self.bar.set_result("info", "" if self._view.isVisible() else check.text)
+        said = f"{check.text} · {check.place}" if check.goal is Goal.PERSON else check.text  # it names who
+        self.bar.set_result("info", "" if self._view.isVisible() else said)
 
 
 def _put_above(view: QWidget, bar: QWidget) -> None:

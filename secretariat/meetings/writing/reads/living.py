@@ -22,7 +22,7 @@ from secretariat.meetings.writing.rows import MinutesPage
 from secretariat.meetings.writing.rules import checker
 from secretariat.meetings.writing.rules.minutes import minutes_entries, plain_text
 from secretariat.meetings.writing.rules.speakers import Speakers
-from secretariat.members.records import Party
+from secretariat.members.records import Contact, Membership, Party
 
 __all__ = ["annexes", "checks", "minutes_page", "plain_body"]
 
@@ -54,6 +54,14 @@ def checks(session: Session, meeting: Meeting, *, now: datetime, today: date) ->
     return checker.checks(facts, meeting_reads.minutes_row(session, meeting.id).body, _known(session, meeting))
 
 
+def _record_of(session: Session, person_id: int) -> int:
+    """The member on whose record a person is found: their own, else that of their organisation."""
+    own = select(Membership.party_id).where(Membership.party_id == person_id)
+    theirs = select(Contact.organisation_id).where(Contact.person_id == person_id)
+    theirs = theirs.order_by(Contact.until.is_not(None), Contact.id)
+    return session.scalar(own.limit(1)) or session.scalar(theirs.limit(1)) or person_id
+
+
 def _known(session: Session, meeting: Meeting) -> checker.Known:
     held = select(Election.id, Body).join(Body, Body.id == Election.body_id).where(Election.meeting_id == meeting.id)
     bodies = dict(session.execute(held).all())
@@ -66,7 +74,7 @@ def _known(session: Session, meeting: Meeting) -> checker.Known:
     )
     for election_id, person in session.execute(elected):
         if bodies[election_id].kind in _DECLARED and not (person.profession and person.nationality and person.city):
-            undeclared[election_id] = (*undeclared.get(election_id, ()), (person.id, person.name))
+            undeclared[election_id] = (*undeclared.get(election_id, ()), (_record_of(session, person.id), person.name))
     ends = {id_: add_months(meeting.held_on, body.term_months) for id_, body in bodies.items() if body.term_months}
     subjects = (
         select(Resolution.id, AgendaItem.subject)

@@ -66,7 +66,7 @@ class Check:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Known:
     """What the file knows beside the facts: the standard text by resolution; by election the day on which mandates
-    usually end, and those elected, with their ids, of whom the prefecture would not be told all it asks."""
+    usually end, and those elected, with the ids of their records, of whom the prefecture would not be told all."""
 
     usual_texts: Mapping[int, str] = field(default_factory=dict)
     usual_ends: Mapping[int, date] = field(default_factory=dict)
