@@ -3,9 +3,11 @@
 # ruff: noqa: F811
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 
 import pytest
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from secretariat.bodies.rules import BodyKind
@@ -17,13 +19,14 @@ from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.questions import Question
 from secretariat.meetings.voting.rules.words import Choice, CountedAs, ElectionKind, ResolutionState, VoteMethod, Way
 from secretariat.ui.meetings.candidates import CandidatesDialog
+from secretariat.ui.sitting.reading import read_sitting
 from secretariat.ui.sitting.room_screen import RoomScreen
 from tests.services.voting_sample import set_rule
 from tests.ui.hands import Hands
 from tests.ui.held_assembly import assembly, come, with_colleges  # noqa: F401  (a fixture)
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
-from tests.ui.test_sitting_election import answer, plain
+from tests.ui.test_sitting_election import answer, elect, plain
 from tests.ui.ways_in_sitting import choose_way, count_boxes, count_keys, strip_of
 
 VERSIONS = Question(way=Way.VERSIONS, proposals=("Trois collèges.", "Deux collèges.", "Un seul collège."))
@@ -277,6 +280,38 @@ def test_the_first_election_of_an_association_makes_its_body(assembly: Held, han
     assert (election.body, election.term_months, len(election.candidates)) == ("Conseil d’administration", 24, 2)
     kind = ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL
     assert (election.kind, election.is_secret, page.current) == (kind, True, f"election:{election.id}")
+
+
+def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: Held, hands: Hands) -> None:
+    """On a slow computer figures were lost, and others proclaimed than those shown."""
+    page, election = held.page, elect(held, 1, ("Basile", "Clémence"))
+
+    def overtake(keep: Callable[[], None]) -> None:
+        old = read_sitting(held.app, held.meeting, page.current)
+        keep()
+        page.setFocus()
+        page.show_read(old)
+
+    open_sitting(held)
+    page.choose_point(f"election:{election}")
+    hands.wait()
+    page.election.act()
+    hands.wait()
+    QTest.keyClicks(page.election.ballots, "17")
+    overtake(page.election.keep_now)
+    assert page.election.ballots.text() == "17"
+    hands.wait()
+    held.app.voting.set_election_kind(election, ElectionKind.APPROVAL, starts_again=True)
+    resolution = held.app.voting.resolutions(held.meeting)[0].id
+    held.app.voting.open_vote(resolution)
+    page.choose_point(f"resolution:{resolution}")
+    hands.wait()
+    page.vote.take_focus()
+    QTest.keyClicks(held.focus(), "9")
+    overtake(page.vote.keep_now)
+    assert page.vote.entry is not None
+    assert [each.tally for each in page.vote.entry.counted()] == [Tally(for_count=9)]
+    hands.wait()
 
 
 @pytest.mark.parametrize(("rounds", "majority"), [(2, "majorité absolue"), (1, "majorité relative")])

@@ -72,6 +72,7 @@ class ElectionView(QWidget):
         self._following = ""
         self._preview: Preview | None = None
         self._before: RecordRound | None = None  # what is in the file, over which one types
+        self.writes = 0  # counts on their way to the file: what is read meanwhile is older
         self.card = Card(margins=(20, 14, 20, 14), spacing=8)
         self.place, self.secret = Pill(), Pill()
         self.way, self.ballot = way_tag(self.way_pressed.emit), ballot_link(self.print_asked.emit)
@@ -127,7 +128,8 @@ class ElectionView(QWidget):
         has_item: bool = False,
     ) -> None:
         """Show an election as it was read; numbers being typed stay."""
-        is_typing = self._keep.isActive() and self._election is not None and self._election.id == election.id
+        is_same = self._election is not None and self._election.id == election.id
+        is_typing = is_same and (self._keep.isActive() or self.writes > 0)
         self._election, self._live, self._is_paused = election, live, is_paused
         self._following, self._preview = following, preview
         round_ = self._open_round

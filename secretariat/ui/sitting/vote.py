@@ -68,6 +68,7 @@ class VoteView(QWidget):
         self.proclaim = button("", "primary", icon="right", large=True, on=self.act)
         self.enter_key = KeyCap(pgettext("key", "Enter"))
         self.settle = button("", icon="grid", large=True, on=self.tie_asked.emit)
+        self.writes = 0  # counts on their way to the file: what is read meanwhile is older
         self._key_place = boxed(row(self.enter_key))
         for each in (self.settle, self.proclaim, self._key_place):
             self.strip.add_action(each)
@@ -140,7 +141,7 @@ class VoteView(QWidget):
         is_same = was is not None and (was.id, was.stage.boxes) == (sheet.resolution.id, stage.boxes)
         is_running = sheet.resolution.state is ResolutionState.OPEN
         fresh = VoteEntry(sheet, moment, advance_prevails=statutes.advance_vote_prevails)
-        if is_same and known is not None and known.is_changed and is_running and self._keep.isActive():
+        if is_same and known is not None and known.is_changed and is_running and (self._keep.isActive() or self.writes):
             fresh.go_on(known)
         if not is_same:
             self.explanation.clear()

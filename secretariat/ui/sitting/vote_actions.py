@@ -21,6 +21,7 @@ from secretariat.ui.spelling import way_back
 
 if TYPE_CHECKING:
     from secretariat.ui.sitting.page import SittingPage
+    from secretariat.ui.sitting.vote import VoteView
 
 
 class VoteActions:
@@ -60,7 +61,7 @@ class VoteActions:
         def recorded(_none: object) -> None:
             entry.before = command.counts
 
-        self._do(lambda: self._app.voting.record_counts(command), then=recorded)
+        self._keep(self._page.vote, lambda: self._app.voting.record_counts(command), recorded)
 
     def proclaim(self, entry: VoteEntry) -> None:
         """Keep the counts and proclaim, then go on with the next point."""
@@ -146,7 +147,7 @@ class VoteActions:
         voting = self._app.voting
         view.open_asked.connect(lambda id_: self._do(lambda: voting.open_round(id_), then=self._focus_again))
         view.counts_typed.connect(
-            lambda command: self._do(lambda: voting.record_round(command), then=lambda _none: view.go_on_from(command))
+            lambda typed: self._keep(view, lambda: voting.record_round(typed), lambda _none: view.go_on_from(typed))
         )
         view.lot_asked.connect(lambda id_: self._do(lambda: voting.draw_lot(id_)))
         view.withdraw_asked.connect(
@@ -190,6 +191,15 @@ class VoteActions:
 
     def _focus_again(self, _result: object) -> None:
         self._page.focus_when_read = True
+
+    def _keep(self, view: VoteView | ElectionView, work: Callable[[], Any], then: Callable[[Any], Any]) -> None:
+        """Record counts; until that is answered, their view keeps them whatever is read."""
+
+        def answered() -> None:
+            view.writes -= 1
+
+        view.writes += 1
+        act(self._context, lambda _progress: work(), on_done=then, owner=self._page).ended.connect(answered)
 
     def _do(self, work: Callable[[], Any], then: Callable[[Any], Any] | None = None) -> None:
         act(self._context, lambda _progress: work(), on_done=then, owner=self._page)
