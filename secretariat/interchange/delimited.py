@@ -74,6 +74,8 @@ def _score(sample: str, delimiter: str) -> float:
                 break
     except csv.Error:
         return 0.0
+    if not rows:
+        return 0.0
     layout = find_layout(rows)
     body = rows[layout.first_index :] or rows
     widths = [len(row.cells) for row in body]

@@ -13,12 +13,16 @@ from secretariat.base.clock import FixedClock
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import Ballot
+from secretariat.meetings.sitting.commands import CorrectRoll
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
+from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.online.reading import Hitch
 from secretariat.meetings.voting.rules.online.sending import Tool, invited, voters_text
 from secretariat.meetings.voting.rules.questions import Question
-from secretariat.meetings.voting.rules.words import VoteMethod, Way
+from secretariat.meetings.voting.rules.words import CountedAs, ElectionKind, VoteMethod, Way
 from secretariat.meetings.voting.service.base import WrongStep
+from secretariat.meetings.voting.service.votes import TooManyVotes
+from secretariat.meetings.voting.service.wiping import VotesCounted
 from secretariat.store.changes import Changes
 from tests.services.online_sample import Online, counts, file_of, online
 from tests.services.voting_sample import add_resolution
@@ -141,6 +145,57 @@ def test_a_giver_who_votes_in_a_later_file_is_told_that_the_holder_did(held: Onl
     giver, holder = held.examine(file_of(FIRST, "1;Contre", "2;Pour")).lines
     assert ("by proxy" in giver.reasons[0][0], holder.reasons[0][0]) == (True, "has voted already")
     assert counts(held.take(file_of(FIRST, "1;Contre", "2;Pour"), replaces=True)) == [(1, 1, 0)]
+
+
+def test_the_totals_of_a_tool_are_not_taken_for_the_room_beside_its_votes(held: Online) -> None:
+    held.take(file_of(FIRST, "1;Pour", "2;Pour"))
+    held.sit(3, 4)
+    totals = file_of("Résolution;Pour;Contre;Abstention", "Résolution 1;2;0;0")
+    assert (held.examine(totals).hitch, held.examine(totals, is_confirmed=True).hitch) == (Hitch.ROOM, None)
+
+
+def test_a_list_keeps_its_votes_when_its_head_withdraws(held: Online) -> None:
+    voting, (election, _none) = held.app.voting, held.election(kind=ElectionKind.LIST)
+    names = (("Anne A", "Bleue"), ("Bob B", "Bleue"), ("Carl C", "Rouge"))
+    commands = (SaveCandidate(election_id=election, name=name, list_name=on) for name, on in names)
+    anne, bob, carl = map(voting.save_candidate, commands)
+    held.take(file_of(BOARD, "1;Bleue", "2;Bleue", "3;Rouge"))
+    voting.withdraw_candidate(anne)
+    held.sit(5)
+    voting.open_round(election)
+    assert voting.election(election).round_rows[0].votes == {bob: 2, carl: 1}
+
+
+def test_nobody_takes_the_place_of_a_candidate_with_the_votes(held: Online) -> None:
+    election, (lucie, *_others) = held.election(*NAMES)
+    held.take(file_of(BOARD, "1;Lucie Vannier"))
+    with pytest.raises(VotesCounted):
+        held.app.voting.save_candidate(SaveCandidate(election_id=election, candidate_id=lucie, name="Tout Autre"))
+
+
+def test_a_roll_call_leaves_totals_cast_online_as_they_are(held: Online) -> None:
+    voting, totals = held.app.voting, file_of("Résolution;Pour;Contre;Abstention", "Résolution 1;2;0;0")
+    held.take(file_of("Numéro;A voté", "1;Oui", "2;Oui"), totals)
+    held.take(file_of(FIRST, "6;Contre"))
+    held.sit(3)
+    voting.set_method(held.first, VoteMethod.ROLL_CALL)
+    voting.open_vote(held.first)
+    voting.unanimous(held.first)
+    assert voting.proclaim(held.first).by_way[CountedAs.ELECTRONIC] == Tally(for_count=2, against_count=1)
+
+
+def test_who_loses_the_vote_after_casting_it_online_is_taken_out_by_the_file(held: Online) -> None:
+    voting, file = held.app.voting, file_of(FIRST, "1;Pour", "2;Pour")
+    held.take(file)
+    struck = CorrectRoll(meeting_id=held.meeting, party_id=held.members[1], may_vote=False, reason="Radié")
+    held.app.sitting.correct_roll(struck)
+    held.sit(3)
+    voting.open_vote(held.first)
+    voting.unanimous(held.first)
+    with pytest.raises(TooManyVotes, match="Remplacer"):
+        voting.proclaim(held.first)
+    held.take(file, replaces=True)
+    assert voting.proclaim(held.first).tally == Tally(for_count=2)
 
 
 @pytest.mark.parametrize("tool", [Tool.BALOTILO, Tool.LIMESURVEY, Tool.TABLE])

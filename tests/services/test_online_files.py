@@ -100,6 +100,21 @@ def test_a_list_of_who_voted_never_becomes_a_vote(held: Online, header: str) -> 
 
 
 @pytest.mark.parametrize(
+    "header",
+    ["Émargement résolution 1", "Présent vote 1", "Participation au vote sur le rapport moral", "Bulletin reçu R1",
+     "A voté en ligne sur la résolution 1"],
+)  # fmt: skip
+def test_a_column_that_names_a_vote_and_may_tell_who_took_part_is_asked(held: Online, header: str) -> None:
+    reading = held.examine(file_of(f"Numéro;{header}", "0001;Oui", "0002;Non"))
+    assert (reading.hitch, proposed(reading), counts(reading)) == (Hitch.ASKS, {"column|1": None}, [])
+    assert counts(held.examine(file_of(f"Numéro;{header}", "0001;Pour", "0002;Contre"))) == [(1, 1, 0)]
+
+
+def test_a_file_of_separators_alone_names_nobody(held: Online) -> None:
+    assert held.examine(read(b",\n,\n")).hitch is Hitch.COLUMNS
+
+
+@pytest.mark.parametrize(
     "lines",
     [
         ("lucie.vannier@exemple.example", "hugo.pelletan@exemple.example"),

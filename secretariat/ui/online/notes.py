@@ -17,6 +17,7 @@ from secretariat.ui.widgets.notices import ResultStrip
 _DOUBTS = {
     Hitch.ELSEWHERE: N_("Is this file of another meeting?"),
     Hitch.ROUND: N_("Is this file of an earlier round?"),
+    Hitch.ROOM: N_("Is this file the vote of those who are present?"),
 }
 
 
@@ -55,7 +56,7 @@ class NoteStrip(ResultStrip):
         elif reading.earlier and answers.replaces:
             self._say("info", taken_text(reading.earlier[-1], ground), _("This file takes its place."),
                       _("Add to it instead"), replaces=False)  # fmt: skip
-        elif reading.earlier and not reading.replaces:
+        elif reading.earlier and not reading.replaces and (reading.table is not None or not answers.is_confirmed):
             self._say("info", taken_text(reading.earlier[-1], ground),
                       _("This file adds those who have not voted yet."), _("Replace"), replaces=True)  # fmt: skip
         elif reading.hitch is Hitch.FILE:

@@ -9,7 +9,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.sitting.rules import Moment
 from secretariat.meetings.voting.rows import VoteSheet
-from secretariat.meetings.voting.rules.deciding import decided, uneven
+from secretariat.meetings.voting.rules.deciding import TOO_MANY_IN_FILE, decided, uneven
 from secretariat.meetings.voting.rules.electorate import ADVANCE, Electorate, electorate_of
 from secretariat.meetings.voting.rules.figures import Counted, Decision
 from secretariat.meetings.voting.rules.majority import Tally
@@ -138,7 +138,9 @@ class VoteEntry:
             decision = None
         difference = present - tally.total
         obstacle, needs, short = "", False, uneven(resolution.stage, self._all())
-        if difference < 0:
+        if sheet.obstacle is not None and sheet.obstacle[0] == TOO_MANY_IN_FILE:
+            obstacle = said(sheet.obstacle)
+        elif difference < 0:
             obstacle = ngettext(
                 "{count} vote too many for {present} present: count again.",
                 "{count} votes too many for {present} present: count again.",

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 
 from sqlalchemy import func, select
@@ -31,7 +32,7 @@ from secretariat.meetings.voting.records import (
     OnlineBox,
 )
 from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
-from secretariat.meetings.voting.rules.elections import Contender, RoundCount, keeps_seat, seats_left
+from secretariat.meetings.voting.rules.elections import Contender, RoundCount, heads_of_lists, keeps_seat, seats_left
 from secretariat.meetings.voting.rules.online.totals import round_count
 from secretariat.meetings.voting.rules.round_figures import RoundFigures
 from secretariat.meetings.voting.rules.words import ElectionKind, RoundState
@@ -135,7 +136,21 @@ def round_rows(session: Session, election_id: int) -> tuple[RoundRow, ...]:
 def online_count(session: Session, round_: ElectionRound) -> RoundCount:
     """What was cast online or by post for a round."""
     query = select(OnlineBox.counts).filter_by(election_id=round_.election_id, number=round_.number)
-    return round_count(sum((Counter(each.get("", {})) for each in session.scalars(query)), Counter()))
+    return cast_count(session, round_.election_id, session.scalars(query))
+
+
+def cast_count(session: Session, election_id: int, boxes: Iterable[Mapping[str, Mapping[str, int]]]) -> RoundCount:
+    """The counts of online boxes together; the votes of a list go to whoever heads it now."""
+    count = round_count(sum((Counter(each.get("", {})) for each in boxes), Counter()))
+    if not count.votes or session.get_one(Election, election_id).kind is not ElectionKind.LIST:
+        return count
+    candidates = candidate_records(session, election_id)
+    heads = {each.list_name: each.id for each in heads_of_lists(standing(candidates))}
+    votes: Counter[int] = Counter()
+    for each in candidates:
+        if each.id in count.votes:
+            votes[heads.get(each.list_name, each.id)] += count.votes[each.id]
+    return replace(count, votes=dict(votes))
 
 
 def votes_records(session: Session, round_id: int) -> list[CandidateVotes]:

@@ -15,7 +15,7 @@ from secretariat.meetings.rules import Reason
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.records import BallotMark, NamedVote, Resolution
 from secretariat.meetings.voting.rows import VoterRow, VoteSheet
-from secretariat.meetings.voting.rules.deciding import by_college, uneven
+from secretariat.meetings.voting.rules.deciding import TOO_MANY_IN_FILE, by_college, uneven
 from secretariat.meetings.voting.rules.electorate import ADVANCE, Electorate
 from secretariat.meetings.voting.rules.figures import Counted, Decision, ways_of
 from secretariat.meetings.voting.rules.majority import Tally
@@ -95,6 +95,9 @@ def undecided(decision: Decision) -> Reason:
 
 def excess_of(voters: Electorate, counted: tuple[Counted, ...], has_colleges: bool) -> Reason | None:
     """Why the counts cannot be true: more votes than are present, in all, in one way or in one college."""
+    for way, tally in reads.by_way(counted).items():
+        if way in ADVANCE and tally.total > voters.votes_by(way):
+            return TOO_MANY_IN_FILE, {"counted": tally.total, "present": voters.votes_by(way)}
     total = sum(each.tally.total for each in counted)
     if total > voters.votes:
         return _TOO_MANY, {"counted": total, "present": voters.votes}

@@ -17,6 +17,10 @@ from secretariat.meetings.voting.rules.mentions import ranked
 from secretariat.meetings.voting.rules.questions import Stage
 from secretariat.meetings.voting.rules.words import Choice, Way
 
+TOO_MANY_IN_FILE = N_(
+    "Votes that came in a file: {counted}, of which {present} may still count. Take the file in again with “Replace”."
+)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Scales:

@@ -190,7 +190,8 @@ def recount(unit: WriteUnit, resolution_id: int, voters: Electorate) -> None:
         elector = voters.electors.get(vote.party_id)
         place = (elector.college if has_colleges and elector else "", vote.counted_as)
         tallies[place] = tallies.get(place, Tally()).plus(vote.choice, vote.votes)
+    marked = {mark.counted_as for mark in reads.ballot_marks(unit.session, resolution_id=resolution_id).values()}
+    named = {way for _college, way in tallies}
+    keep = tuple(way for way in ADVANCE if way in marked or way not in named)  # totals that no names can give back
     counts = (Counted(college=college, counted_as=way, tally=tally) for (college, way), tally in tallies.items())
-    named_ways = {way for _college, way in tallies}
-    keep = tuple(way for way in ADVANCE if way not in named_ways)
-    replace_counts(unit, resolution_id, counts, keep=keep)
+    replace_counts(unit, resolution_id, (each for each in counts if each.counted_as not in keep), keep=keep)

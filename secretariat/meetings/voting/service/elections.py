@@ -115,6 +115,9 @@ class ElectionActions(VotingPart):
             name = squeeze(command.name) or (named.name if named else "")
             unit.label(N_("Candidacy of {name} recorded"), name=name)
             _refuse_twice(unit, command, name)
+            was = None if command.candidate_id is None else unit.get(Candidate, command.candidate_id).person_id
+            if was not in (None, command.person_id) and has_ballots(unit.session, OnlineBox.election_id, election.id):
+                raise VotesCounted(COUNTED)
             if election.kind is ElectionKind.LIST and not command.list_name.strip():
                 raise ListNeeded(N_("Candidates stand on lists here: give the name of the list."))
             member_id = command.organisation_id or command.person_id

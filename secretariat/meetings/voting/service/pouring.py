@@ -12,7 +12,6 @@ from secretariat.meetings.voting.reads import elections as election_reads
 from secretariat.meetings.voting.reads.online import boxes_of, election_boxes
 from secretariat.meetings.voting.records import BallotMark, CandidateVotes, ElectionRound, OnlineBox, OnlineVote
 from secretariat.meetings.voting.rules.elections import CountsDisagree, RoundCount
-from secretariat.meetings.voting.rules.online.totals import round_count
 from secretariat.meetings.voting.rules.words import CountedAs
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
@@ -44,7 +43,7 @@ def take_out(unit: WriteUnit, round_: ElectionRound, box: OnlineBox) -> None:
 
 
 def _add(unit: WriteUnit, round_: ElectionRound, box: OnlineBox, sign: int) -> None:
-    count = round_count(box.counts.get("", {}))
+    count = election_reads.cast_count(unit.session, round_.election_id, [box.counts])
     round_.ballot_count += sign * count.ballot_count
     round_.blank_count += sign * count.blank_count
     round_.null_count += sign * count.null_count

@@ -121,12 +121,15 @@ def find_columns(file: VoteFile, ground: Ground, meanings: Mapping[str, str], in
         if at not in found and (role := _role(file.headers[at], cells[at], ground)) is not None:
             found[at] = role.value
     doubts: dict[int, str | None] = {}
+    sign_offs: dict[int, None] = {}
     for at in places:
         if at not in found and not _OF_PROXIES.issuperset(set(folded_words(file.headers[at])) - {"par"} or "?"):
             target = target_of(file.headers[at], ground.polls)
             if _are_votes(cells[at], target.value if target else "", file.headers[at], ground, found):
                 doubts[at] = target.value if target else None
-                if target and target.is_sure and not file.is_shifted:
+                if target and _may_be_sign_off(file.headers[at], cells[at], ground.by_key[target.value.split(":")[0]]):
+                    sign_offs[at] = None
+                elif target and target.is_sure and not file.is_shifted:
                     found[at] = target.value
     _find_topics(file, cells, ground, found, doubts)
     _find_people(file, cells, ground, found, doubts)
@@ -140,7 +143,7 @@ def find_columns(file: VoteFile, ground: Ground, meanings: Mapping[str, str], in
         meanings=tuple(found.get(at, Role.UNREAD.value) for at in places),
         asks=tuple(
             Ask(key=column_key(at), text=header_of(file, at), options=options, proposal=proposal)
-            for at, proposal in asked.items()
+            for at, proposal in (asked | sign_offs).items()
         ),
     )
 
@@ -178,6 +181,15 @@ def _is_sign_off(header: str, words: frozenset[str], cells: Sequence[str], groun
         return len(words) < 6 and not any(folded(cell) in ("pour", "contre") for cell in cells)
     is_short = words <= _OF_PART or (len(words) < 4 and target_of(header, ground.polls) is None)
     return bool(words & _OF_PART and is_short and cells) and _most(is_ticked(cell) is not None for cell in cells)
+
+
+def _may_be_sign_off(header: str, cells: Sequence[str], poll: Poll) -> bool:
+    """Whether a column that names a vote may say who took part in it: yes and no are then no choices."""
+    named = " ".join((poll.title, *poll.subjects.values()))
+    words = set(folded_words(header)).difference(folded_words(named))
+    is_of_part = bool(words & {*_OF_PART, "recu"}) or ("voté" in header.casefold() and "voté" not in named.casefold())
+    are_ticks = _most(is_ticked(cell) is not None for cell in cells)
+    return is_of_part and are_ticks and not any(folded(cell) in ("pour", "contre") for cell in cells)
 
 
 def _are_votes(cells: Sequence[str], target: str, header: str, ground: Ground, found: Mapping[int, str]) -> bool:

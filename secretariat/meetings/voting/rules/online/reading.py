@@ -66,6 +66,7 @@ class Hitch(enum.Enum):
     ASKS = enum.auto()
     ELSEWHERE = enum.auto()
     ROUND = enum.auto()
+    ROOM = enum.auto()
     LINES = enum.auto()
     TOTALS = enum.auto()
 
@@ -279,7 +280,7 @@ def _polls(found: Reading) -> list[Poll]:
 
 
 def _doubt(found: Reading, ground: Ground, answers: Answers) -> None:
-    """A file that may be of another meeting, or of a round before, is taken on the user's word only."""
+    """A file that may be of another meeting, round or group of voters is taken on the user's word only."""
     if answers.is_confirmed:
         return
     for file in filter(None, (found.table, found.result)):
@@ -289,7 +290,12 @@ def _doubt(found: Reading, ground: Ground, answers: Answers) -> None:
     if last is not None and abs((last.date() - ground.sitting.meeting.held_on).days) > _FAR_DAYS:
         said = N_("The last of these votes is of {date}, far from the day of this meeting.")
         found.stop(Hitch.ELSEWHERE, said, date=long_date(last.date()))
-    for poll in _polls(found):
+    for box in found.filled:
+        poll = box.poll
+        is_of_room = found.table is None and not box.voters and ground.is_sitting and poll.seats is None
+        if is_of_room and not found.replaces and any(way in ADVANCE for way in poll.cast.values()):
+            said = N_("“{name}” holds votes cast in advance already: these totals would be added as those of the room.")
+            found.stop(Hitch.ROOM, said, name=poll.name)
         if poll.round > 1:
             said = N_("These votes would be counted in round {number} of “{name}”.")
             found.stop(Hitch.ROUND, said, number=poll.round, name=poll.name)
