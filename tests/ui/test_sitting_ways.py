@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
@@ -26,7 +27,7 @@ from tests.ui.hands import Hands
 from tests.ui.held_assembly import assembly, come, with_colleges  # noqa: F401  (a fixture)
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
-from tests.ui.test_sitting_election import answer, elect, plain
+from tests.ui.test_sitting_election import answer, plain
 from tests.ui.ways_in_sitting import choose_way, count_boxes, count_keys, strip_of
 
 VERSIONS = Question(way=Way.VERSIONS, proposals=("Trois collèges.", "Deux collèges.", "Un seul collège."))
@@ -284,17 +285,15 @@ def test_the_first_election_of_an_association_makes_its_body(assembly: Held, han
 
 def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: Held, hands: Hands) -> None:
     """On a slow computer figures were lost, and others proclaimed than those shown."""
-    page, election = held.page, elect(held, 1, ("Basile", "Clémence"))
+    page, election = held.page, elect(held, hands, 1, "Basile", "Clémence")
 
     def overtake(keep: Callable[[], None]) -> None:
-        old = read_sitting(held.app, held.meeting, page.current)
+        with ThreadPoolExecutor(1) as apart:
+            old = apart.submit(read_sitting, held.app, held.meeting, page.current).result()
         keep()
         page.setFocus()
         page.show_read(old)
 
-    open_sitting(held)
-    page.choose_point(f"election:{election}")
-    hands.wait()
     page.election.act()
     hands.wait()
     QTest.keyClicks(page.election.ballots, "17")
