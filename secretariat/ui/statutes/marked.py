@@ -18,23 +18,30 @@ class MarkedText(QWidget):
         super().__init__()
         self._pieces: tuple[tuple[str, bool], ...] = ()
         self._ground, self._token = ground, "text"
+        self._heights: dict[int, int] = {}  # by width: a layout asks hundreds of times at each answer
         policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
-        theme.current().changed.connect(self.updateGeometry)
+        theme.current().changed.connect(self._measure_again)
 
     def set_pieces(self, pieces: Iterable[tuple[str, bool]], token: str = "text") -> None:
         """Show other words, each piece with whether it is marked."""
         self._pieces, self._token = tuple(pieces), token
         self.setAccessibleName(self.text())
-        self.updateGeometry()
+        self._measure_again()
         self.update()
+
+    def _measure_again(self) -> None:
+        self._heights.clear()
+        self.updateGeometry()
 
     def text(self) -> str:
         return "".join(words for words, _is_marked in self._pieces)
 
     def heightForWidth(self, width: int) -> int:
-        return round(self._laid_out(width).boundingRect().height())
+        if width not in self._heights:
+            self._heights[width] = round(self._laid_out(width).boundingRect().height())
+        return self._heights[width]
 
     def sizeHint(self) -> QSize:
         return QSize(200, theme.current().px(18))
