@@ -150,7 +150,7 @@ class SignDialog(_StepDialog):
         self.held = QCheckBox(_("Yes, it took place on {date}", date=date_text(sheet.held_on)))
         if is_asked:
             self.form.add("is_held", _("Did this meeting take place?"), self.held)
-        self.on = DateEdit(Tense.PAST, sheet.today, today=lambda: sheet.today)
+        self.on = DateEdit(Tense.PAST, context.today(), today=context.today)
         self.form.add("on", _("Signed on"), self.on, 6, required=True)
         locked = _(
             "The text is locked and archived as a PDF, to print and sign by hand. From then on a mistake is corrected "

@@ -127,7 +127,9 @@ class RegisterView(MeetingPart):
         self.table.menu_asked.connect(self._menu)
 
     def open_meeting(self, sheet: MeetingSheet) -> None:
-        """Show the register of a meeting."""
+        """Show the register of a meeting; the day of sending is not that of another meeting, nor of another day."""
+        if self._sheet is not None and (self._sheet.id, self._sheet.today) != (sheet.id, sheet.today):
+            self.sent_on.set_value(sheet.today)
         self._sheet = sheet
         self._live.ask(lambda app: app.meetings.register(sheet.id), self._show)
 
