@@ -349,7 +349,7 @@ class ElectionView(QWidget):
                 expressed,
                 [sum(field.number for field in each.fields) for each in self.candidates.lines.values()],
                 present=present,
-                marked=round_.voted_votes,
+                marked=round_.voted_votes if round_.voted_votes > round_.online_ballots else 0,  # the room is listed
                 preview=self._preview,
                 is_approved=self._is_approved,
             )
