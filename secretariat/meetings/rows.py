@@ -297,6 +297,7 @@ class ConvocationDraft:
     actor: str
     stamp: str
     extraordinary: Statutes | None = None
+    failed_on: date | None = None  # the day of the first meeting, of which this is the second
     leaving: tuple[Addressee, ...] = ()
     mark: str = ""  # quotes the last fingerprint of the register
 

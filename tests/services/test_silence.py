@@ -176,7 +176,8 @@ def test_the_convocation_says_what_was_recorded(app: Application, bare: Sample) 
     item(app, meeting, "Dissolution de l’association")
     printed = letter(app, meeting)
     for sentence in (
-        "Un cinquième des membres à jour de leur cotisation, présents ou représentés, entre 20 et 200 (art. 19",
+        "Un cinquième des membres à jour de leur cotisation, présents ou représentés, ou ayant voté à l’avance, entre"
+        " 20 et 200 (art. 19",
         "soit 2 sur 4",
         "quorum réduit à un dixième, entre 10 et 100",
         "Trois quarts au moins des suffrages exprimés",

@@ -264,3 +264,27 @@ def test_a_vote_that_starts_again_forgets_its_file(app: Application, clock: Fixe
 def test_each_tool_has_its_voters_file(app: Application, clock: FixedClock, tmp_path: Path, tool: Tool) -> None:
     held, target = online(app, clock), tmp_path / "voters.csv"
     assert app.voting.write_voters(held.meeting, tool, target) == target.read_bytes().count(b"@") == 8
+
+
+def test_an_election_that_waits_for_its_file_is_missing_then_told_as_counted_later(
+    app: Application, clock: FixedClock
+) -> None:
+    held = online(app, clock)
+    held.election("Lucie Vannier", "Hugo Pelletan", is_secret=True)
+    for each in (held.first, held.second):
+        app.voting.withdraw_resolution(each)
+    held.sit(1, 2)
+    clock.instant += timedelta(hours=1)
+    app.sitting.close_sitting(held.meeting)
+
+    def is_asked() -> bool:
+        return any("résultat de l’élection" in each.text for each in app.writing.checks(held.meeting))
+
+    assert is_asked()
+    assert "Il n’est pas procédé à cette élection." in minutes(held)
+    assert "Plus rien n’étant" not in minutes(held)
+    clock.instant += timedelta(days=7)
+    held.take(file_of("Numéro;Élection du conseil", "3;Lucie Vannier", "4;Hugo Pelletan"))
+    assert not is_asked()
+    told = "2 bulletins ont été déposés en ligne. Ces votes ont été relevés après la séance, le 27 mai."
+    assert told in minutes(held)

@@ -43,6 +43,10 @@ MERGE_FIELDS = with_common({
         label=N_("Article of the quorum"),
         if_so=N_("the article of the quorum is known"), if_not=N_("the article of the quorum is not known"),
     ),
+    "failed_day": MergeField(
+        label=N_("Day of the first meeting"),
+        if_so=N_("a first meeting had no quorum"), if_not=N_("there was no first meeting"),
+    ),
     "second_meeting": MergeField(label=N_("Second meeting")),
     "has_second": MergeField(
         if_so=N_("the statutes speak of a second meeting"), if_not=N_("the statutes do not speak of a second meeting")
@@ -108,6 +112,10 @@ MERGE_FIELDS = with_common({
     "counts_represented": MergeField(
         if_so=N_("represented members count for the quorum"),
         if_not=N_("represented members do not count for the quorum"),
+    ),
+    "counts_advance": MergeField(
+        if_so=N_("votes cast in advance count for the quorum"),
+        if_not=N_("votes cast in advance do not count for the quorum"),
     ),
     "second_without_quorum": MergeField(
         if_so=N_("a second meeting needs no quorum"), if_not=N_("a second meeting needs a quorum")

@@ -296,3 +296,9 @@ def _body_and_roll(meeting_id: int, body_id: int) -> Query:
         select(Body.name).where(Body.id == body_id).scalar_subquery(),
         select(Roll.frozen_at).where(Roll.meeting_id == meeting_id).scalar_subquery(),
     )
+
+
+def failed_on(session: Session, meeting: Meeting) -> date | None:
+    """The day on which the quorum failed, of a meeting that is called a second time for that (AG-11)."""
+    first = session.get(Meeting, meeting.first_meeting_id) if meeting.first_meeting_id is not None else None
+    return first.held_on if first is not None and first.state is MeetingState.QUORUM_FAILED else None

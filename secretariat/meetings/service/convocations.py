@@ -94,6 +94,7 @@ class ConvocationActions(MeetingsPart, WritingActions):
                 quorum=roll.quorum,
                 reference_on=roll.reference_on,
                 recipients=recipients(unit.session, meeting, roll, today=sheet.today, with_candidates=with_candidates),
+                failed_on=reads.failed_on(unit.session, meeting),
                 leaving=leaving(unit.session, meeting),
                 extraordinary=(
                     association_reads.statutes_on(unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on)

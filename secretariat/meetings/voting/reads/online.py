@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
@@ -20,12 +21,12 @@ from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.reads import elections as election_reads
-from secretariat.meetings.voting.records import Election, OnlineBox, OnlineVote
+from secretariat.meetings.voting.records import Election, ElectionRound, OnlineBox, OnlineVote
 from secretariat.meetings.voting.rules.elections import seats_left
 from secretariat.meetings.voting.rules.electorate import electorate_of
 from secretariat.meetings.voting.rules.online.people import People
 from secretariat.meetings.voting.rules.online.polls import OVER, Ground, Poll, Reached, Seats, Taken, poll_key
-from secretariat.meetings.voting.rules.online.telling import online_sentence
+from secretariat.meetings.voting.rules.online.telling import ballots_sentence, late_sentence, online_sentence
 from secretariat.meetings.voting.rules.words import CountedAs, ElectionKind, ResolutionState, RoundState, VoteMethod
 from secretariat.members.reads import contacts
 from secretariat.members.records import Party
@@ -47,6 +48,21 @@ def online_sentences(session: Session, meeting: Meeting, closed_at: datetime | N
         for each in online_votes(session, meeting.id)
         if each.voter_count
     )
+
+
+def round_sentences(
+    session: Session, meeting: Meeting, round_: ElectionRound, closed_at: datetime | None
+) -> tuple[str, ...]:
+    """What the minutes say of the ballots of a round that came in files, and that they came after the sitting."""
+    ballots, last = Counter[CountedAs](), None
+    for box, way in election_boxes(session, round_.election_id, round_.number):
+        if box.voters:  # else the file holds the count of the room
+            ballots[way] += sum(votes for _party_id, votes, _by in box.voters)
+            last = session.get_one(OnlineVote, box.online_vote_id).taken_at
+    said = [ballots_sentence(count, way) for way, count in ballots.items()]
+    if last is not None and closed_at is not None and last >= closed_at:
+        said.append(late_sentence(last, ZoneInfo(meeting.time_zone)))
+    return tuple(said)
 
 
 def voted_after(session: Session, meeting_id: int, at: datetime | None) -> frozenset[int]:

@@ -99,6 +99,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         body=sheet.meeting.body,
         place=sheet.meeting.place,
         is_remote_possible=bool(meeting.video_link),
+        failed_on=meeting_reads.failed_on(session, meeting),
         convened_on=days,
         channels=channels,
         documents=sheet.meeting.provided,

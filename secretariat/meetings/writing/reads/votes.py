@@ -17,7 +17,7 @@ from secretariat.bodies.records import Body, Mandate
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.voting.reads import earlier_of, late_resolutions, resolution_records, stages_of, with_advance
-from secretariat.meetings.voting.reads.online import votes_before
+from secretariat.meetings.voting.reads.online import round_sentences, votes_before
 from secretariat.meetings.voting.records import (
     BallotMark,
     Candidate,
@@ -246,6 +246,7 @@ class Votes:
                 for each in self._candidates
                 if each.id in votes
             ),
+            online=round_sentences(self._session, self._meeting, record, self._sheet.closed_at),
             is_approved=kind is ElectionKind.APPROVAL,
             has_quorum=self._sheet.opened_at is None
             or with_advance(self._session, self._sheet).moment(record.closed_at).quorum.is_reached,

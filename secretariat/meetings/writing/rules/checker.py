@@ -168,6 +168,12 @@ def _without_quorum(asked: Check, item: ItemFact, reason: Reason) -> Check:
 
 def _of_election(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known: Known | None) -> Iterator[Check]:
     if not fact.rounds:
+        if known is not None and fact.candidates and facts.opened_at is not None:  # its votes may yet come in a file
+            yield Check(
+                reason=(N_("the result of the election “{title}”"), {"title": fact.title}), is_met=False,
+                goal=Goal.SITTING, key=key_of(Told.ELECTION, fact.id), place=_place(item), subject_id=fact.id,
+                is_required=False,
+            )  # fmt: skip
         return
     asked = Check(
         reason=(N_("the end of the election “{title}”, which was voted"), {"title": fact.title}), is_met=fact.is_ended,

@@ -30,6 +30,8 @@ def election_blocks(fact: ElectionFact, level: str = "###") -> list[str]:
         blocks += round_blocks(each, of_several=len(fact.rounds) > 1, is_secret=fact.is_secret)
     if fact.rounds:
         blocks.append(elected_sentence(fact))
+    elif fact.candidates:
+        blocks.append(_("This election is not put to the vote."))
     return blocks
 
 
@@ -76,6 +78,7 @@ def round_blocks(fact: RoundFact, *, of_several: bool = True, is_secret: bool = 
         is_approved=fact.is_approved,
     )
     blocks.append(f"{box} {majority_sentence(found)}" if fact.needed is not None else box)
+    blocks.append(" ".join(fact.online))
     blocks.append(_votes(fact))
     decided = (seats_sentence(found) if fact.seats is not None else "", tie_sentence(found))
     blocks.append(" ".join(each for each in decided if each))

@@ -199,6 +199,7 @@ class RoundFact:
     withdrawn: tuple[Named, ...] = ()
     is_approved: bool = False  # by yes or no on each candidate
     has_quorum: bool = True
+    online: tuple[str, ...] = ()  # a sentence for each channel that brought ballots
     movements: tuple[MovementFact, ...] = ()
 
     @property
@@ -300,6 +301,7 @@ class MeetingFacts:
     held_on: date
     starts: time
     rank: int = 1
+    failed_on: date | None = None  # the day of the first meeting, of which this is the second
     place: str = ""
     is_remote_possible: bool = False
     convened_by: str = ""

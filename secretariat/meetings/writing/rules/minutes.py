@@ -90,7 +90,9 @@ def minutes_entries(facts: MeetingFacts) -> tuple[Entry, ...]:
 def _is_done(facts: MeetingFacts) -> bool:
     """Whether nothing was left that was to be voted."""
     left = (ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT)
-    return not facts.has_failed and not any(each.state in left for item in facts.all_items for each in item.resolutions)
+    if facts.has_failed or any(each.candidates and not each.rounds for it in facts.all_items for each in it.elections):
+        return False
+    return not any(each.state in left for item in facts.all_items for each in item.resolutions)
 
 
 def _course(facts: MeetingFacts) -> tuple[list[Entry], list[Entry]]:

@@ -33,6 +33,8 @@ def heading(text: str, level: int = 2) -> str:
 def opening_blocks(facts: MeetingFacts) -> list[str]:
     """« L’an deux mille vingt-sept, le dix-sept juin, à dix-huit heures trente, … », then place and officers."""
     blocks = [_formula(facts)]
+    if facts.failed_on is not None:
+        blocks.append(_("The quorum was not reached at the first meeting, on {date}.", date=date_text(facts.failed_on)))
     where = _where(facts)
     if where:
         blocks.append(where)

@@ -50,6 +50,13 @@ def online_sentence(taken: Taken, held_on: date, zone: tzinfo, closed_at: dateti
     return " ".join(said)
 
 
+def ballots_sentence(count: int, way: CountedAs) -> str:
+    """Of the ballots of an election, those that came by one channel."""
+    if way is CountedAs.POSTAL:
+        return ngettext("One ballot came by post.", "{count} ballots came by post.", count)
+    return ngettext("One ballot was cast online.", "{count} ballots were cast online.", count)
+
+
 def late_sentence(at: datetime, zone: tzinfo) -> str:
     """Of votes that were taken in once the sitting was closed."""
     return _("These votes were counted after the sitting, on {day}.", day=full_day_month(at.astimezone(zone)))
