@@ -242,8 +242,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
 
     def choose(self, row: MeetingRow | None) -> None:
         """Read the meeting of the line chosen."""
-        if row is None:
-            self.right.setCurrentIndex(0)
+        if row is None:  # the first of all meetings may be in the making
+            self.right.setCurrentIndex(0 if self.view.sheet is not None else self.right.currentIndex())
             return
         is_other = self.view.sheet is None or self.view.sheet.id != row.id
         self._wanted = row.id
