@@ -45,9 +45,8 @@ FIRST_CALL = (
     "Deux tiers au moins des suffrages exprimés (art. 20 des statuts).",
 )
 SECOND_CALL = (
-    "Sur seconde convocation",
+    "Sur seconde convocation, faute de quorum le 25 mars 2027",
     "le jeudi 15 avril 2027 à 18 h 30, Salle Jaurès, Albi.",
-    "Le quorum n’a pas été atteint à la première réunion, le 25 mars 2027.",
     "À l’article 3, le siège est fixé à Castres.",
     "Un tiers des membres inscrits, présents ou représentés (art. 19 des statuts), soit 9 sur 25.",
 )

@@ -43,10 +43,6 @@ MERGE_FIELDS = with_common({
         label=N_("Article of the quorum"),
         if_so=N_("the article of the quorum is known"), if_not=N_("the article of the quorum is not known"),
     ),
-    "failed_day": MergeField(
-        label=N_("Day of the first meeting"),
-        if_so=N_("a first meeting had no quorum"), if_not=N_("there was no first meeting"),
-    ),
     "second_meeting": MergeField(label=N_("Second meeting")),
     "has_second": MergeField(
         if_so=N_("the statutes speak of a second meeting"), if_not=N_("the statutes do not speak of a second meeting")

@@ -91,6 +91,8 @@ class Letters:
         neutral = {**self._common, **member_values(_NOBODY)}
         is_assembly = meeting.kind in ASSEMBLIES
         rank = _("On first convocation") if meeting.rank == 1 else _("On second convocation")
+        if draft.failed_on is not None and not self._is_erratum:
+            rank = _("On second convocation, for want of a quorum on {date}", date=date_text(draft.failed_on))
         subtitle = rank if is_assembly else meeting.title
         if self._is_erratum:
             subtitle = _("Corrected convocation, which replaces the one before · {subtitle}", subtitle=subtitle)
@@ -235,7 +237,6 @@ def common_values(draft: ConvocationDraft, options: LetterOptions, *, allows_pro
         "video_link": meeting.video_link,
         "video_opens": time_text(meeting.video_opens) if meeting.video_opens else "",
         "is_first": meeting.rank == 1,
-        "failed_day": date_text(draft.failed_on) if draft.failed_on else "",
         "has_quorum": quorum.threshold is not None,
         "quorum": capitalised(_share(quorum.fraction, quorum.is_strict, quorum.is_plus_one)),
         "quorum_bounds": bounds_text(quorum.floor, quorum.cap),
