@@ -343,3 +343,24 @@ def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(held: H
         unit.add(VoteCount(resolution_id=first, counted_as=CountedAs.ELECTRONIC, for_count=5))
     count_keys(hands, "p12")
     assert held.page.vote.boxes[Choice.FOR].value == 17
+
+
+def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded(held: Held, hands: Hands) -> None:
+    """A secretary's trial on a slow computer: three of fourteen figures were lost, and 12 proclaimed for 13 shown."""
+    election, page = elect(held, hands, 1, "Basile", "Clémence"), held.page
+    choose_way(hands, 3)
+    hands.press("Return")
+    hands.wait()
+    count_boxes(hands, 17, 0, 0, 9, 5)
+    with ThreadPoolExecutor() as beside:
+        older = beside.submit(read_sitting, held.app, held.meeting, page.current).result()
+    with hands.slow_computer():
+        hands.press("Tab")
+        count_boxes(hands, 12, 3)
+        page.show_read(older)
+        assert [box.text() for box in page.election.candidates.boxes] == ["9", "5", "12", "3"]
+    hands.wait(1000)
+    page.election.act()
+    hands.wait()
+    (counted,) = held.app.voting.election(election).round_rows
+    assert (sorted(counted.votes.values()), sorted(counted.against.values())) == ([9, 12], [3, 5])

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from typing import Any
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
+from secretariat.base.fields import made_from
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.phrases import round_explanation
@@ -72,7 +74,6 @@ class ElectionView(QWidget):
         self._following = ""
         self._preview: Preview | None = None
         self._before: RecordRound | None = None  # what is in the file, over which one types
-        self.writes = 0  # counts on their way to the file: what is read meanwhile is older
         self.card = Card(margins=(20, 14, 20, 14), spacing=8)
         self.place, self.secret = Pill(), Pill()
         self.way, self.ballot = way_tag(self.way_pressed.emit), ballot_link(self.print_asked.emit)
@@ -128,8 +129,6 @@ class ElectionView(QWidget):
         has_item: bool = False,
     ) -> None:
         """Show an election as it was read; numbers being typed stay."""
-        is_same = self._election is not None and self._election.id == election.id
-        is_typing = is_same and (self._keep.isActive() or self.writes > 0)
         self._election, self._live, self._is_paused = election, live, is_paused
         self._following, self._preview = following, preview
         round_ = self._open_round
@@ -149,22 +148,11 @@ class ElectionView(QWidget):
         approved = _("Those who have more yes than no are elected, up to the number of seats.")
         self.said.setText(f"{body} {approved}" if self._is_approved else body)
         if self.candidates.show_candidates(election, round_):
+            self._before = None
             set_tab_order(self, (self.null, *self.candidates.boxes, self.lot, self.end, self.main))
         shown = round_ or (election.round_rows[-1] if election.round_rows else None)
-        if shown is not None and not is_typing:
-            for field, votes in (
-                (self.ballots, shown.ballot_count), (self.blank, shown.blank_count), (self.null, shown.null_count),
-            ):  # fmt: skip
-                if not field.hasFocus():
-                    field.setText(str(votes) if votes or round_ is None else "")
-            for fields, counted in ((self._fields, shown.votes), (self.candidates.noes, shown.against)):
-                for candidate_id, field in fields.items():
-                    own = counted.get(candidate_id)
-                    # A box that was not reached yet stays empty, and one that was given a zero keeps it.
-                    is_zero = own is None and candidate_id in shown.votes and round_ is None
-                    if not field.hasFocus() and (field.number != (own or 0) or is_zero or fields is self._fields):
-                        field.setText("0" if is_zero else "" if own is None else str(own))
-            self.go_on_from(self._command(shown))
+        if shown is not None:
+            self._show_counts(shown)
         for field in (self.ballots, self.blank, self.null, *self.candidates.boxes):
             field.setReadOnly(round_ is None)
         self._totals.setVisible(shown is not None)
@@ -176,6 +164,26 @@ class ElectionView(QWidget):
             round_.voted_votes if round_ is not None else 0,
         )
         self._refresh()
+
+    def _show_counts(self, shown: RoundRow) -> None:
+        """Each box follows the file, unless it holds what was typed and is not there yet."""
+        is_open, kept = shown.state is RoundState.OPEN, made_from(RecordRound, shown, round_id=shown.id, version=None)
+        typed, numbers = self._command(shown).numbers(), kept.numbers()
+        before = self._before.numbers() if self._before is not None and is_open else typed
+        papers = {"ballot_count": self.ballots, "blank_count": self.blank, "null_count": self.null}
+        noes = {-id_: field for id_, field in self.candidates.noes.items()}
+        fields: dict[Any, CountField] = {**papers, **self._fields, **noes}
+        for key, field in fields.items():
+            if typed.get(key) != before.get(key):
+                continue
+            own = numbers.get(key)
+            if field in self._fields.values():
+                field.setText("" if own is None else str(own))
+            elif not is_open:
+                field.setText(str(own or 0) if key in papers or -key in shown.votes else "")
+            elif self._before is None or field.number != (own or 0):  # a box that was given a zero keeps it
+                field.setText(str(own or ""))
+        self.go_on_from(kept)
 
     def follow(self, live: LiveSitting) -> None:
         """Somebody came or left."""

@@ -147,7 +147,7 @@ class VoteActions:
         voting = self._app.voting
         view.open_asked.connect(lambda id_: self._do(lambda: voting.open_round(id_), then=self._focus_again))
         view.counts_typed.connect(
-            lambda typed: self._keep(view, lambda: voting.record_round(typed), lambda _none: view.go_on_from(typed))
+            lambda typed: self._do(lambda: voting.record_round(typed), then=lambda _none: view.go_on_from(typed))
         )
         view.lot_asked.connect(lambda id_: self._do(lambda: voting.draw_lot(id_)))
         view.withdraw_asked.connect(
@@ -192,7 +192,7 @@ class VoteActions:
     def _focus_again(self, _result: object) -> None:
         self._page.focus_when_read = True
 
-    def _keep(self, view: VoteView | ElectionView, work: Callable[[], Any], then: Callable[[Any], Any]) -> None:
+    def _keep(self, view: VoteView, work: Callable[[], Any], then: Callable[[Any], Any]) -> None:
         """Record counts; until that is answered, their view keeps them whatever is read."""
 
         def answered() -> None:
