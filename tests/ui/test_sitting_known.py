@@ -7,6 +7,7 @@ from datetime import date
 
 import pytest
 from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
 
 from secretariat.bodies.commands import SaveMandate
 from secretariat.bodies.rules import BodyKind, Function
@@ -47,6 +48,18 @@ def test_the_officers_are_named_in_one_word(typist: Typist) -> None:
     typist.press(ENTER)
     sheet = typist.app.sitting.sheet(typist.sample.meeting_id)
     assert (sheet.chaired_by, sheet.secretary, sheet.tellers) == ("Claire Aubert", "Karim Khelifi", "Jean Martin, zoe")
+
+
+def test_tab_goes_from_one_officer_to_the_next(typist: Typist) -> None:
+    """A secretary's trial: it went to the answers, whence the secretary's name reached the door as an arrival."""
+    typist.enter("abei", "tram", "perd")
+    typist.press(Qt.Key.Key_F6)
+    opening = typist.page.opening
+    typist.type("aub")
+    assert opening.chair.answers.isVisible()
+    for following in (opening.secretary, opening.tellers):
+        QTest.keyClick(typist.main.windowHandle(), Qt.Key.Key_Tab)
+        assert following.hasFocus()
 
 
 def test_the_secretary_of_the_association_is_proposed_once_there(typist: Typist) -> None:

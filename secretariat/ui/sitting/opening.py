@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QTimer, Signal
+from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from secretariat.association.rules import ASSEMBLIES
@@ -48,6 +48,7 @@ class OpeningCard(Card):
         self.chair.hide()  # its field and its answers stand in the grid
         self.chair.field.setAccessibleName(_("Chair of the sitting"))
         self.chair.most_lines = 3
+        self.chair.answers.setFocusPolicy(Qt.FocusPolicy.ClickFocus)  # ↓ leads there; Tab, to the next officer
         read_codes(self.chair.field, reads=False)  # people are arriving while the cursor is here
         self.secretary, self.tellers = QLineEdit(), QLineEdit()
         grid = QGridLayout()
