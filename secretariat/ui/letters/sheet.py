@@ -41,6 +41,7 @@ class LetterSheet(ScrollColumn):
     If it ``tells_origins``, ``origin_asked`` gives the name of a field whose value is to be changed elsewhere.
     """
 
+    has_own_height = True
     changed = Signal()
     origin_asked = Signal(str)
     one_way_typed = Signal(bool)  # in words that only the e-mail has, or the paper; false once both are seen

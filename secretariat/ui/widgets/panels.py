@@ -160,6 +160,9 @@ class PageHeader(QWidget):
 class ScrollColumn(QScrollArea):
     """A column of content that scrolls when the window is low, and never squeezes what it holds."""
 
+    has_own_height = False
+    """Whether the parts of the content say themselves how high they are, at once, as the paragraphs of a letter do."""
+
     def __init__(self, content: QWidget, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setWidgetResizable(True)
@@ -174,7 +177,7 @@ class ScrollColumn(QScrollArea):
         if event.type() == QEvent.Type.Polish and self.widget() is None:
             self.setWidget(self._content)
         content = self.widget() if event.type() in (QEvent.Type.Polish, QEvent.Type.LayoutRequest) else None
-        if content is not None and content.minimumHeight() <= 1:
+        if content is not None and not self.has_own_height and content.minimumHeight() <= 1:
             # Wrapped text is as high as its width makes it: Qt would keep the height of its narrowest shape, empty.
             content.setMinimumHeight(int(content.hasHeightForWidth()))
         return super().event(event)
