@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import UpdateAssociation
 from secretariat.association.rules import Territory
 from secretariat.base.clock import FixedClock
+from secretariat.bodies.commands import SaveBody, SaveMandate
+from secretariat.bodies.rules import BodyKind, Function
 from secretariat.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.proxies.commands import RecordProxy
@@ -182,6 +186,28 @@ def test_who_passes_from_the_room_to_a_remote_seat_and_back_is_told_without_anot
     assert "M. Hugo Delmas quitte la salle et poursuit la séance à distance à 15 h 20." in text
     assert "M. Hugo Delmas, jusque-là à distance, rejoint la salle à 16 h 05." in text
     assert "Le quorum demeure" not in text
+
+
+def test_who_stayed_away_is_not_said_to_present_an_item(app: Application, clock: FixedClock) -> None:
+    """A secretary's trial: the agenda said « Trésorier », and the signed minutes named him though he never came."""
+    sample = prepare(app)
+    meeting = sample.meeting_id
+    bureau = app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU))
+    karim = next(each for each in app.bodies.person_choices() if each.name == "Karim Khelifi")
+    app.bodies.save_mandate(
+        SaveMandate(body_id=bureau, person_id=karim.person_id, organisation_id=karim.organisation_id,
+                    function=Function.TREASURER, starts_on=date(2026, 1, 1))
+    )  # fmt: skip
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Trésorerie", presenter="Trésorier"))
+    clock.instant = at(18, 30)
+
+    def presenter() -> str:
+        return next(each.presenter for each in app.writing.facts(meeting).items if each.title == "Trésorerie")
+
+    app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=sample.members["Abeille"]))
+    assert presenter() == "le trésorier"
+    app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=karim.organisation_id))
+    assert presenter().endswith("Karim Khelifi")
 
 
 def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, clock: FixedClock) -> None:

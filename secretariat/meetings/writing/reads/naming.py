@@ -32,6 +32,7 @@ class Names:
         self._is_assembly = sheet.meeting.kind in ASSEMBLIES
         self._persons = {row.party_id: row.person for row in sheet.movements if row.person}
         self._electors = {each.party_id: each for each in sheet.electors}
+        self._came = {row.party_id for row in sheet.movements}
         self._parties: dict[int, tuple[str, str, PartyKind]] = {}
         self._load(self._electors)
         self._civilities: dict[str, str] = {}
@@ -64,6 +65,11 @@ class Names:
         if kind is PartyKind.PERSON or not self._is_assembly:
             return elector.name, ""
         return self._persons.get(party_id) or elector.representative, elector.name or name
+
+    def was_away(self, name: str) -> bool:
+        """Whether arrivals were recorded, and not that of this person."""
+        there = (self.person(each)[0] if each in self._electors else self._party(each)[0] for each in self._came)
+        return bool(self._came) and bare(name) not in map(bare, there)
 
     def called(self, name: str, *, in_full: bool = False) -> str:
         """« Mme Toumi »; the whole name where the civility is not known."""
@@ -128,7 +134,7 @@ def family_key(name: str) -> str:
 
 
 def presenter_text(names: Names, presenter: str) -> str:
-    """Who presents an item: for a function, who holds it on the day, else the function with its article."""
+    """Who presents an item: for a function, who holds it and was there, else the function with its article."""
     function = next((each for each, label in FUNCTION_LABELS.items() if fold(_(label)) == fold(presenter)), None)
     if function is None:
         return presenter
@@ -136,6 +142,7 @@ def presenter_text(names: Names, presenter: str) -> str:
         row.person_id
         for row in names.mandates
         if row.is_sitting and row.function is function and row.body_kind in (BodyKind.BOARD, BodyKind.BUREAU)
+        if not names.was_away(row.person)
     ]
     if held:
         return listed(tuple(names.of(each) for each in dict.fromkeys(held)))
