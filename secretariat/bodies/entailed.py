@@ -6,9 +6,8 @@ from collections.abc import Iterator
 
 from sqlalchemy import or_, select, tuple_
 
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import ngettext
 from secretariat.bodies.records import Body, Mandate
-from secretariat.bodies.rules import BodyKind
 from secretariat.members.entailed import who_leaves
 from secretariat.store.units import WriteUnit
 
@@ -45,14 +44,6 @@ def _left_in_bureau(unit: WriteUnit) -> Iterator[str]:
     """Who leaves the board on the day that others enter it stays on the list for the prefecture by an office."""
     made = (id_ for id_, (before, _after) in unit.changed(Mandate, "starts_on").items() if not before)
     for day in {unit.get(Mandate, id_).starts_on for id_ in made}:
-        from secretariat.bodies.reads import mandate_rows  # every action comes here, and few need it
+        from secretariat.bodies.reads.officers import left_in_bureau  # every action comes here, and few need it
 
-        rows = [each for each in mandate_rows(unit.session, day) if each.starts_on <= day]
-        board = [each for each in rows if each.body_kind is BodyKind.BOARD]
-        staying = {each.person_id for each in board if each.last_on is None or each.last_on > day}
-        leaving = {each.person_id for each in board if each.last_on == day} - staying
-        for each in rows:
-            goes_on = each.last_on is None or each.last_on > day
-            if each.body_kind is BodyKind.BUREAU and each.person_id in leaving and goes_on:
-                yield _("{name} leaves the board and is still “{title}”: end that mandate if it stops too.",
-                        name=each.person, title=each.title)  # fmt: skip
+        yield from left_in_bureau(unit.session, day)

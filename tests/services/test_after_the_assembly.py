@@ -14,7 +14,8 @@ from secretariat.association.records import StatuteText
 from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import StaleRecord
-from secretariat.bodies.commands import RecordDeclaration
+from secretariat.bodies.commands import EndMandate, RecordDeclaration, SaveBody, SaveMandate
+from secretariat.bodies.rules import BodyKind, Function
 from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.meetings.records import Annex
 from secretariat.meetings.register.service.afterwards import NotSigned
@@ -242,3 +243,17 @@ def test_only_the_last_signature_is_undone(app: Application, clock: FixedClock) 
     with pytest.raises(SignatureStays, match="d’autres procès-verbaux"):
         app.undo(signing)
     assert app.register.verify() is None
+
+
+def test_the_pack_names_who_left_the_board_and_keeps_an_office(app: Application, clock: FixedClock) -> None:
+    """A secretary's trial: a beaten administrator was declared « Sans changement », and nothing said so."""
+    meeting = held(app, clock)
+    board = app.bodies.save_body(SaveBody(name="Conseil", kind=BodyKind.BOARD))
+    bureau = app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU))
+    karim = next(each for each in app.bodies.person_choices() if each.name == "Karim Khelifi")
+    his = {"person_id": karim.person_id, "organisation_id": karim.organisation_id, "starts_on": date(2026, 1, 1)}
+    seat = app.bodies.save_mandate(SaveMandate(body_id=board, function=Function.MEMBER, **his))
+    app.bodies.save_mandate(SaveMandate(body_id=bureau, function=Function.TREASURER, **his))
+    app.bodies.end_mandate(EndMandate(mandate_id=seat, ended_on=app.today))
+    app.register.sign(meeting)
+    assert app.register.pack(meeting).lacks[0].startswith("Karim Khelifi quitte le conseil")

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.association.rules import Territory
 from secretariat.base.dates import add_months
 from secretariat.base.fields import made_from
+from secretariat.base.i18n import _
 from secretariat.bodies.reads import mandate_rows
 from secretariat.bodies.records import Declaration
 from secretariat.bodies.rows import DeclarationRow, MandateRow, OfficerRow, OfficersChange
@@ -41,6 +42,20 @@ def officers_change(session: Session, since: date, on: date) -> OfficersChange:
         changed=tuple(each for each in stayed if each.functions != before[each.person_id].functions),
         unchanged=tuple(each for each in stayed if each.functions == before[each.person_id].functions),
     )
+
+
+def left_in_bureau(session: Session, day: date) -> list[str]:
+    """A sentence on each who leaves the board on a day, and stays on the list for the prefecture by an office."""
+    rows = [each for each in _seated(session, day) if each.starts_on <= day]
+    board = [each for each in rows if each.body_kind is BodyKind.BOARD]
+    staying = {each.person_id for each in board if _runs(each, day)}
+    leaving = {each.person_id for each in board if each.last_on == day} - staying
+    return [
+        _("{name} leaves the board and is still “{title}”: end that mandate if it stops too.",
+          name=each.person, title=each.title)
+        for each in rows
+        if each.body_kind is BodyKind.BUREAU and each.person_id in leaving and _runs(each, day)
+    ]  # fmt: skip
 
 
 def change_days(session: Session, on: date) -> tuple[date, ...]:
