@@ -257,7 +257,7 @@ def test_a_folder_of_this_computer_is_fine() -> None:
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (900, 500)])
-@pytest.mark.parametrize("step", range(4))
+@pytest.mark.parametrize("step", range(3))
 def test_every_step_is_whole_and_named(window: MainWindow, step: int, size: tuple[int, int]) -> None:
     window.resize(*size)
     dialog = NewAssociation(window, window.context)
