@@ -111,7 +111,7 @@ class StatutesSection(Section):
         self._read_rows: _Read | None = None
         self._name = PARAMETERS[0].name
         self.day: date | None = None  # of the last rule that was recorded: the next one is of the same statutes
-        self.head.insertWidget(1, button(_("Your statutes…"), "primary", icon="vote", on=self._ask))
+        self.body.add(row(button(_("Your statutes…"), "primary", icon="vote", on=self._ask), None))
         self.kind = EnumField(MeetingKind, MEETING_KIND_LABELS)
         self.kind.setMinimumContentsLength(24)
         self.kind.setAccessibleName(_("Kind of meeting"))
