@@ -171,7 +171,9 @@ def test_each_part_of_a_mixed_assembly_has_its_own_quorum(mixed: Held) -> None:
 def test_the_sitting_is_closed_without_a_question_once_all_is_voted(assembly: Held) -> None:  # noqa: F811
     begin(assembly, "Abeille", "Tramontane", "Perdue")
     for _resolution in range(3):
-        for key in (ENTER, Qt.Key.Key_R, ENTER):
+        assembly.page.vote.proclaim.click()  # on the election, where nobody stands, Entrée asks for candidates
+        assembly.settle()
+        for key in (Qt.Key.Key_R, ENTER):
             assembly.key(key)
     assert set(assembly.states()) == {ResolutionState.ADOPTED}
     assert assembly.page.talk.isVisible()
