@@ -167,7 +167,7 @@ class ElectionView(QWidget):
 
     def _show_counts(self, shown: RoundRow) -> None:
         """Each box follows the file, unless it holds what was typed and is not there yet."""
-        is_open, kept = shown.state is RoundState.OPEN, made_from(RecordRound, shown, round_id=shown.id, version=None)
+        is_open, kept = shown.state is RoundState.OPEN, made_from(RecordRound, shown, round_id=shown.id)
         typed, numbers = self._command(shown).numbers(), kept.numbers()
         before = self._before.numbers() if self._before is not None and is_open else typed
         papers = {"ballot_count": self.ballots, "blank_count": self.blank, "null_count": self.null}
