@@ -194,9 +194,12 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
                 connection.execute(
                     f'INSERT INTO main."{table}" ({columns}) SELECT {columns} FROM full."{table}" WHERE {held}'
                 )
+        # There, minutes were signed after their approval: the state is called by its last step (decision 050).
+        connection.execute("UPDATE main.meeting SET minutes_state = 'signed' WHERE minutes_state = 'approved'")
         connection.execute("PRAGMA user_version = 0")  # the first version sealed nothing
         connection.commit()
     before = _contents(file)
+    before["meeting"] = [tuple("approved" if cell == "signed" else cell for cell in row) for row in before["meeting"]]
     monkeypatch.undo()
     store = Store.open(file)
     application = Application(store)
