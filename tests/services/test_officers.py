@@ -97,9 +97,10 @@ def test_the_minutes_tell_who_presided_at_each_vote(app: Application, clock: Fix
     assert "La séance est présidée par Mme Alix Renard. Mme Inès Carlier assure le secrétariat de séance." in text
     first, second = text.partition("Comptes")[2].split("Travaux")
     assert "la voix prépondérante de la présidente de séance l’emporte" in first
-    assert "Mme Alix Renard quitte la séance à 15 h 20" in second
-    assert second.index("quitte la séance à 15 h 20") < second.index(
-        "À 15 h 20, M. Basile Cordier prend la présidence de la séance."
+    assert (
+        first.index("la voix prépondérante")
+        < first.index("Mme Alix Renard quitte la séance à 15 h 20")
+        < first.index("À 15 h 20, M. Basile Cordier prend la présidence de la séance.")
     )
     assert "la voix prépondérante du président de séance l’emporte" in second
     closing = text.partition("## Clôture")[2]
