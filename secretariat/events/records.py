@@ -1,6 +1,6 @@
 """The tables of events."""
 
-from datetime import datetime
+from datetime import datetime, time
 from decimal import Decimal
 
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
@@ -57,3 +57,25 @@ class Registration(Record):
     is_walk_in: Mapped[bool] = mapped_column(default=False)
     price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
     note: Mapped[str] = mapped_column(default="")
+
+
+class HalfDay(Record):
+    """One session of an event, at local hours; ``day`` counts from its first day (0), so that it moves with it."""
+
+    __tablename__ = "half_day"
+    __repeated__ = True
+
+    event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
+    day: Mapped[int]
+    starts: Mapped[time]
+    ends: Mapped[time]
+
+
+class Presence(Record):
+    """A person signed for a half-day."""
+
+    __tablename__ = "presence"
+    __extra__ = (UniqueConstraint("half_day_id", "registration_id"),)
+
+    half_day_id: Mapped[int] = mapped_column(ForeignKey("half_day.id"))
+    registration_id: Mapped[int] = mapped_column(ForeignKey("registration.id"), index=True)

@@ -1,9 +1,14 @@
 """Every day: what is searched, notes and tasks, the lives of members, seasons, tickets, the door, personal data."""
 
+import sqlalchemy as sa
+from alembic import op
+
 revision = "0025"
 down_revision = "0024"
 branch_labels = None
 depends_on = None
+
+_ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 
 
 def upgrade() -> None:
@@ -33,7 +38,24 @@ def _tickets() -> None:
 
 
 def _sessions() -> None:
-    pass
+    op.create_table(
+        "half_day",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("event_id", _ID, sa.ForeignKey("event.id"), nullable=False, index=True),
+        sa.Column("day", sa.Integer(), nullable=False),
+        *(sa.Column(name, sa.Time(), nullable=False) for name in ("starts", "ends")),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "presence",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("half_day_id", _ID, sa.ForeignKey("half_day.id"), nullable=False),
+        sa.Column("registration_id", _ID, sa.ForeignKey("registration.id"), nullable=False, index=True),
+        sa.UniqueConstraint("half_day_id", "registration_id", name=op.f("uq_presence_half_day_id_registration_id")),
+        sqlite_autoincrement=True,
+    )
 
 
 def _personal_data() -> None:
