@@ -49,6 +49,7 @@ class Association(Record):
     reminder_after_days: Mapped[int] = mapped_column(default=15)
     reminder_every_days: Mapped[int] = mapped_column(default=30)
     reminder_count: Mapped[int] = mapped_column(default=3)
+    season_start_month: Mapped[int] = mapped_column(default=9)
 
 
 class Signatory(Record):

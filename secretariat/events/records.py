@@ -1,14 +1,38 @@
 """The tables of events."""
 
-from datetime import datetime, time
+from datetime import date, datetime, time
 from decimal import Decimal
 
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from secretariat.events.rules import EventKind, EventMode, EventState, RegistrationState
+from secretariat.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.store.base import ANNOUNCED, Record
 from secretariat.store.types import BareName, Cents, UtcDateTime, Word
+
+
+class NamedKind(Record):
+    """A kind of event of the association's own, or its word for one that was ``delivered`` with the program.
+
+    An empty ``name`` leaves the delivered word.
+    """
+
+    __tablename__ = "event_kind"
+    __extra__ = (UniqueConstraint("delivered"),)
+
+    name: Mapped[str]
+    family: Mapped[EventGroup] = mapped_column(Word(EventGroup))
+    delivered: Mapped[EventKind | None] = mapped_column(Word(EventKind), default=None)
+    is_offered: Mapped[bool] = mapped_column(default=True)
+
+
+class Closing(Record):
+    """Days on which the office is closed, both included; they come back each year."""
+
+    __tablename__ = "office_closing"
+
+    starts_on: Mapped[date]
+    ends_on: Mapped[date]
 
 
 class Event(Record):
@@ -37,6 +61,9 @@ class Event(Record):
     state: Mapped[EventState] = mapped_column(Word(EventState), default=EventState.OPEN)
     description: Mapped[str] = mapped_column(Text, default="")
     changed_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    kind_id: Mapped[int | None] = mapped_column(ForeignKey("event_kind.id"), default=None, index=True)
+    body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"), default=None, index=True)
+    copied_from_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), default=None, index=True)
 
 
 class Registration(Record):

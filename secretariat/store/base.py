@@ -31,11 +31,13 @@ class Base(DeclarativeBase):
 class Record(Base):
     """A journaled row: ``id`` (never reused) and ``version`` (one more at every change).
 
-    Define ``__tablename__`` in the singular. Indexes and constraints go to ``__extra__``, a tuple.
+    Define ``__tablename__`` in the singular. Indexes and constraints go to ``__extra__``, a tuple. The rows of a
+    table that is ``__repeated__`` are copied with the event that they name.
     """
 
     __abstract__ = True
     __extra__: ClassVar[tuple[Any, ...]] = ()
+    __repeated__: ClassVar[bool] = False
 
     id: Mapped[int] = mapped_column(Identifier, primary_key=True, sort_order=-2)
     version: Mapped[int] = mapped_column(default=1, sort_order=-1)

@@ -30,7 +30,32 @@ def _lives() -> None:
 
 
 def _seasons() -> None:
-    pass
+    op.add_column("association", sa.Column("season_start_month", sa.Integer(), nullable=False, server_default="9"))
+    op.create_table(
+        "event_kind",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.Column("family", sa.String(32), nullable=False),
+        sa.Column("delivered", sa.String(32), nullable=True),
+        sa.Column("is_offered", sa.Boolean(), nullable=False),
+        sa.UniqueConstraint("delivered", name=op.f("uq_event_kind_delivered")),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "office_closing",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        *(sa.Column(name, sa.Date(), nullable=False) for name in ("starts_on", "ends_on")),
+        sqlite_autoincrement=True,
+    )
+    named = {"kind_id": "event_kind", "body_id": "body", "copied_from_id": "event"}
+    with op.batch_alter_table("event", table_kwargs={"sqlite_autoincrement": True}) as batch:
+        for name, table in named.items():
+            batch.add_column(sa.Column(name, _ID, nullable=True))
+            batch.create_foreign_key(f"fk_event_{name}", table, [name], ["id"])
+    for name in named:
+        op.create_index(f"ix_event_{name}", "event", [name])
 
 
 def _tickets() -> None:
