@@ -50,6 +50,7 @@ class Association(Record):
     reminder_every_days: Mapped[int] = mapped_column(default=30)
     reminder_count: Mapped[int] = mapped_column(default=3)
     season_start_month: Mapped[int] = mapped_column(default=9)
+    late_pay_as_guests: Mapped[bool] = mapped_column(default=True)
 
 
 class Signatory(Record):

@@ -90,7 +90,8 @@ class BankMatch(Record):
     A payment, a bounce and a refund name their payment, which ``is_recorded`` by the match or was typed before; what is
     classed has a heading, and perhaps a ``label``. Payers and texts are remembered by their matches, as long as those
     are ``is_remembered``. The match of a line whose day was locked ``counts_on`` the first day that was open. What
-    took the day of its line had been ``typed_on`` another. A credit names its refund, and no payment.
+    took the day of its line had been ``typed_on`` another. A credit names its refund, and no payment. What is
+    classed as the price of a place at an event names its registration.
     """
 
     __tablename__ = "bank_match"
@@ -107,6 +108,7 @@ class BankMatch(Record):
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), default=None)
     slip_id: Mapped[int | None] = mapped_column(ForeignKey("slip.id"), default=None)
     refund_id: Mapped[int | None] = mapped_column(ForeignKey("refund.id"), index=True, default=None)
+    registration_id: Mapped[int | None] = mapped_column(ForeignKey("registration.id"), index=True, default=None)
     heading: Mapped[Heading | None] = mapped_column(Word(Heading), default=None)
     label: Mapped[str] = mapped_column(default="")
     is_recorded: Mapped[bool] = mapped_column(default=False)

@@ -2,13 +2,16 @@
 
 from datetime import date, datetime, time
 from decimal import Decimal
+from typing import Any
 
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
+from secretariat.events.rules.tickets import RegistrationChannel
 from secretariat.store.base import ANNOUNCED, Record
-from secretariat.store.types import BareName, Cents, UtcDateTime, Word
+from secretariat.store.types import BareName, Cents, Json, UtcDateTime, Word
 
 
 class NamedKind(Record):
@@ -67,7 +70,11 @@ class Event(Record):
 
 
 class Registration(Record):
-    """A person at an event: a contact of a member, or a guest known by name only."""
+    """A person at an event: a contact of a member, or a guest known by name only.
+
+    ``price`` is all that the place costs, with its ``tariff`` and its ``options``: answers by question, as plain texts.
+    ``ticket`` is its number at a ticket site.
+    """
 
     __tablename__ = "registration"
 
@@ -84,6 +91,39 @@ class Registration(Record):
     is_walk_in: Mapped[bool] = mapped_column(default=False)
     price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
     note: Mapped[str] = mapped_column(default="")
+    channel: Mapped[RegistrationChannel] = mapped_column(Word(RegistrationChannel), default=RegistrationChannel.TYPED)
+    ticket: Mapped[str] = mapped_column(default="")
+    tariff: Mapped[str] = mapped_column(default="")
+    options: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+
+
+class EventOption(Record):
+    """What an event offers beside its two prices: a tariff stands in their place, an option is added to them."""
+
+    __tablename__ = "event_option"
+    __repeated__ = True
+
+    event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
+    name: Mapped[str]
+    price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
+    is_tariff: Mapped[bool] = mapped_column(default=False)
+
+
+class RegistrationPayment(Record):
+    """Money that somebody, or a ticket site (``is_online``), says came for a place; negative, it was given back.
+
+    It is in no account: the line of the bank is (decision 055). The tickets of one order share their ``reference``.
+    """
+
+    __tablename__ = "registration_payment"
+
+    registration_id: Mapped[int] = mapped_column(ForeignKey("registration.id"), index=True)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    paid_on: Mapped[date]
+    method: Mapped[PaymentMethod] = mapped_column(Word(PaymentMethod))
+    is_online: Mapped[bool] = mapped_column(default=False)
+    reference: Mapped[str] = mapped_column(default="")
+    payer_email: Mapped[str] = mapped_column(default="")
 
 
 class HalfDay(Record):

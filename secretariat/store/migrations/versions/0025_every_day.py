@@ -59,7 +59,38 @@ def _seasons() -> None:
 
 
 def _tickets() -> None:
-    pass
+    as_before = sa.Column("late_pay_as_guests", sa.Boolean(), nullable=False, server_default=sa.false())
+    op.add_column("association", as_before)
+    op.add_column("registration", sa.Column("channel", sa.String(32), nullable=False, server_default="typed"))
+    for name in ("ticket", "tariff"):
+        op.add_column("registration", sa.Column(name, sa.String(), nullable=False, server_default=""))
+    op.add_column("registration", sa.Column("options", sa.Text(), nullable=True))
+    op.create_table(
+        "event_option",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("event_id", _ID, sa.ForeignKey("event.id"), nullable=False, index=True),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.Column("price", sa.BigInteger(), nullable=False),
+        sa.Column("is_tariff", sa.Boolean(), nullable=False),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "registration_payment",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("registration_id", _ID, sa.ForeignKey("registration.id"), nullable=False, index=True),
+        sa.Column("amount", sa.BigInteger(), nullable=False),
+        sa.Column("paid_on", sa.Date(), nullable=False),
+        sa.Column("method", sa.String(32), nullable=False),
+        sa.Column("is_online", sa.Boolean(), nullable=False),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("reference", "payer_email")),
+        sqlite_autoincrement=True,
+    )
+    with op.batch_alter_table("bank_match", table_kwargs={"sqlite_autoincrement": True}) as batch:
+        batch.add_column(sa.Column("registration_id", _ID, nullable=True))
+        batch.create_foreign_key("fk_bank_match_registration_id", "registration", ["registration_id"], ["id"])
+    op.create_index("ix_bank_match_registration_id", "bank_match", ["registration_id"])
 
 
 def _sessions() -> None:
