@@ -115,7 +115,50 @@ def _sessions() -> None:
 
 
 def _personal_data() -> None:
-    pass
+    op.create_table(
+        "data_request",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("party_id", _ID, sa.ForeignKey("party.id"), nullable=True, index=True),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.Column("email", sa.String(), nullable=False),
+        sa.Column("kind", sa.String(32), nullable=False),
+        sa.Column("received_on", sa.Date(), nullable=False),
+        sa.Column("identity", sa.String(), nullable=False),
+        sa.Column("is_extended", sa.Boolean(), nullable=False),
+        sa.Column("answered_on", sa.Date(), nullable=True),
+        sa.Column("answer", sa.Text(), nullable=False),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "retention",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("tie", sa.String(32), nullable=False),
+        sa.Column("years", sa.Integer(), nullable=False),
+        sa.UniqueConstraint("tie"),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "reprieve",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("party_id", _ID, sa.ForeignKey("party.id"), nullable=True, index=True),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.Column("email", sa.String(), nullable=False),
+        sa.Column("until", sa.Date(), nullable=False),
+        sa.Column("reason", sa.String(), nullable=False),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "erasure",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("party_id", sa.Integer(), nullable=True, index=True),
+        sa.Column("erased_on", sa.Date(), nullable=False),
+        sa.Column("erased_by", sa.String(), nullable=False),
+        sqlite_autoincrement=True,
+    )
 
 
 def _passages() -> None:
