@@ -52,13 +52,14 @@ if TYPE_CHECKING:
     from secretariat.members.service.cards import CardsService, PrintedCards
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
+    from secretariat.notes.service import NotesService
 
 # All tables: opening a file compares them, and what is deleted or undone may be tied to any of them.
 for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
-    "books.records", "privacy.records",
+    "books.records", "notes.records", "privacy.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -90,6 +91,7 @@ class Application:
     imports: ImportsService = _service(
         "members.transfer.service:ImportsService", dues="application.lists:listed_dues"
     )
+    notes: NotesService = _service("notes.service:NotesService")
     cards: CardsService = _service("members.service.cards:CardsService")
     dues: DuesService = _service(
         "dues.service:DuesService", matches="application.matches:matches", at_bank="bank.reads.matching:at_the_bank"

@@ -11,6 +11,9 @@ from secretariat.members.rules.extra import ExtraKind
 from secretariat.store.base import Record
 from secretariat.store.types import BareName, Folded, Json, Word
 
+WITH_PARTY = {"goes_with_party": True}
+"""The ``info`` of a column of another feature whose row means nothing without the party named, and goes with it."""
+
 
 class Category(Record):
     """A category of members; the scale gives its amounts, the statutes its right to vote."""

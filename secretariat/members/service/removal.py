@@ -6,6 +6,7 @@ from collections.abc import Collection, Sequence
 
 from secretariat.base.i18n import N_
 from secretariat.members.records import (
+    WITH_PARTY,
     Consent,
     Contact,
     ContactRole,
@@ -66,6 +67,7 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
     ids = [party.id for party in parties]
     memberships = unit.session.query(Membership).filter(Membership.party_id.in_(ids)).all()
     owner = {membership.id: membership.party_id for membership in memberships}
+    _remove_what_goes_with(unit, ids)
     used = used_ids(unit, Party, ids, apart=_OURS)
     used |= {owner[id_] for id_ in used_ids(unit, Membership, list(owner), apart=_OURS)}
     for party in parties:
@@ -102,6 +104,18 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
     for party in everyone:
         unit.session.delete(party)
     unit.session.flush()
+
+
+def _remove_what_goes_with(unit: WriteUnit, party_ids: Sequence[int]) -> None:
+    """Rows that are :data:`WITH_PARTY`; where such a row of another party names one of these, it names nobody."""
+    kinds = {mapper.local_table: mapper.class_ for mapper in Base.registry.mappers}
+    for table in reversed(Base.metadata.sorted_tables):
+        if owner := next((column.name for column in table.columns if column.info == WITH_PARTY), ""):
+            kind = kinds[table]
+            _delete(unit, kind, owner, party_ids)
+            for column in (key.parent for key in table.foreign_keys if key.column.table.name == Party.__tablename__):
+                for row in unit.session.query(kind).filter(column.in_(party_ids)).all():
+                    setattr(row, column.name, None)
 
 
 def _delete(unit: WriteUnit, kind: type[Record], column: str, ids: Sequence[int]) -> None:

@@ -22,7 +22,41 @@ def upgrade() -> None:
 
 
 def _notes() -> None:
-    pass
+    op.create_table(
+        "note",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("party_id", _ID, sa.ForeignKey("party.id"), nullable=False, index=True),
+        sa.Column("person_id", _ID, sa.ForeignKey("party.id"), nullable=True, index=True),
+        sa.Column("kind", sa.String(32), nullable=False),
+        sa.Column("at", sa.DateTime(timezone=True), nullable=False),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("author", "subject")),
+        sa.Column("text", sa.Text(), nullable=False),
+        sa.Column("promised_on", sa.Date(), nullable=True),
+        sa.Column("is_pinned", sa.Boolean(), nullable=False),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "task",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("party_id", _ID, sa.ForeignKey("party.id"), nullable=True, index=True),
+        sa.Column("note_id", _ID, sa.ForeignKey("note.id"), nullable=True, index=True),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("text", "author", "assignee")),
+        sa.Column("due_on", sa.Date(), nullable=True),
+        sa.Column("done_at", sa.DateTime(timezone=True), nullable=True),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "party_file",
+        sa.Column("id", _ID, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("party_id", _ID, sa.ForeignKey("party.id"), nullable=False, index=True),
+        sa.Column("note_id", _ID, sa.ForeignKey("note.id"), nullable=True, index=True),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("digest", "name", "author")),
+        sa.Column("added_at", sa.DateTime(timezone=True), nullable=False),
+        sqlite_autoincrement=True,
+    )
 
 
 def _lives() -> None:
