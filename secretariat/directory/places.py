@@ -39,9 +39,22 @@ class Members(Place):
 
 @dataclass(frozen=True)
 class OneMember(Members):
-    """A member's card, whatever the filters."""
+    """A member's card, whatever the filters; ``person_id`` is the contact who calls."""
 
     party_id: int
+    person_id: int | None = None
+
+
+class NotingCall(OneMember):
+    """The same with the cursor where a call is noted."""
+
+
+@dataclass(frozen=True)
+class InJournal(OneMember):
+    """The journal of a member, at a note or at a file."""
+
+    note_id: int | None = None
+    file_id: int | None = None
 
 
 class NewMember(Members):
