@@ -11,7 +11,7 @@ from secretariat.dues.rules import Ending, LineKind, PaymentMethod, Prorata
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.dues.rules.reductions import ReductionKind
 from secretariat.store.base import Record
-from secretariat.store.types import Cents, Json, Word
+from secretariat.store.types import Cents, Identifier, Json, Word
 
 
 class Scale(Record):
@@ -76,7 +76,7 @@ class Due(Record):
     ``amount`` is what was called; what changed it since are its lines. The first of them may be the reduction that a
     rule of the scale gave, of ``reduction_percent``. ``exchanges`` are what was said with the member while it was the
     oldest debt: the day, the words, and the day promised or nothing. ``debited_on`` is the day of a direct debit that
-    is planned.
+    is planned. ``booked_to`` is the party under which locked accounts hold it, where a merge gave it to another since.
     """
 
     __tablename__ = "due"
@@ -102,6 +102,7 @@ class Due(Record):
     promised_on: Mapped[date | None] = mapped_column(default=None)
     debited_on: Mapped[date | None] = mapped_column(default=None)
     exchanges: Mapped[list[list[str]] | None] = mapped_column(Json, default=None)
+    booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
 
 
 class DueLine(Record):
@@ -175,7 +176,7 @@ class Payment(Record):
 
     ``cancelled_on`` is the day on which that was noted here; until when the money counted, its allocations tell.
     ``operation`` is the number under which it was recorded, once. A cheque with a day in ``deposit_from`` waits for
-    its slip, from that day on; one without a day went to the bank otherwise.
+    its slip, from that day on; one without a day went to the bank otherwise. ``booked_to`` is as for a due.
     """
 
     __tablename__ = "payment"
@@ -197,6 +198,7 @@ class Payment(Record):
     cancelled_on: Mapped[date | None] = mapped_column(default=None)
     cancel_reason: Mapped[str] = mapped_column(default="")
     ending: Mapped[Ending | None] = mapped_column(Word(Ending), default=None)
+    booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
 
 
 class Refund(Record):

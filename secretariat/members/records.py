@@ -223,6 +223,51 @@ class Consent(Record):
     withdrawn_on: Mapped[date | None] = mapped_column(default=None)
 
 
+class PartyName(Record):
+    """What a party was called, or what a record that it absorbed was; ``until`` which day, where that is known."""
+
+    __tablename__ = "party_name"
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    name: Mapped[str]
+    until: Mapped[date | None] = mapped_column(default=None)
+
+
+class PartyMerge(Record):
+    """A record that was absorbed by another, until they are separated; the journal tells what moved (decision 053).
+
+    The absorbed row stays, put away: sealed minutes and locked accounts name it. Two persons who were found to be one
+    when their organisations were merged are so ``within`` that merge.
+    """
+
+    __tablename__ = "party_merge"
+    __extra__ = (UniqueConstraint("absorbed_id"),)
+
+    kept_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    absorbed_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    merged_on: Mapped[date]
+    within_id: Mapped[int | None] = mapped_column(ForeignKey("party_merge.id"), default=None)
+
+
+class NotTwins(Record):
+    """Two records that look alike, and of which somebody said that they are two."""
+
+    __tablename__ = "not_twins"
+
+    one_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    other_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+
+
+class SavedList(Record):
+    """A question about the members that has a name; who answers it is found anew each time."""
+
+    __tablename__ = "saved_list"
+    __extra__ = (UniqueConstraint("name"),)
+
+    name: Mapped[str]
+    criteria: Mapped[list[Any]] = mapped_column(Json, default=list)
+
+
 class ImportMapping(Record):
     """How the columns of a kind of file were matched last time, by the signature of its headers."""
 

@@ -163,6 +163,7 @@ class MemberDetail(PartyFacts):
     headcounts: tuple[HeadcountRow, ...]
     domains: tuple[str, ...]
     consents: tuple[ConsentRow, ...]
+    former_names: tuple[str, ...] = ()
 
     @property
     def membership(self) -> MembershipRow | None:
@@ -170,12 +171,13 @@ class MemberDetail(PartyFacts):
 
     @property
     def noted(self) -> str:
-        """The notes, then what lists brought that no field holds: « Parrain : Awa N’Diaye »."""
+        """The notes, what lists brought that no field holds (« Parrain : Awa N’Diaye »), then the former names."""
         beside = (
             _("{field}: {value}", field=extra_title(name), value=extra_text(value))
             for name, value in self.extra.items()
         )
-        return "\n".join(filter(None, (self.notes.strip(), *beside)))
+        former = _("{field}: {value}", field=_("Formerly called"), value=", ".join(self.former_names))
+        return "\n".join(filter(None, (self.notes.strip(), *beside, former if self.former_names else "")))
 
     @property
     def seat(self) -> PostalAddress:

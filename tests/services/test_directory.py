@@ -405,4 +405,4 @@ def test_a_renamed_member_is_found_by_both_names_and_its_town_by_both_spellings(
 def test_a_letter_put_right_makes_no_former_name(app: Application, cluster: dict[str, int]) -> None:
     before = app.members.member(cluster["bocage"])
     app.members.edit_member(EditMember(party_id=before.id, version=before.version, name=f"{before.name}s"))
-    assert app.members.member(before.id).extra == before.extra
+    assert app.members.member(before.id).former_names == ()

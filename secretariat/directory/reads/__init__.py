@@ -8,7 +8,7 @@ from datetime import date
 from functools import cache, lru_cache
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import null, select, union_all
 from sqlalchemy.orm import Session
 
 from secretariat.base.collector import collector_paused
@@ -30,6 +30,8 @@ from secretariat.members.records import (
     Membership,
     Party,
     PartyDomain,
+    PartyMerge,
+    PartyName,
 )
 from secretariat.members.rules import PartyKind, Role, State
 from secretariat.members.rules.extra import extra_text
@@ -266,8 +268,8 @@ def _by_departement(active: Iterable[tuple[int, str]], headcounts: dict[int, int
 
 
 def _searched_beside(session: Session, on: date) -> tuple[dict[int, str], dict[int, dict[str, Any]]]:
-    """What finds a member although no column shows it: whoever may call from there, the notes, what is kept beside the
-    columns; and the latter by itself."""
+    """What finds a member although no column shows it: whoever may call from there, the notes, former names and
+    numbers, what is kept beside the columns; and the latter by itself."""
     contact, person = Contact.__table__.c, Party.__table__.c
     callers = (
         select(
@@ -285,8 +287,10 @@ def _searched_beside(session: Session, on: date) -> tuple[dict[int, str], dict[i
         }
         found[id_] = "\n".join((found.get(id_, ""), name, *ways))
     noted = select(person.id, person.notes, person.extra).where((person.notes != "") | (person.extra != {}))
-    for id_, notes, extra in session.execute(noted).yield_per(_BLOCK):
-        found[id_] = f"{found.get(id_, '')}\n{search_key(notes, *map(extra_text, extra.values()))}"
+    names = select(PartyName.party_id, PartyName.name, null())
+    numbers = select(PartyMerge.kept_id, Membership.number, null()).where(Membership.party_id == PartyMerge.absorbed_id)
+    for id_, text, extra in session.execute(union_all(noted, names, numbers)).yield_per(_BLOCK):
+        found[id_] = f"{found.get(id_, '')}\n{search_key(text, *map(extra_text, (extra or {}).values()))}"
         if extra:
             extras[id_] = extra
     return found, extras

@@ -19,10 +19,9 @@ from secretariat.directory.rows import Found, SearchRow
 from secretariat.events.records import Event
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.writing.reads.written import passage, writings
-from secretariat.members.reads import present_memberships
+from secretariat.members.reads import former_names, present_memberships
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import PartyKind
-from secretariat.members.rules.extra import FORMERLY, former_names
 from secretariat.store.statements import alias
 
 EACH = 8
@@ -67,10 +66,7 @@ def _calls(wanted: tuple[str, ...], *columns: Any) -> list[ColumnElement[bool]]:
 def _members(session: Session, wanted: tuple[str, ...]) -> list[SearchRow]:
     digits = "".join(wanted)
     towns = [(town, bare_folded(town_key(fold(town)))) for town in session.scalars(select(Party.city).distinct())]
-    former = [
-        (id_, search_key(*former_names(extra)))
-        for id_, extra in session.execute(select(Party.id, Party.extra).where(Party.extra.contains(FORMERLY)))
-    ]
+    former = [(id_, search_key(*names)) for id_, names in former_names(session).items()]
     number = func.ltrim(func.replace(func.lower(Membership.number), "-", ""), "0")
     by_words = and_(
         *(

@@ -10,17 +10,14 @@ from typing import Any
 from secretariat.base.errors import NotFound
 from secretariat.base.fields import KEPT, Kept
 from secretariat.base.i18n import N_
-from secretariat.base.text import bare, fold
+from secretariat.base.text import fold
 from secretariat.members.changes.insertion import check_number, domain_ids
-from secretariat.members.changes.names import call, follow_name
+from secretariat.members.changes.names import call, renamed, set_former_names
 from secretariat.members.commands import EditMember, NewAddress
 from secretariat.members.records import Contact, ContactRole, Headcount, Membership, Party, PartyAddress, PartyDomain
 from secretariat.members.rules import Role, division
-from secretariat.members.rules.extra import FORMERLY, former_names
 from secretariat.members.rules.facts import MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.store.units import WriteUnit
-
-_CORRECTED_FROM = 85
 
 
 def present_membership(unit: WriteUnit, party_id: int) -> Membership:
@@ -48,25 +45,15 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
     for name in given.keys() - {*MEMBERSHIP_FACTS}:
         setattr(party, name, dict(given[name]) if name == "extra" else given[name])
     call(party)
-    called = party.name
-    if bare(before) != bare(called):
-        _keep_name(party, before, called)
     set_division(party, command.departement)
     if not isinstance(command.domains, Kept):
         set_domains(unit, party.id, command.domains)
     if not isinstance(command.addresses, Kept):
         set_addresses(unit, party.id, command.addresses)
-    follow_name(unit, before, called)  # last: it reads, which writes the record
+    if not isinstance(command.former_names, Kept):
+        set_former_names(unit, party, command.former_names)
+    renamed(unit, party, before)  # last: it reads, which writes the record
     return party
-
-
-def _keep_name(party: Party, before: str, called: str) -> None:
-    """People go on searching for the old name, and lists bring it back; a letter put right makes no old name."""
-    from rapidfuzz import fuzz
-
-    known = [name for name in former_names(party.extra) if bare(name) != bare(called)]
-    if fuzz.ratio(bare(before), bare(called)) < _CORRECTED_FROM:
-        party.extra = party.extra | {FORMERLY: " ; ".join(dict.fromkeys((*known, before)))}
 
 
 def set_division(party: Party, typed: str | Kept = KEPT) -> None:

@@ -79,8 +79,8 @@ class AddMember(NewMember):
 class EditMember:
     """Change the fields that are given of a party and its present membership.
 
-    ``domains`` and ``addresses`` replace what there was. ``departement`` given by hand stays; an empty one is
-    computed again. Versions are those that were shown. Raises ``Invalid``.
+    ``domains``, ``former_names`` and ``addresses`` replace what there was. ``departement`` given by hand stays; an
+    empty one is computed again. Versions are those that were shown. Raises ``Invalid``.
     """
 
     party_id: int
@@ -88,6 +88,7 @@ class EditMember:
     membership_version: int | None = None
     territory: Territory = Territory.METROPOLE
     domains: tuple[str, ...] | Kept = KEPT
+    former_names: tuple[str, ...] | Kept = KEPT
     addresses: tuple[NewAddress, ...] | Kept = KEPT
 
     if TYPE_CHECKING:

@@ -29,6 +29,8 @@ from secretariat.members.records import (
     Party,
     PartyAddress,
     PartyDomain,
+    PartyMerge,
+    PartyName,
 )
 from secretariat.members.rows import (
     AddressRow,
@@ -94,11 +96,35 @@ def domains(session: Session) -> tuple[DomainRow, ...]:
     return tuple(DomainRow(id=id_, name=name, used_count=count) for id_, name, count in session.execute(query))
 
 
+def absorbed() -> Select[Any]:
+    """A SELECT of the ids of the records that another has absorbed: no list and no search shows them."""
+    return select(PartyMerge.__table__.c.absorbed_id).correlate(None)
+
+
+def survivor(session: Session, party_id: int) -> int:
+    """The record that an id leads to: the one that absorbed it, else itself."""
+    return session.scalar(select(PartyMerge.kept_id).where(PartyMerge.absorbed_id == party_id)) or party_id
+
+
+def with_absorbed(session: Session, party_id: int) -> list[int]:
+    """A party and the records that it absorbed, which the meetings that were held go on naming."""
+    return [party_id, *session.scalars(select(PartyMerge.absorbed_id).where(PartyMerge.kept_id == party_id))]
+
+
+def former_names(session: Session, party_id: int | None = None) -> dict[int, tuple[str, ...]]:
+    """What parties were called before, or one of them, by id, the oldest name first."""
+    query = select(PartyName.party_id, PartyName.name).order_by(PartyName.id)
+    found: dict[int, tuple[str, ...]] = {}
+    for id_, name in session.execute(query if party_id is None else query.where(PartyName.party_id == party_id)):
+        found[id_] = (*found.get(id_, ()), name)
+    return found
+
+
 def present_memberships(*columns: Any) -> Select[Any]:
-    """The latest membership of each party: a SELECT of the columns asked for, to be refined."""
+    """The latest membership of each party, those absorbed apart: a SELECT of the columns asked for, to be refined."""
     # Plain columns keep a SELECT of plain columns out of the mapper, at half the time for long lists.
     table = Membership.__table__.c
-    latest = select(func.max(table.id)).group_by(table.party_id)
+    latest = select(func.max(table.id)).group_by(table.party_id).having(table.party_id.not_in(absorbed()))
     return select(*columns).where(table.id.in_(latest))
 
 
@@ -141,6 +167,7 @@ def member(session: Session, party_id: int, on: date) -> MemberDetail:
         addresses=_rows(session, PartyAddress, AddressRow, party_id, PartyAddress.kind),
         headcounts=_rows(session, Headcount, HeadcountRow, party_id, Headcount.counted_on.desc()),
         domains=tuple(session.scalars(tags)),
+        former_names=former_names(session, party_id).get(party_id, ()),
         consents=_rows(session, Consent, ConsentRow, party_id, Consent.given_on.desc()),
     )
 
@@ -163,7 +190,7 @@ def party_numbered(session: Session, *numbers: str) -> int | None:
         query = select(Membership.party_id).where(has_number).order_by(Membership.number == number, Membership.id)
         found = session.scalars(query).all()
         if found:
-            return found[-1]
+            return survivor(session, found[-1])
     return None
 
 

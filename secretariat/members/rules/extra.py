@@ -79,19 +79,12 @@ class ExtraField:
         return text
 
 
-FORMERLY = "formerly"
 # The fields that the program itself keeps there.
 PROGRAM_FIELDS = (
     ExtraField(name="sponsor"),
     ExtraField(name="charter_signed_on", kind=ExtraKind.DATE, tense=Tense.PAST),
-    ExtraField(name=FORMERLY),
 )
-_TITLES = {"sponsor": N_("Sponsor"), "charter_signed_on": N_("Charter signed on"), FORMERLY: N_("Formerly called")}
-
-
-def former_names(extra: Mapping[str, Any]) -> list[str]:
-    """What somebody was called before."""
-    return list(filter(None, str(extra.get(FORMERLY, "")).split(" ; ")))
+_TITLES = {"sponsor": N_("Sponsor"), "charter_signed_on": N_("Charter signed on")}
 
 
 def extra_title(name: str) -> str:

@@ -8,7 +8,7 @@ from secretariat.association.actions import Actions
 from secretariat.base.fields import Kept
 from secretariat.base.i18n import N_
 from secretariat.members.changes.editing import end_contact, set_roles
-from secretariat.members.changes.names import call, follow_name
+from secretariat.members.changes.names import call, renamed
 from secretariat.members.changes.persons import contact_row, known_persons, person_key, person_row
 from secretariat.members.commands import AddConsent, AddContact, EditContact
 from secretariat.members.records import Consent, Contact, Party
@@ -50,7 +50,7 @@ class ContactActions(Actions):
             unit.label(N_("Contact {name} changed"), name=person.name)
             if not person.email:
                 person.email = contact.email
-            follow_name(unit, before, person.name)
+            renamed(unit, person, before)
             if not isinstance(command.roles, Kept):
                 set_roles(unit, contact, command.roles, command.roles_since or self._today(unit))
 

@@ -13,9 +13,11 @@ from secretariat.members.records import (
     Headcount,
     Membership,
     MembershipState,
+    NotTwins,
     Party,
     PartyAddress,
     PartyDomain,
+    PartyName,
 )
 from secretariat.members.rules.refusals import InUse
 from secretariat.store.base import Base, Record
@@ -33,8 +35,11 @@ _OURS = frozenset(
         Contact,
         ContactRole,
         Consent,
+        PartyName,
+        NotTwins,
     )
 )
+_OF_A_PERSON = frozenset(kind.__tablename__ for kind in (Consent, PartyName))
 _CHUNK = 500
 
 
@@ -96,11 +101,13 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
     for membership in memberships:
         unit.session.delete(membership)
     unit.session.flush()
-    orphans = sorted(persons - used_ids(unit, Party, sorted(persons), apart={"consent"}))
+    orphans = sorted(persons - used_ids(unit, Party, sorted(persons), apart=_OF_A_PERSON))
     everyone = [*parties, *unit.session.query(Party).filter(Party.id.in_(orphans)).order_by(Party.id)]
     gone = [party.id for party in everyone]
-    for kind in (PartyAddress, Headcount, PartyDomain, Consent):
+    for kind in (PartyAddress, Headcount, PartyDomain, Consent, PartyName):
         _delete(unit, kind, "party_id", gone)
+    for column in (NotTwins.one_id, NotTwins.other_id):
+        _delete(unit, NotTwins, column.key, gone)
     for party in everyone:
         unit.session.delete(party)
     unit.session.flush()

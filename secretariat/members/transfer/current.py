@@ -60,12 +60,13 @@ class Current:
     values: dict[str, Any]
     parent_id: int | None = None
     is_departement_manual: bool = False
+    former_names: tuple[str, ...] = ()
     contacts: list[ContactRow] = field(default_factory=list)
     headcounts: dict[date, int] = field(default_factory=dict)
 
 
 def current_members(session: Session, party_ids: Collection[int] | None, on: date) -> dict[int, Current]:
-    """The members of these ids by id (None: all, in the order of lists), with eight statements at most."""
+    """The members of these ids by id (None: all, in the order of lists), with nine statements at most."""
     if party_ids is not None and not party_ids:
         return {}
     found = {row.party_id: row for row in _parties(session, party_ids)}
@@ -184,7 +185,7 @@ def _parties(session: Session, party_ids: Collection[int] | None) -> Iterable[Cu
     )
     wanted = None if party_ids is None else set(party_ids)
     rows: Iterable[Any] = session.execute(query) if wanted is None else _chosen(session, query, Party.id, wanted)
-    names = (*PARTY_FIELDS, *MEMBERSHIP_FIELDS)
+    names, former = (*PARTY_FIELDS, *MEMBERSHIP_FIELDS), reads.former_names(session)
     for row in rows:
         if wanted is not None and row.party_id not in wanted:
             continue
@@ -197,6 +198,7 @@ def _parties(session: Session, party_ids: Collection[int] | None) -> Iterable[Cu
             values=values,
             parent_id=row.parent_id,
             is_departement_manual=row.is_departement_manual,
+            former_names=former.get(row.party_id, ()),
         )
 
 

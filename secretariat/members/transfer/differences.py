@@ -18,7 +18,7 @@ from secretariat.members.rules import (
     Role,
     State,
 )
-from secretariat.members.rules.extra import extra_text, extra_title, former_names
+from secretariat.members.rules.extra import extra_text, extra_title
 from secretariat.members.rules.facts import (
     ADDRESS_FACTS,
     ANSWERS,
@@ -75,7 +75,7 @@ def compare(
     values, known = draft.values, current.values
     if not reaches_contacts and values.get("contacts"):
         values = of_contact(values, change)
-    is_old_name = keeps_name or draft.match_key in map(bare, former_names(known.get("extra") or {}))
+    is_old_name = keeps_name or draft.match_key in map(bare, current.former_names)
     is_other_kind = draft.kind is not known["kind"]
     held = _held_address(change, values)
     for key in _PLAIN:

@@ -13,10 +13,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.base.i18n import _
 from secretariat.base.text import bare
-from secretariat.members.reads import present_memberships
+from secretariat.members.reads import former_names, present_memberships
 from secretariat.members.records import ImportMapping, Membership, Party
 from secretariat.members.rules import PartyKind
-from secretariat.members.rules.extra import former_names
 from secretariat.members.rules.facts import REGISTER, telling
 from secretariat.members.transfer.assembly import MOBILES, REACHED
 from secretariat.members.transfer.current import Corrections
@@ -58,11 +57,12 @@ class Known(NamedTuple):
 
 
 def known_members(session: Session) -> list[Known]:
-    """Every member of the file: one statement."""
+    """Every member of the file: two statements."""
     columns = (getattr(Party, name) for name in Known._fields[:-2])
-    query = present_memberships(*columns, Party.extra, Membership.number).join(Party, Party.id == Membership.party_id)
+    query = present_memberships(*columns, Membership.number).join(Party, Party.id == Membership.party_id)
+    former = former_names(session)
     rows = session.execute(query.order_by(Party.id)).yield_per(_BLOCK)
-    return [Known._make((*facts, former_names(extra) if extra else (), number)) for *facts, extra, number in rows]
+    return [Known._make((*facts, former.get(facts[0], ()), number)) for *facts, number in rows]
 
 
 def merged_before(session: Session) -> dict[str, int]:

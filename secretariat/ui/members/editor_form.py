@@ -149,6 +149,8 @@ class MemberForm(Form):
         self.add("admitted_on", _("Admitted on"), DateEdit(Tense.ORIGIN, today=lambda: data.setting.today), 4)
         self._declared(MEMBERSHIP)
         self._beside(PROGRAM_FIELDS)
+        if not data.is_new:
+            self.add("former_names", _("Formerly called"), TagsEdit(name=_("Formerly called")), 12)
         self._extra("states")
         self.section(_("Domains of competence"))
         known = [each.name for each in data.setting.domains]

@@ -14,7 +14,7 @@ from secretariat.members.rules.facts import ADDRESS_FACTS, MEMBERSHIP_FACTS, PAR
 from secretariat.ui.members.setting import EditorData
 
 # What the form shows as it is kept; the others have two forms.
-_PLAIN = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains")) - {"departement", "extra"}
+_PLAIN = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains", "former_names")) - {"departement", "extra"}
 _EXTRA = "extra."
 _ADDRESSES = (AddressKind.POSTAL, AddressKind.BILLING)
 

@@ -1,5 +1,7 @@
 """Every day: what is searched, notes and tasks, the lives of members, seasons, tickets, the door, personal data."""
 
+import json
+
 import sqlalchemy as sa
 from alembic import op
 
@@ -60,7 +62,44 @@ def _notes() -> None:
 
 
 def _lives() -> None:
-    pass
+    def table(name: str, *parts: sa.schema.SchemaItem) -> sa.Table:
+        record = (sa.Column("id", _ID, primary_key=True), sa.Column("version", sa.Integer(), nullable=False))
+        return op.create_table(name, *record, *parts, sqlite_autoincrement=True)
+
+    def party(name: str, *, index: bool = True) -> sa.Column[int]:
+        return sa.Column(name, _ID, sa.ForeignKey("party.id"), nullable=False, index=index)
+
+    names = table(
+        "party_name",
+        party("party_id"),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.Column("until", sa.Date(), nullable=True),
+    )
+    table(
+        "party_merge",
+        party("kept_id"),
+        party("absorbed_id", index=False),
+        sa.Column("merged_on", sa.Date(), nullable=False),
+        sa.Column("within_id", _ID, sa.ForeignKey("party_merge.id"), nullable=True),
+        sa.UniqueConstraint("absorbed_id", name=op.f("uq_party_merge_absorbed_id")),
+    )
+    table("not_twins", party("one_id"), party("other_id"))
+    table(
+        "saved_list",
+        sa.Column("name", sa.String(), nullable=False),
+        sa.Column("criteria", sa.Text(), nullable=False),
+        sa.UniqueConstraint("name", name=op.f("uq_saved_list_name")),
+    )
+    for money in ("due", "payment"):
+        op.add_column(money, sa.Column("booked_to", _ID, nullable=True))
+    # Former names stood beside the columns, in one text.
+    bind = op.get_bind()
+    for id_, text in bind.execute(sa.text("SELECT id, extra FROM party WHERE extra LIKE '%formerly%'")).all():
+        extra = json.loads(text)
+        for name in filter(None, str(extra.pop("formerly", "")).split(" ; ")):
+            bind.execute(names.insert().values(version=1, party_id=id_, name=name))
+        rest = json.dumps(extra, ensure_ascii=False, sort_keys=True)
+        bind.execute(sa.text("UPDATE party SET extra = :rest WHERE id = :id"), {"rest": rest, "id": id_})
 
 
 def _seasons() -> None:
