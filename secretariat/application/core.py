@@ -53,6 +53,7 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.seasons.service import SeasonsService
 
 # All tables: opening a file compares them, and what is deleted or undone may be tied to any of them.
 for _tables in (
@@ -142,6 +143,7 @@ class Application:
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
+    seasons: SeasonsService = _service("seasons.service:SeasonsService")
     directory: DirectoryService = _service("directory.service:DirectoryService")
     member_letters: MemberLettersService = _service("directory.service.letters:MemberLettersService")
 

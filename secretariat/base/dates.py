@@ -11,7 +11,7 @@ from functools import lru_cache
 
 from secretariat.base.errors import Refusal
 from secretariat.base.geography import Territory
-from secretariat.base.i18n import N_
+from secretariat.base.i18n import N_, _
 from secretariat.base.text import fold
 
 # A year outside these is a slip of the finger; counting days and months from it could leave the calendar.
@@ -226,6 +226,13 @@ def holidays_of(territory: Territory, year: int) -> frozenset[date]:
     fixed = (*_HOLIDAYS, (9, 24)) if territory == "caledonie" else _HOLIDAYS
     sunday = _easter(year)
     return frozenset((*(date(year, *day) for day in fixed), *(sunday + timedelta(days=n) for n in _AFTER_EASTER)))
+
+
+def local_holidays(postcode: str, year: int) -> dict[date, str]:
+    """The two holidays that Alsace and Moselle have beside the others, with their names; none for another postcode."""
+    if len(postcode) != 5 or postcode[:2] not in ("57", "67", "68"):
+        return {}
+    return {_easter(year) - timedelta(days=2): _("Good Friday"), date(year, 12, 26): _("Saint Stephen's Day")}
 
 
 def _easter(year: int) -> date:

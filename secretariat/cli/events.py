@@ -1,4 +1,4 @@
-"""Commands on events: events list, ics."""
+"""Commands on events: events list, ics, copy."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import Any
 
 from secretariat.base.formats import short_date, time_text
 from secretariat.base.i18n import _, ngettext
+from secretariat.cli import seasons
 from secretariat.cli.console import say, say_rows, say_table
 from secretariat.cli.context import CommandContext, calendar_year, command, document, group
 
@@ -19,6 +20,7 @@ def add_commands(commands: Any) -> None:
     calendar = command(events, "ics", write_calendar, _("write a calendar for other programs"))
     calendar.add_argument("target", metavar="TARGET.ics")
     calendar.add_argument("--year", type=calendar_year, metavar="Y")
+    seasons.add_command(events)
 
 
 def _year(context: CommandContext, arguments: Any) -> int:
@@ -32,17 +34,19 @@ def list_events(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         say_rows(
             rows,
-            "title kind state starts_at ends_at place capacity registered=counts.registered present=counts.present",
+            "id title kind kind_name body state starts_at ends_at place capacity"
+            " registered=counts.registered present=counts.present",
         )
         return
     say_table(
-        (_("Date"), _("Hour"), _("Title"), _("Kind"), _("Registered"), _("Present")),
+        (_("No."), _("Date"), _("Hour"), _("Title"), _("Kind"), _("Registered"), _("Present")),
         [
             (
+                row.id,
                 short_date(row.starts_on),
                 time_text(row.starts_at.time()),
                 row.title,
-                _(row.kind.label),
+                row.kind_name,
                 row.counts.registered,
                 row.counts.present,
             )

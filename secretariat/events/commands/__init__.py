@@ -17,11 +17,14 @@ from secretariat.events.rules import EventKind, EventMode, EventState, Registrat
 class EventDetails:
     """What an event is: dates and hours are those of the clock on the wall, prices are per person.
 
-    ``capacity`` is nothing when places are not limited. Raises ``Invalid`` by field name.
+    ``capacity`` is nothing when places are not limited. ``kind_id`` names a kind of the association's own, and then
+    decides on ``kind``; ``body_id`` is the club or commission that it belongs to. Raises ``Invalid`` by field name.
     """
 
     title: str
     kind: EventKind = EventKind.OTHER
+    kind_id: int | None = None
+    body_id: int | None = None
     starts_on: date
     starts: time
     ends_on: date

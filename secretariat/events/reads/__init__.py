@@ -14,10 +14,10 @@ from sqlalchemy.orm import Session, aliased
 from secretariat.association.records import Association
 from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
-from secretariat.base.i18n import N_
+from secretariat.base.i18n import N_, _
 from secretariat.base.near import near_names
 from secretariat.base.text import search_key, search_words
-from secretariat.events.records import Event, Registration
+from secretariat.events.records import Event, NamedKind, Registration
 from secretariat.events.rows import EventRow, EventSheet, PersonChoice, RegistrationCounts, RegistrationRow, YearCounts
 from secretariat.events.rules import EXPECTED, NOT_COUNTED, EventState, RegistrationState, instant, status_at
 from secretariat.members.records import Contact, Membership, Party
@@ -246,7 +246,14 @@ def _choices(session: Session, query: Select[Any]) -> tuple[PersonChoice, ...]:
 
 @built_once
 def _events() -> Query:
-    columns: list[Any] = [Event, *(_number(states).label(name) for name, states in _COUNTED.items())]
+    is_its_kind = or_(NamedKind.id == Event.kind_id, and_(Event.kind_id.is_(None), NamedKind.delivered == Event.kind))
+    body = Event.metadata.tables["body"]  # of the feature above: an event knows no more of it than its name
+    columns: list[Any] = [
+        Event,
+        select(NamedKind.name).where(is_its_kind).scalar_subquery().label("kind_name"),
+        select(body.c.name).where(body.c.id == Event.body_id).scalar_subquery().label("body"),
+        *(_number(states).label(name) for name, states in _COUNTED.items()),
+    ]
     return select(*columns).outerjoin(Registration, Registration.event_id == Event.id).group_by(Event.id)
 
 
@@ -281,6 +288,8 @@ def _row(found: Any, now: datetime) -> EventRow:
         starts_at=event.starts_at.astimezone(zone),
         ends_at=event.ends_at.astimezone(zone),
         counts=counts,
+        kind_name=found.kind_name or _(event.kind.label),
+        body=found.body or "",
     )
 
 

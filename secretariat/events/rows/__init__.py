@@ -41,12 +41,19 @@ class RegistrationCounts:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EventRow:
-    """An event in a list or in the month; both instants are aware and in the event's own zone."""
+    """An event in a list or in the month; both instants are aware and in the event's own zone.
+
+    ``kind_name`` is the association's word for its kind, ``body`` the name of its club or commission.
+    """
 
     id: int
     version: int
     title: str
     kind: EventKind
+    kind_id: int | None
+    kind_name: str
+    body_id: int | None
+    body: str
     mode: EventMode
     state: EventState
     status: EventStatus
@@ -77,7 +84,7 @@ class EventRow:
 
     @property
     def search_key(self) -> str:
-        return search_key(self.title, self.place, self.city, self.host)
+        return search_key(self.title, self.place, self.city, self.host, self.kind_name, self.body)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,6 +9,8 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
+from sqlalchemy import select
+
 from secretariat.association import reads as association_reads
 from secretariat.association.actions import reading
 from secretariat.base.errors import Invalid, Refusal
@@ -19,10 +21,12 @@ from secretariat.documents.attendance_sheet import write_attendance_sheet
 from secretariat.events import printing, reads, transfer
 from secretariat.events.commands import BulkEvent, CreateEvent, EditEvent, EventDetails, PostponeEvent, Register
 from secretariat.events.reads.bearers import bearer, one_each
+from secretariat.events.reads.parts import parts_of
 from secretariat.events.records import Event, Registration
 from secretariat.events.rows import Bearer, EventDefaults, EventRow, EventSheet, PersonChoice, Promoted, YearCounts
 from secretariat.events.rules import EventState, ImpossibleTime, instant
 from secretariat.events.service.desk import RegistrationDesk, promote_waiting
+from secretariat.events.service.kinds import KindActions, plain_kind
 from secretariat.store.units import WriteUnit
 
 
@@ -38,7 +42,7 @@ class NoSuchStep(Refusal):
     """The event is in a state from which the step makes no sense."""
 
 
-class EventsService(RegistrationDesk):
+class EventsService(KindActions, RegistrationDesk):
     """Events and their registrations."""
 
     registrations = reading(reads.registration_rows)
@@ -99,7 +103,7 @@ class EventsService(RegistrationDesk):
                 state=EventState.DRAFT if command.is_draft else EventState.OPEN,
                 changed_at=unit.now,
             )
-            _describe(event, command, zone, code)
+            _describe(unit, event, command, zone, code)
             return unit.add(event).id
 
     def edit_event(self, command: EditEvent) -> tuple[Promoted, ...]:
@@ -107,7 +111,7 @@ class EventsService(RegistrationDesk):
         with self._store.write(N_("Event “{title}” changed"), title=command.title.strip()) as unit:
             event = unit.edit(Event, command.event_id, command.version)
             starts_at = event.starts_at
-            _describe(event, command, event.time_zone, reads.zone_and_currency(unit.session)[1])
+            _describe(unit, event, command, event.time_zone, reads.zone_and_currency(unit.session)[1])
             if event.state is EventState.POSTPONED and event.starts_at != starts_at:
                 event.state = EventState.OPEN  # it has its new date
             _announce(unit, event)
@@ -145,12 +149,30 @@ class EventsService(RegistrationDesk):
         with self._store.write(N_("Event “{title}” deleted")) as unit:
             event = unit.load(Event, event_id, version)
             unit.label(N_("Event “{title}” deleted"), title=event.title)
-            if reads.states_of(unit.session, event_id):
-                raise EventHasRegistrations(
-                    N_("“{title}” has registrations and is not deleted: cancel it instead."), title=event.title
-                )
-            used = N_("Time was given to “{title}”: it is kept for the record. Cancel it instead.")
-            unit.delete(event, while_used=EventInUse(used, title=event.title))
+            _delete(unit, event)
+
+    def delete_events(self, event_ids: Sequence[int]) -> None:
+        """Erase several events, or none of them where somebody registered for one."""
+        with self._store.write("") as unit:
+            events = [unit.get(Event, event_id) for event_id in event_ids]
+            _label(unit, events, N_("Event “{title}” deleted"), N_("{count} events deleted"))
+            for event in events:
+                _delete(unit, event)
+
+    def cancel_events(self, event_ids: Sequence[int]) -> None:
+        """Give several events up; those that were are left as they are."""
+        labels = N_("Event “{title}” cancelled"), N_("{count} events cancelled")
+        self._change_all(event_ids, Event.state.key, EventState.CANCELLED, labels)
+
+    def open_events(self, event_ids: Sequence[int]) -> None:
+        """Announce or restore several events; those that are open are left as they are."""
+        labels = N_("Event “{title}” opened"), N_("{count} events opened")
+        self._change_all(event_ids, Event.state.key, EventState.OPEN, labels)
+
+    def give_events(self, event_ids: Sequence[int], body_id: int | None) -> None:
+        """Have several events belong to a club or a commission, or to none."""
+        labels = N_("Event “{title}” changed"), N_("{count} events changed")
+        self._change_all(event_ids, Event.body_id.key, body_id, labels)
 
     def add_events_in_bulk(self, events: Sequence[BulkEvent]) -> list[int]:
         """Take over many events with their registrations as one step; their ids in order."""
@@ -159,7 +181,7 @@ class EventsService(RegistrationDesk):
             ids = unit.allot_ids(Event, len(events))
             rows, people = [], []
             for event_id, bulk in zip(ids, events, strict=True):
-                values = {"time_zone": zone, **_values(bulk.details, zone, code)}
+                values = {"time_zone": zone, **_values(unit, bulk.details, zone, code)}
                 name = f"{bulk.details.title}|{values['starts_at'].isoformat()}|{event_id}"
                 uid = bulk.uid or f"{uuid.uuid5(uuid.NAMESPACE_URL, name)}@secretariat"
                 rows.append({"id": event_id, "uid": uid, "state": bulk.state, "changed_at": unit.now, **values})
@@ -184,6 +206,17 @@ class EventsService(RegistrationDesk):
         document = printing.attendance_sheet(association, logo, sheet)
         return write_attendance_sheet(target, document, progress=progress)
 
+    def _change_all(self, event_ids: Sequence[int], name: str, value: object, labels: tuple[str, str]) -> None:
+        with self._store.write("") as unit:
+            events = [unit.get(Event, event_id) for event_id in event_ids]
+            events = [event for event in events if getattr(event, name) != value]
+            if not events:
+                raise NoSuchStep(N_("These events are so already: nothing was changed."))
+            _label(unit, events, *labels)
+            for event in events:
+                setattr(event, name, value)
+                _announce(unit, event)
+
     def _move(self, event_id: int, version: int | None, state: EventState, label: str) -> None:
         with self._store.write(label) as unit:
             event = unit.load(Event, event_id, version)
@@ -194,18 +227,39 @@ class EventsService(RegistrationDesk):
             _announce(unit, event)
 
 
+def _label(unit: WriteUnit, events: Sequence[Event], of_one: str, of_several: str) -> None:
+    if len(events) == 1:
+        unit.label(of_one, title=events[0].title)
+    else:
+        unit.label(of_several, count=len(events))
+
+
+def _delete(unit: WriteUnit, event: Event) -> None:
+    """With what it offers; its copies stay, and forget it."""
+    if reads.states_of(unit.session, event.id):
+        raise EventHasRegistrations(
+            N_("“{title}” has registrations and is not deleted: cancel it instead."), title=event.title
+        )
+    for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
+        copy.copied_from_id = None
+    for part in parts_of(unit.session, event.id):
+        unit.delete(part)
+    used = N_("Time was given to “{title}”: it is kept for the record. Cancel it instead.")
+    unit.delete(event, while_used=EventInUse(used, title=event.title))
+
+
 def _announce(unit: WriteUnit, event: Event) -> None:
     """Calendars that hold the event take a change in by its higher sequence (RFC 5545)."""
     event.sequence += 1
     event.changed_at = unit.now
 
 
-def _describe(event: Event, details: EventDetails, zone: str, code: str) -> None:
-    for name, value in _values(details, zone, code).items():
+def _describe(unit: WriteUnit, event: Event, details: EventDetails, zone: str, code: str) -> None:
+    for name, value in _values(unit, details, zone, code).items():
         setattr(event, name, value)
 
 
-def _values(details: EventDetails, zone: str, code: str) -> dict[str, Any]:
+def _values(unit: WriteUnit, details: EventDetails, zone: str, code: str) -> dict[str, Any]:
     """The columns of what was typed. Raises ``Invalid`` for an hour or an amount that does not exist."""
     errors: dict[str, Refusal] = {}
     moments: dict[str, datetime] = {}
@@ -222,4 +276,4 @@ def _values(details: EventDetails, zone: str, code: str) -> dict[str, Any]:
             errors[field] = refusal
     if errors:
         raise Invalid(errors)
-    return Event.told_by(details) | moments | prices
+    return Event.told_by(details) | moments | prices | {"kind": plain_kind(unit, details.kind, details.kind_id)}

@@ -1,0 +1,1 @@
+"""Seasons: the events and meetings to come, made from those that worked."""
