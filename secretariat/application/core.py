@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from secretariat.dues.service.letters import DuesLettersService
     from secretariat.events.service import EventsService
     from secretariat.events.service.letters import EventLettersService
+    from secretariat.lives.service import LivesService
     from secretariat.mailing.accounts import Account
     from secretariat.mailing.rows import Round
     from secretariat.mailing.service import OutboxService
@@ -145,6 +146,11 @@ class Application:
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     directory: DirectoryService = _service("directory.service:DirectoryService")
+    lives: LivesService = _service(
+        "lives.service:LivesService",
+        join_dues="dues.service.joining:join_dues",
+        add_item="meetings.service.agenda:add_item",
+    )
     member_letters: MemberLettersService = _service("directory.service.letters:MemberLettersService")
 
     # What a text for many takes: each of them is a function that is given the application.
@@ -202,6 +208,7 @@ class Application:
         log = answering(UndoLog(self.store))
         for service in (self.dues, self.bank, self.register, self.outbox):
             service.register_counters(log)
+        log.register("separation", _later("lives.service:undo_merge"))
         log.guard(_later("meetings.voting.service.course:refuse_replaying"))
         return log
 

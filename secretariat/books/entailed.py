@@ -47,7 +47,8 @@ class _Past:
         yield _Fact(row.called_on, (row.year, row.starts_on), "called_on")
 
     def due(self, row: Any) -> Iterator[_Fact]:
-        yield _Fact(row.called_on, (row.reference, row.party_id, row.campaign_id, row.amount, row.due_on), "called_on")
+        said = (row.reference, row.booked_to or row.party_id, row.campaign_id, row.amount, row.due_on)
+        yield _Fact(row.called_on, said, "called_on")
         yield _Fact(row.cancelled_on, None)
 
     def due_line(self, row: Any) -> Iterator[_Fact]:
@@ -65,7 +66,8 @@ class _Past:
             yield _Fact(row.deposited_on, (row.number, row.cheque_count, row.total), "deposited_on")
 
     def payment(self, row: Any) -> Iterator[_Fact]:
-        yield _Fact(row.paid_on, (row.number, row.party_id, row.payer, row.amount, row.method), "paid_on")
+        said = (row.number, row.booked_to or row.party_id, row.payer, row.amount, row.method)
+        yield _Fact(row.paid_on, said, "paid_on")
         yield _Fact(self._day(Slip.deposited_on, row.slip_id), row.slip_id)
         was_received = exists().where(Allocation.payment_id == row.id, Allocation.begins_on <= self.until)
         if row.deposit_from is not None and row.paid_on <= self.until and self._session.scalar(select(was_received)):

@@ -26,6 +26,7 @@ from secretariat.cli import (
     mail,
     meetings,
     members,
+    merging,
     payments,
     scales,
     slips,
@@ -83,7 +84,7 @@ def build_parser() -> argparse.ArgumentParser:
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
     money = (dues, scales, payments, slips, bank, invoices, accounts)
-    for part in (files, members, *money, events, meetings, assemblies, votes, ways, mail, letters):
+    for part in (files, members, merging, *money, events, meetings, assemblies, votes, ways, mail, letters):
         part.add_commands(commands)
     return parser
 

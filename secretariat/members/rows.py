@@ -185,6 +185,18 @@ class MemberDetail(PartyFacts):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class TwinsRow:
+    """Two members that are probably one."""
+
+    one_id: int
+    other_id: int
+    name: str
+    other: str
+    number: str
+    other_number: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Reader:
     """Who opens what is written to a member, and where it reaches him.
 

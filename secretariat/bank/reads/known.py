@@ -36,6 +36,7 @@ from secretariat.dues.reads.slips import kept_cheques
 from secretariat.dues.records import Allocation, Campaign, Due, Invoice, Payment, Refund, Slip
 from secretariat.dues.rules import TERM, ZERO, PaymentMethod
 from secretariat.dues.rules.scales import bracket_text
+from secretariat.members.reads import absorbed
 from secretariat.members.records import Contact, Membership, Party
 
 Tickets = Callable[[Session, date], Sequence[Ticket]]
@@ -105,7 +106,7 @@ def _members(session: Session) -> Iterator[Member]:
         emails[party_id] += theirs
     query = select(Party.id, Party.name, Party.short_name, Party.parent_id, Party.iban, Party.email)
     for id_, name, short_name, parent_id, *marks in session.execute(
-        query.where(exists().where(Membership.party_id == Party.id)).order_by(Party.id)
+        query.where(exists().where(Membership.party_id == Party.id), Party.id.not_in(absorbed())).order_by(Party.id)
     ):
         yield Member(id_, name, short_name, parent_id, tuple(people[id_]), (*marks, *emails[id_]))
 

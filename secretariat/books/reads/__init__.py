@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import select
@@ -35,7 +36,7 @@ def accounts(session: Session, span: Span | None, today: date) -> Accounts:
     span = span or year_in_hand(today, years, until)
     year = membership_period(association.year_kind, association.year_start_month, span.first_on)
     entries, numbers = of_period(every, *span), account_numbers(session)
-    dues, payments, lines = dues_over(session, span), payments_over(stories, span), lines_over(stories, span)
+    dues, payments, lines = dues_over(session, stories, span), payments_over(stories, span), lines_over(stories, span)
     figures = _fingerprint(entries, numbers)
     return Accounts(
         association=association, span=span, year=year.label if span == (year.starts_on, year.ends_on) else "",
@@ -43,7 +44,8 @@ def accounts(session: Session, span: Span | None, today: date) -> Accounts:
         members=stories.members, numbers=numbers, figures=figures, payments=payments, dues=dues, lines=lines,
         totals=totals_twice(session, span, entries, dues, payments),
         gaps=gaps(session, stories, entries, lines, span, today),
-        invoices=tuple(row for row in invoice_rows(session) if span.holds(row.issued_on)),
+        invoices=tuple(replace(row, party_id=stories.dues[row.due_id].party_id)
+                       for row in invoice_rows(session) if span.holds(row.issued_on)),
         cheques=cheques_over(stories, span), locked_until=until,
         files=tuple(made_from(Given, made, is_outdated=made.is_withdrawn or made.figures != figures)
                     for made in files_of(session, span)),

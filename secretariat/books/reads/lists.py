@@ -22,7 +22,7 @@ from secretariat.dues.rules import ZERO, Ending
 from secretariat.store.types import Cents
 
 
-def dues_over(session: Session, span: Span) -> tuple[Called, ...]:
+def dues_over(session: Session, stories: Stories, span: Span) -> tuple[Called, ...]:
     """The dues that were owed, called or changed in a period, by member."""
     before, after = (
         {row.id: row for row in dues_where(session, on, Due.called_on <= on, stands(on))}
@@ -34,7 +34,8 @@ def dues_over(session: Session, span: Span) -> tuple[Called, ...]:
         if owed_before or owed or now != was:
             found.append(
                 Called(
-                    party_id=row.party_id, name=row.name, reference=row.reference, year=row.label, due_on=row.due_on,
+                    party_id=stories.dues[row.id].party_id, name=stories.dues[row.id].name,
+                    reference=row.reference, year=row.label, due_on=row.due_on,
                     owed_before=owed_before, called=now - was, settled=owed_before + now - was - owed, owed=owed,
                     starts_on=row.starts_on,
                 )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import association_row, standing_locks
@@ -35,6 +35,11 @@ from secretariat.members.records import Membership, Party
 _HELD_IN = {PaymentMethod.CASH: Account.CASH, PaymentMethod.CARD: Account.CARDS}
 
 
+def _whose(kind: Any) -> Any:
+    """Under whom the accounts hold a due or a payment: a merge gives none that is locked to another."""
+    return func.coalesce(kind.booked_to, kind.party_id).label("party_id")
+
+
 class Stories:
     """``dues``, ``payments`` and ``lines`` by id, in a constant number of statements; the ``…_rows`` are their records.
 
@@ -45,7 +50,7 @@ class Stories:
     def __init__(self, session: Session) -> None:
         self._session = session
         named = select(Party.id, Membership.number, Party.name).outerjoin(Membership, Membership.party_id == Party.id)
-        concerned = Party.id.in_(select(Due.party_id)) | Party.id.in_(select(Payment.party_id))
+        concerned = Party.id.in_(select(_whose(Due))) | Party.id.in_(select(_whose(Payment)))
         found = session.execute(named.where(concerned).order_by(Membership.number))
         self.members = {id_: (number or "", name) for id_, number, name in found}
         self.slip_rows = self._rows(Slip, Slip.cancelled_on.is_(None))
@@ -64,7 +69,9 @@ class Stories:
         self._tie()
 
     def _rows(self, kind: Any, *which: Any) -> dict[int, Any]:
-        return {row.id: row for row in self._session.execute(select(kind.__table__).where(*which).order_by(kind.id))}
+        columns = (_whose(kind) if each.name == "party_id" and kind in (Due, Payment) else each
+                   for each in kind.__table__.columns)  # fmt: skip
+        return {row.id: row for row in self._session.execute(select(*columns).where(*which).order_by(kind.id))}
 
     def _dues(self) -> dict[int, DueStory]:
         years = self._rows(Campaign)

@@ -86,7 +86,7 @@ class InvoiceActions(Actions):
             invoice = unit.load(Invoice, command.id)
             if not reads.invoice_rows(unit.session, (invoice.id,))[0].stands:
                 raise Invoiced(N_("{number} is cancelled already, or is itself a credit note."), number=invoice.number)
-            note = _credit(unit, invoice, command.reason, self._today(unit))
+            note = credit_note(unit, invoice, command.reason, self._today(unit))
             unit.label(N_("{number} cancelled by the credit note {note}"), number=invoice.number, note=note.number)
             unit.is_undoable = False  # it has its number: another invoice is issued instead
             return note.id
@@ -96,13 +96,13 @@ class InvoiceActions(Actions):
         if not standing:
             raise NothingToUndo(N_("This invoice was cancelled already."))
         reason, today = _("Issued by mistake"), self._today(unit)
-        notes = [_credit(unit, unit.load(Invoice, each), reason, today).number for each in standing]
+        notes = [credit_note(unit, unit.load(Invoice, each), reason, today).number for each in standing]
         unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
 
 
 def keep_numbered(_unit: WriteUnit, images: Sequence[Image]) -> None:
     """No key erases an invoice or a credit note, as redoing what a credit note undid would."""
-    if any(each.table == Invoice.__tablename__ for each in images):
+    if any(each.table == Invoice.__tablename__ and each.operation != "update" for each in images):
         raise NothingToUndo(N_("A credit note is never erased: issue the invoice anew."))
 
 
@@ -158,7 +158,8 @@ def _issue(
     )  # fmt: skip
 
 
-def _credit(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:
+def credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:
+    """Cancel the whole of an invoice that stands, by the next credit note of the year."""
     own = {"number": _number(unit, "AV", today), "issued_on": today, "due_on": today, "reason": reason}
     return unit.add(Invoice(**Invoice.told_by(invoice) | own | {"cancels_id": invoice.id}))
 

@@ -90,7 +90,7 @@ class DueActions(Actions):
                 amount = check_amount(command.amount, currency)
             except Refusal as refusal:
                 raise Invalid({"amount": refusal}) from refusal
-            called, paid = _of(unit, due)
+            called, paid = called_and_paid(unit, due)
             if amount == called:
                 last = select(DueLine).where(DueLine.due_id == due.id).order_by(DueLine.id.desc()).limit(1)
                 noted = unit.session.scalar(last) or due
@@ -121,10 +121,10 @@ class DueActions(Actions):
                 amounts = {kind: check_amount(amount, currency) for kind, amount in command.amounts.items()}
             except Refusal as refusal:
                 raise Invalid({"amounts": refusal}) from refusal
-            before, _paid = _of(unit, due)
+            before, _paid = called_and_paid(unit, due)
             for kind, amount in amounts.items():
                 _add_line(unit, due, kind, -amount if kind is LineKind.REDUCTION else amount, command.reason, today)
-            called, paid = _of(unit, due)
+            called, paid = called_and_paid(unit, due)
             if command.vat_rate is not None:
                 tax = vat_on(called, command.vat_rate, currency)
                 _add_line(unit, due, LineKind.VAT, tax, command.reason, today)
@@ -141,7 +141,7 @@ class DueActions(Actions):
             due = unit.load(Due, command.id, command.version)
             unit.label(N_("Instalments of {reference} agreed"), reference=due.reference)
             currency, today = currency_of(unit.session), self._today(unit)
-            called, paid = _of(unit, due)
+            called, paid = called_and_paid(unit, due)
             if command.parts and sum(part.amount for part in command.parts) != called - paid:
                 refusal = Refusal(N_("{amount} are left to pay: the instalments add up to that."),
                                   amount=money(called - paid, currency))  # fmt: skip
@@ -157,7 +157,7 @@ class DueActions(Actions):
         """Cancel a due; it keeps its reference. Raises ``DuePaid`` when money was received for it."""
         with self._store.write(N_("Due cancelled")) as unit:
             due = unit.load(Due, command.id, command.version)
-            _called, paid = _of(unit, due)
+            _called, paid = called_and_paid(unit, due)
             if paid > 0:
                 raise DuePaid(
                     N_("Money was received for {reference}. To give up the rest, choose “Change the amount due”."),
@@ -193,7 +193,7 @@ class DueActions(Actions):
 def cancel_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> None:
     """Let go of all that a member still owes; what was received stays paid."""
     for due in unit.session.query(Due).filter_by(party_id=party_id, cancelled_on=None).all():
-        called, paid = _of(unit, due)
+        called, paid = called_and_paid(unit, due)
         if 0 < paid < called:
             _add_line(unit, due, LineKind.REDUCTION, paid - called, reason, on)
         elif paid < called:
@@ -205,7 +205,7 @@ def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
     due.cancelled_on, due.reason = on, reason
 
 
-def _of(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
+def called_and_paid(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
     """What a due amounts to, and what was received for it."""
     ledger = Ledger(LATEST, Due.id == due.id)
     amount, paid = unit.session.execute(ledger.dues(ledger.amount, ledger.paid)).one()

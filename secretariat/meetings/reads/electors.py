@@ -22,7 +22,7 @@ from secretariat.meetings.records import Attendance, Meeting, RollLine
 from secretariat.meetings.rows import RollSheet
 from secretariat.meetings.rules import Presence, Reason, RollEntry, Voter, electoral_roll, quorum_figures, reference_day
 from secretariat.members.reads.readers import contacts, name_of
-from secretariat.members.records import Category, College, Membership, MembershipState, Party
+from secretariat.members.records import Category, College, Membership, MembershipState, Party, PartyMerge
 from secretariat.members.rules import PartyKind, Role, State
 
 
@@ -88,7 +88,8 @@ def _attended(session: Session, held_on: date) -> frozenset[int] | None:
         Meeting.kind.in_(ASSEMBLIES), Meeting.held_on >= add_months(held_on, -12), Meeting.held_on < held_on,
         Attendance.presence.in_((Presence.PRESENT, Presence.REMOTE)),
     )  # fmt: skip
-    return frozenset(filter(None, session.scalars(query))) or None
+    kept = select(PartyMerge.kept_id).where(PartyMerge.absorbed_id.in_(query))
+    return frozenset(filter(None, session.scalars(query.union(kept)))) or None
 
 
 def frozen_entries(session: Session, roll_id: int) -> tuple[RollEntry, ...]:

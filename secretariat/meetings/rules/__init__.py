@@ -152,8 +152,10 @@ _NOT_ADMITTED = N_("admission not decided by the board")
 _NOT_SENIOR = N_("member for less than the {months} months that the statutes ask for")
 _LEGAL_PERSON = N_("legal person: the statutes give it no vote")
 _STAYED_AWAY = N_("came to no assembly within the year")
+MERGED = N_("same member as {name}: the two records were merged")
 # Without the right itself, as opposed to a right that unpaid dues suspend: such a line is in no quorum (AG-20).
 _NO_RIGHT = frozenset((_CONSULTATIVE, _TOO_RECENT, _SUSPENDED, _NOT_ADMITTED, _NOT_SENIOR, _LEGAL_PERSON, _STAYED_AWAY))
+_NO_RIGHT |= {MERGED}
 
 
 def electoral_roll(

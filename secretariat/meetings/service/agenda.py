@@ -20,6 +20,7 @@ from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.meetings.service.base import MeetingsPart, refuse_ended
 from secretariat.meetings.service.sealing import refuse_signed
 from secretariat.store.attachments import content_of, keep
+from secretariat.store.units import WriteUnit
 
 _CLOSING = (Subject.FORMALITIES, Subject.QUESTIONS)
 
@@ -114,6 +115,15 @@ class AgendaActions(MeetingsPart):
             unit.label(N_("Document “{title}” removed"), title=document.title)
             refuse_signed(unit.get(Meeting, document.meeting_id))
             unit.delete(document)
+
+
+def add_item(unit: WriteUnit, meeting: Meeting, item: AgendaItem) -> None:
+    """Put an item that another action brings on the agenda of a meeting to come, at its usual place."""
+    items = reads.agenda_records(unit.session, meeting.id)
+    item.meeting_id, item.part, item.subject = meeting.id, Part.ORDINARY, Subject.OTHER
+    item.is_late, place = meeting.state is not MeetingState.DRAFT, _usual_place(items, item)
+    number_items([*items[:place], item, *items[place:]])
+    unit.add(item)
 
 
 def _usual_place(items: Sequence[AgendaItem], new: AgendaItem) -> int:

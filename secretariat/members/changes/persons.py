@@ -11,6 +11,7 @@ from sqlalchemy import literal_column
 from secretariat.base.i18n import _
 from secretariat.base.text import bare
 from secretariat.members.commands import NewContact
+from secretariat.members.reads import absorbed
 from secretariat.members.records import Party
 from secretariat.members.rules import PartyKind, party_name, party_sort_key
 from secretariat.members.rules.facts import PERSON_FACTS
@@ -90,7 +91,7 @@ def known_persons(unit: WriteUnit, contacts: Sequence[NewContact]) -> dict[objec
     emails = sorted({contact.email for contact in contacts if contact.email})
     found: dict[object, int] = {}
     is_person = Party.kind == literal_column("'person'")  # in the words of the index, which serves nothing else
-    query = unit.session.query(Party.id, Party.folded_name, Party.email).filter(is_person)
+    query = unit.session.query(Party.id, Party.folded_name, Party.email).filter(is_person, Party.id.not_in(absorbed()))
     for start in range(0, len(emails), _CHUNK):
         for row in query.filter(Party.email.in_(emails[start : start + _CHUNK])):
             found.setdefault((row.folded_name, row.email.lower()), row.id)

@@ -111,6 +111,14 @@ def with_absorbed(session: Session, party_id: int) -> list[int]:
     return [party_id, *session.scalars(select(PartyMerge.absorbed_id).where(PartyMerge.kept_id == party_id))]
 
 
+def former_numbers(session: Session) -> dict[str, str]:
+    """The number that each number of an absorbed record leads to: cards and lists go on bearing it."""
+    kept = alias(Membership, "kept")
+    query = select(Membership.number, kept.number).select_from(PartyMerge).order_by(kept.id)
+    query = query.join(Membership, Membership.party_id == PartyMerge.absorbed_id)
+    return dict(session.execute(query.join(kept, kept.party_id == PartyMerge.kept_id)).all())
+
+
 def former_names(session: Session, party_id: int | None = None) -> dict[int, tuple[str, ...]]:
     """What parties were called before, or one of them, by id, the oldest name first."""
     query = select(PartyName.party_id, PartyName.name).order_by(PartyName.id)

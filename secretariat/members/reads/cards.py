@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.association.reads import association_sheet, logo
 from secretariat.association.rows import AssociationSheet
 from secretariat.association.rules import Period, membership_period
-from secretariat.members.reads import present_memberships, ranked_contacts
+from secretariat.members.reads import former_numbers, present_memberships, ranked_contacts
 from secretariat.members.records import Category, College, ContactRole, Membership, Party
 from secretariat.members.rows import CardRow, CardsDraft
 from secretariat.members.rules import Role, State
@@ -50,7 +50,7 @@ def card_bearers(session: Session) -> dict[str, int]:
         people = contacts.get(party_id, ())
         bearers |= {each.number(number): each.person_id for each in people}
         bearers[number] = next((each.person_id for each in people if each.is_representative), party_id)
-    return bearers
+    return bearers | {old: bearers[now] for old, now in former_numbers(session).items() if now in bearers}
 
 
 def year_of_cards(association: AssociationSheet, day: date) -> str:

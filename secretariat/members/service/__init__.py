@@ -24,6 +24,7 @@ from secretariat.members.commands import (
     Readmit,
     SetHeadcount,
 )
+from secretariat.members.reads.twins import told_apart, twins
 from secretariat.members.records import Membership, MembershipState, Party
 from secretariat.members.rows import AdmissionSummary, BulkSummary, MemberDetail, SimilarRow
 from secretariat.members.rules import ENDED, NUMBER_SERIES, PartyKind, State, number_width, party_name
@@ -52,6 +53,7 @@ class MembersService(ContactActions, GroupActions, OwnFieldActions):
     categories = reading(reads.categories)
     colleges = reading(reads.colleges)
     domains = reading(reads.domains)
+    twins = reading(twins)
 
     def __init__(
         self, store: Store, *, cancel_dues: Callable[[WriteUnit, int, date, str], None] = lambda *_given: None
@@ -76,9 +78,11 @@ class MembersService(ContactActions, GroupActions, OwnFieldActions):
     ) -> tuple[SimilarRow, ...]:
         """Members that may be the one being typed, best first; nothing is forbidden by it."""
         with self._store.read() as unit:
-            return reads.similar(
+            found = reads.similar(
                 unit.session, name=name, postcode=postcode, siret=siret, email=email, except_id=except_id
             )
+            apart = told_apart(unit.session) if found and except_id else set()
+            return tuple(each for each in found if {each.party_id, except_id} not in apart)
 
     def add_member(self, command: AddMember) -> int:
         """Add a member with its first contacts; the party's id. Raises ``NumberTaken``, ``NoCategory``."""

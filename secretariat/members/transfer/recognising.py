@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.base.i18n import _
 from secretariat.base.text import bare
-from secretariat.members.reads import former_names, present_memberships
+from secretariat.members.reads import former_names, former_numbers, present_memberships
 from secretariat.members.records import ImportMapping, Membership, Party
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.facts import REGISTER, telling
@@ -63,6 +63,13 @@ def known_members(session: Session) -> list[Known]:
     former = former_names(session)
     rows = session.execute(query.order_by(Party.id)).yield_per(_BLOCK)
     return [Known._make((*facts, former.get(facts[0], ()), number)) for *facts, number in rows]
+
+
+def follow_numbers(session: Session, drafts: Sequence[Draft]) -> None:
+    """A line that bears the number of an absorbed record speaks of the one that was kept."""
+    numbers = {plain_number(old): now for old, now in former_numbers(session).items()}
+    for values in (each.values for each in drafts if each.values.get("number")) if numbers else ():
+        values["number"] = numbers.get(plain_number(values["number"]), values["number"])
 
 
 def merged_before(session: Session) -> dict[str, int]:

@@ -35,7 +35,7 @@ from secretariat.members.transfer.lines import LineReader
 from secretariat.members.transfer.mapping import Mapping, describe_mapping, left_out
 from secretariat.members.transfer.matching import match
 from secretariat.members.transfer.missing import absent_members, doubt_deleted, some_names, tell_contacts
-from secretariat.members.transfer.recognising import known_members, mark_of, merged_before
+from secretariat.members.transfer.recognising import follow_numbers, known_members, mark_of, merged_before
 from secretariat.members.transfer.repeats import Doubt, complete, place_of, plain_number
 from secretariat.members.transfer.rows import (
     Choice,
@@ -89,6 +89,7 @@ class Work:
         if "parent" in mapping.keys:
             self._keep_unknown_groups(names)
         ranks = drop_ranks(self._drafts, known)
+        follow_numbers(unit.session, self._drafts)
         self._hands = corrected(unit.session)
         self._matches = match(self._drafts, known, self._hands, merged_before(unit.session), self._progress)
         twins = {doubt.twin.party_id for doubt in self._matches.doubts.values()}

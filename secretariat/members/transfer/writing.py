@@ -21,6 +21,7 @@ from secretariat.members.changes.names import call
 from secretariat.members.changes.persons import contact_row, known_persons, person_key, person_row
 from secretariat.members.changes.states import move_state
 from secretariat.members.commands import EditMember, NewAddress, NewContact
+from secretariat.members.reads import absorbed
 from secretariat.members.reads.own_fields import extra_fields
 from secretariat.members.records import Category, College, Contact, Membership, OwnField, Party
 from secretariat.members.rules import AddressKind
@@ -145,7 +146,7 @@ def tie_to_groups(unit: WriteUnit, named: Sequence[tuple[int, str]]) -> list[str
         return []
     wanted = {bare(name) for _id, name in named}
     known: dict[str, list[int]] = {}
-    for row in unit.session.query(Party.id, Party.folded_name):
+    for row in unit.session.query(Party.id, Party.folded_name).filter(Party.id.not_in(absorbed())):
         if row.folded_name in wanted:
             known.setdefault(row.folded_name, []).append(row.id)
     unknown = []

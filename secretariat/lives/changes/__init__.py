@@ -1,0 +1,1 @@
+"""What merging, separating and changing firm write."""

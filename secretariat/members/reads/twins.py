@@ -1,0 +1,65 @@
+"""The records that are probably there twice; nothing is ever merged because of it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from itertools import combinations
+from typing import Any
+
+from sqlalchemy import func, or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.members.reads import present_memberships
+from secretariat.members.records import Membership, NotTwins, Party
+from secretariat.members.rows import TwinsRow
+from secretariat.members.rules import ENDED, PartyKind
+
+_SIGNS = (Party.siret, Party.ridet, Party.folded_name)
+_MOST = 5  # more of one name are the branches of a network, or a common name
+
+
+def told_apart(session: Session) -> set[frozenset[int]]:
+    """The pairs of which somebody said that they are two."""
+    return {frozenset(pair) for pair in session.execute(select(NotTwins.one_id, NotTwins.other_id))}
+
+
+def twins(session: Session) -> tuple[TwinsRow, ...]:
+    """Pairs of members with the same SIRET or RIDET, or with the same name where nothing tells them apart, by name.
+
+    Those put away or told apart are left out, and so are two who both left.
+    """
+    members = present_memberships(Party.id).join_from(Membership, Party).where(~Party.is_archived)
+    repeated = (members.with_only_columns(sign).where(sign != "").group_by(sign).having(func.count().between(2, _MOST))
+                for sign in _SIGNS)  # fmt: skip
+    query = members.add_columns(Party.kind, Party.name, Party.postcode, Party.email, Party.born_on, Membership.state)
+    query = query.add_columns(Membership.number, *_SIGNS).where(or_(*(
+        sign.in_(values.correlate(None)) for sign, values in zip(_SIGNS, repeated, strict=True)
+    )))  # fmt: skip
+    alike: dict[tuple[str, str], list[Any]] = defaultdict(list)
+    for row in session.execute(query.order_by(Party.sort_key, Party.id)):
+        for key in (sign.key for sign in _SIGNS if getattr(row, sign.key)):
+            alike[key, getattr(row, key)].append(row)
+    apart = told_apart(session) if alike else set()
+    found = {
+        frozenset((one.id, other.id)): TwinsRow(
+            one_id=one.id, other_id=other.id, name=one.name, other=other.name, number=one.number,
+            other_number=other.number,
+        )
+        for (key, _value), rows in alike.items()
+        for one, other in combinations(rows[:_MOST], 2)
+        if one.kind is other.kind and not {one.state, other.state} <= ENDED
+        and (key != Party.folded_name.key or _is_one(one, other))
+    }  # fmt: skip
+    return tuple(row for pair, row in found.items() if pair not in apart)
+
+
+def _is_one(one: Any, other: Any) -> bool:
+    """Of two of one name: organisations unless something differs, persons where something else is the same too."""
+
+    def both(*columns: Any) -> list[bool]:
+        pairs = ((getattr(one, each.key), getattr(other, each.key)) for each in columns)
+        return [ours == theirs for ours, theirs in pairs if ours and theirs]
+
+    if one.kind is PartyKind.PERSON:
+        return all(both(Party.born_on)) and any(both(Party.born_on, Party.email, Party.postcode))
+    return all(both(Party.siret, Party.ridet)) and (all(both(Party.postcode)) or any(both(Party.email)))
