@@ -15,7 +15,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
 from secretariat.demo.bodies import is_woman
 from secretariat.demo.dues import call_and_pay, save_scale
-from secretariat.demo.events import Guest, make_events
+from secretariat.demo.events import Guest, give_to_groups, make_events
 from secretariat.demo.figures import PROFILES, Profile
 from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
@@ -114,6 +114,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     alternating = [person for pair in zip(seated[::2], seated[1::2][::-1], strict=True) for person in pair]
     others = [each for each in _distinct(people, figures.board + _OTHERS) if each not in seated]
     board = save_meetings(services, random, figures, place, today, [*alternating, *others], active=active)
+    give_to_groups(services, board.bodies, today)
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
     save_tenders(services, today, {domain for each in made for domain in each.domains})
     if members is None:

@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from random import Random
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from secretariat.base.fields import made_from
+from secretariat.bodies.rules import BodyKind
 from secretariat.demo import words
 from secretariat.demo.figures import Profile
 from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
 from secretariat.events.rules import EventKind, EventMode, EventState, RegistrationState
+from secretariat.seasons.rules import Rank
 
 _AHEAD = (28, 33, 35, 40)
+_SECOND_THURSDAY, _NEAR = Rank(2, 3), timedelta(days=14)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,7 +36,36 @@ class Guest:
 def make_events(random: Random, profile: Profile, today: date, guests: Sequence[Guest], city: str) -> list[BulkEvent]:
     """``profile.events`` events of this year on working days, none in August."""
     days = [*_days(random, today.year, profile.events, today), *_next_year(today)]
-    return [_event(random, profile, index, day, today, guests, city) for index, day in enumerate(days)]
+    events = [_event(random, profile, index, day, today, guests, city) for index, day in enumerate(days)]
+    return list(_with_a_habit(events, today))
+
+
+def _with_a_habit(events: Sequence[BulkEvent], today: date) -> Iterator[BulkEvent]:
+    """The first breakfast of a month is on its second Thursday, where that changes nothing of the weeks at hand."""
+    taken: set[date] = set()
+    for event in events:
+        day = event.details.starts_on
+        usual = _SECOND_THURSDAY.in_month(day)
+        is_far = max(day, usual) < today - _NEAR or min(day, usual) > today + _NEAR
+        if event.details.kind is not EventKind.BREAKFAST or usual in taken or not is_far:
+            yield event
+            continue
+        taken.add(usual)
+        by = usual - day
+        people = tuple(
+            replace(each, arrived_at=each.arrived_at + by, registered_at=each.registered_at + by) if each.arrived_at
+            else replace(each, registered_at=each.registered_at + min(by, timedelta()))
+            for each in event.registrations
+        )  # fmt: skip
+        yield replace(event, details=replace(event.details, starts_on=usual, ends_on=usual), registrations=people)
+
+
+def give_to_groups(services: Any, bodies: Mapping[BodyKind, int], today: date) -> None:
+    """The club and the commission have their events."""
+    rows = services.events.rows(date(today.year, 1, 1), date(today.year + 1, 12, 31))
+    for kind, body in ((EventKind.CLUB, BodyKind.CLUB), (EventKind.COMMISSION, BodyKind.COMMISSION)):
+        if ids := [row.id for row in rows if row.kind is kind]:
+            services.events.give_events(ids, bodies[body])
 
 
 def _next_year(today: date) -> list[date]:

@@ -315,11 +315,11 @@ DOMAINS = (
 EVENTS = (
     ("breakfast", "Petit déjeuner {theme}", (8, 30), 90, 60),
     ("workshop", "Atelier {theme}", (14, 0), 180, 20),
-    ("club", "Club {theme} : retours d’expérience", (14, 0), 120, 40),
+    ("club", "Club Cybersécurité : {theme}", (14, 0), 120, 40),
     ("training", "Formation {theme}, niveau 1", (9, 0), 420, 12),
     ("afterwork", "Afterwork {theme}", (18, 0), 150, 80),
     ("conference", "Conférence {theme}", (18, 30), 120, 150),
-    ("commission", "Commission {theme}", (10, 0), 120, 15),
+    ("commission", "Commission Label", (10, 0), 120, 15),
     ("webinar", "Webinaire {theme}", (11, 0), 60, 200),
     ("visit", "Visite d’entreprise : {theme}", (14, 0), 150, 25),
     ("fair", "Salon régional {theme}", (9, 0), 540, None),

@@ -163,8 +163,15 @@ class OneEvent(Events):
     event_id: int
 
 
+@dataclass(frozen=True)
 class NewEvent(Events):
-    """An empty event's form."""
+    """An empty event's form; it may belong to a club or a commission from the start."""
+
+    body_id: int | None = None
+
+
+class NextSeason(Events):
+    """The events of a whole season, to be done again."""
 
 
 class Meetings(Place):
@@ -208,6 +215,13 @@ class Bodies(Meetings):
     """Who sits where; or the hours given."""
 
     hours: bool = False
+
+
+@dataclass(frozen=True)
+class OneGroup(Bodies):
+    """The page of a club or a commission; without any named, of the one that was shown last."""
+
+    body_id: int | None = None
 
 
 @dataclass(frozen=True)
@@ -374,6 +388,10 @@ class YourStatutes(Program):
 
     article: str = ""
     meeting_id: int | None = None
+
+
+class EventSettings(Program):
+    """The kinds of event, the first month of a season, the days on which the office is closed."""
 
 
 class SendingAccount(Program):

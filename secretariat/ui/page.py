@@ -51,6 +51,13 @@ class Page(QWidget):
     def edit_record(self) -> None:
         """F2."""
 
+    def repeat_record(self) -> None:
+        """Ctrl+D: where no event is shown, the season."""
+        from secretariat.directory.places import NextSeason
+
+        if not self.has_own_frame:
+            self.context.go_to(NextSeason())
+
     def shown_list(self) -> ShownList | None:
         """What « Exporter » and « Imprimer » give: the table on the screen."""
         from secretariat.ui.shown_list import list_of

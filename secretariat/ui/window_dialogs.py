@@ -33,6 +33,7 @@ class WindowDialogs:
         """Open what lies over every page."""
         from secretariat.directory.places import (
             Backups,
+            EventSettings,
             History,
             Identity,
             MembersImport,
@@ -55,6 +56,8 @@ class WindowDialogs:
                 from secretariat.ui.mailing.account import open_kept_account
 
                 open_kept_account(self, self.context)
+            case EventSettings():
+                self._settings("events")
             case Backups():
                 self.show_backups()
             case History():

@@ -127,6 +127,9 @@ class WindowPages:
     def edit_record(self) -> None:
         self.current_page().edit_record()
 
+    def repeat_record(self) -> None:
+        self.current_page().repeat_record()
+
     def export_list(self) -> None:
         self.current_page().export_rows()
 

@@ -23,6 +23,7 @@ from secretariat.directory.places import (
     Members,
     MinutesRegister,
     NewSlip,
+    OneGroup,
     OneMeeting,
     Scales,
     WeeklyLetter,
@@ -97,6 +98,7 @@ SCREENS: dict[str, Way] = {
     "letter": lambda window: window.go_to(WeeklyLetter()),
     "seals": lambda window: window.go_to(MinutesRegister()),
     "signed minutes": _signed_minutes,
+    "club": lambda window: window.go_to(OneGroup()),
     **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
 }  # fmt: skip
 

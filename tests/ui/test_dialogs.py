@@ -12,7 +12,15 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
-from secretariat.directory.places import DuesCall, MeetingStep, MissingCall, OneMeeting, Scales, WeeklyLetter
+from secretariat.directory.places import (
+    DuesCall,
+    MeetingStep,
+    MissingCall,
+    NextSeason,
+    OneMeeting,
+    Scales,
+    WeeklyLetter,
+)
 from secretariat.meetings.preparing.rows import SecondCall
 from secretariat.meetings.register.rows import Pack
 from secretariat.members.rules import Channel
@@ -163,6 +171,7 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "PeopleDialog": on_letter(lambda parts: parts._list_without_domains()),
     "ErratumDialog": on_meeting(lambda page, sheet: ErratumDialog(page.context, page, sheet, print).open()),
     "FactDialog": a_vote,
+    "RepeatDialog": lambda window: window.go_to(NextSeason()),
     "PackDialog": on_meeting(
         lambda page, sheet: PackDialog(page.context, page, sheet, Pack(name="a", files=(), lacks=("Statuts",))).open()
     ),

@@ -477,7 +477,7 @@ def test_the_menu_offers_what_makes_sense(screen: Screen) -> None:
     assert sheet is not None
     texts = [action.text() for action in page.actions_of.menu(sheet, page.edit_record).actions() if action.text()]
     assert "Supprimer l’événement" not in texts, "it has registrations"
-    assert texts[:2] == ["Modifier", "Clore les inscriptions"]
+    assert texts[:3] == ["Modifier", "Refaire…", "Clore les inscriptions"]
     page.show_record(3)
     screen.settle()
     assert page.panel.sheet is not None

@@ -346,6 +346,7 @@ ELSEWHERE = {
     "mailing/actions.py": "one address, refused when the record is no longer the same",
     "meetings/meeting_actions.py": "steps, nothing typed",
     "meetings/minutes_facts.py": "one note, refused when it is no longer the same",
+    "settings/events.py": "test_seasons.py: cards as those of the categories, of which a kind may have no row yet",
     "sitting/proxies.py": "steps, nothing typed",
 }
 

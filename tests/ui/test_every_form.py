@@ -330,6 +330,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     "home": [
         ("settings/cards.py", in_settings("categories", "Ajouter une catégorie")),
         ("settings/cards.py", in_settings("signatories", "Ajouter un signataire")),
+        ("settings/cards.py", in_settings("events", "Ajouter un type")),
         ("settings/section.py", in_identity),
         ("settings/statutes.py", lambda window: open_settings(window, window.context, "statutes")),
     ],

@@ -79,7 +79,7 @@ class BodiesService(HoursActions):
             try:
                 unit.delete(body)
             except StillUsed as error:
-                raise BodyInUse(N_("“{name}” has meetings: it is kept for the record."), name=name) from error
+                raise BodyInUse(N_("“{name}” has meetings or events: it is kept for the record."), name=name) from error
 
     def save_mandate(self, command: SaveMandate) -> int:
         """Add or change a mandate; its id.

@@ -18,7 +18,15 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.near import near_names
 from secretariat.base.text import search_key, search_words
 from secretariat.events.records import Event, NamedKind, Registration
-from secretariat.events.rows import EventRow, EventSheet, PersonChoice, RegistrationCounts, RegistrationRow, YearCounts
+from secretariat.events.rows import (
+    Comer,
+    EventRow,
+    EventSheet,
+    PersonChoice,
+    RegistrationCounts,
+    RegistrationRow,
+    YearCounts,
+)
 from secretariat.events.rules import EXPECTED, NOT_COUNTED, EventState, RegistrationState, instant, status_at
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import Gender, PartyKind, State, gender_of
@@ -46,6 +54,24 @@ def event_rows(session: Session, starts: date, ends: date, *, now: datetime) -> 
     last = instant(ends + timedelta(days=1), time(), zone)
     query = _events().where(Event.starts_at < last, Event.ends_at > first).order_by(Event.starts_at, Event.id)
     return tuple(_row(found, now) for found in session.execute(query))
+
+
+def rows_of_body(session: Session, body_id: int, *, now: datetime) -> tuple[EventRow, ...]:
+    """All events of a club or a commission, in order of start."""
+    query = _events().where(Event.body_id == body_id).order_by(Event.starts_at, Event.id)
+    return tuple(_row(found, now) for found in session.execute(query))
+
+
+def comers(session: Session, event_ids: Iterable[int]) -> tuple[Comer, ...]:
+    """Who was present at some events, those who came most often first; guests are told apart by their names."""
+    query = select(Registration).where(
+        Registration.event_id.in_(list(event_ids)), Registration.state == RegistrationState.PRESENT
+    )
+    found: dict[object, Comer] = {}
+    for row in session.scalars(query.order_by(Registration.id)):
+        key = row.person_id or row.folded_name
+        found[key] = made_from(Comer, row, count=found[key].count + 1 if key in found else 1)
+    return tuple(sorted(found.values(), key=lambda each: (-each.count, each.name)))
 
 
 def event_row(session: Session, event_id: int, *, now: datetime) -> EventRow:

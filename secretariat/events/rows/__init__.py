@@ -195,6 +195,16 @@ class Placed:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Comer:
+    """Somebody who was present at ``count`` of some events."""
+
+    person_id: int | None
+    name: str
+    organisation_name: str
+    count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class YearCounts:
     """The events of a calendar year that count: ``total`` held or planned, of which ``held`` are over."""
 

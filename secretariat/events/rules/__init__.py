@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
 from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_, Labelled, labels
+from secretariat.base.i18n import N_, Labelled
 
 
 class EventKind(Labelled):
@@ -23,9 +23,6 @@ class EventKind(Labelled):
     VISIT = "visit", N_("Visit")
     WEBINAR = "webinar", N_("Webinar")
     OTHER = "other", N_("Gathering")
-
-
-KIND_LABELS = labels(EventKind)
 
 
 class EventGroup(enum.StrEnum):

@@ -46,11 +46,17 @@ class EventsService(KindActions, RegistrationDesk):
     """Events and their registrations."""
 
     registrations = reading(reads.registration_rows)
+    comers = reading(reads.comers)
 
     def rows(self, starts: date, ends: date) -> tuple[EventRow, ...]:
         """The events that touch the days from ``starts`` to ``ends`` included, in order of start."""
         with self._store.read() as unit:
             return reads.event_rows(unit.session, starts, ends, now=self._store.clock.now())
+
+    def rows_of_body(self, body_id: int) -> tuple[EventRow, ...]:
+        """All events of a club or a commission, in order of start."""
+        with self._store.read() as unit:
+            return reads.rows_of_body(unit.session, body_id, now=self._store.clock.now())
 
     def year_rows(self, year: int) -> tuple[EventRow, ...]:
         """The events of a calendar year, those that do not count included."""

@@ -125,6 +125,11 @@ class Line:
         return next(first, next(iter(self.remarks), None))
 
     @property
+    def needs_a_look(self) -> bool:
+        """Whether something is said of it, other than that it is there already."""
+        return bool(self.remarks) and all(each.trouble is not Trouble.PLANNED for each in self.remarks)
+
+    @property
     def occasion(self) -> Occasion:
         made = self.wish.on(self.day)
         return made if self.room is None else replace(made, place=self.room.name)
@@ -216,7 +221,7 @@ def _clashes(wish: Wish, made: Occasion, ground: Ground, planned: Sequence[Line]
 
 
 def _other_room(wish: Wish, day: date, ground: Ground, planned: Sequence[Line]) -> RoomRow | None:
-    """The smallest free room of the same town that has enough places; one that served once was somebody's own."""
+    """The most used of the free rooms of its town that have enough places; one that served once is somebody's own."""
     made = wish.on(day)
     needed = made.capacity or made.present_count
     others = [*ground.on(made.days), *(line.occasion for line in planned)]
@@ -228,4 +233,4 @@ def _other_room(wish: Wish, day: date, ground: Ground, planned: Sequence[Line]) 
         and (room.places or 0) >= needed
         and not any(map(replace(made, place=room.name).shares_room, others))
     )
-    return min(fitting, key=lambda room: room.places or 0, default=None)
+    return next(fitting, None)

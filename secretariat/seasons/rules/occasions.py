@@ -11,7 +11,8 @@ from secretariat.base.text import bare
 from secretariat.events.rules import EventGroup
 from secretariat.seasons.rules import DAY, WEEK, Rank, usual_rank
 
-EVENT, MEETING = "event", "meeting"
+EVENT = "event"
+MEETING = "meeting"
 SERIES = 3
 """From so many on, what looks alike is a habit."""
 _HALF_DAYS = (timedelta(0), timedelta(hours=13), timedelta(hours=18), DAY)

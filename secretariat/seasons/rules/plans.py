@@ -31,9 +31,11 @@ def held_in(ground: Ground, season: Season) -> list[Occasion]:
 
 
 def habit_of(ground: Ground, model: Occasion) -> Habit:
-    """How an occasion came back in its season."""
-    others = held_in(ground, ground.calendar.season(model.day))
-    return habits([*(each for each in others if each.key != model.key), model])[model.key]
+    """How an occasion came back in its season; or how the like of it did, where it fell on a day of its own."""
+    others = (each for each in held_in(ground, ground.calendar.season(model.day)) if each.key != model.key)
+    found = habits([model, *(each for each in others if (each.sort, each.body_id) == (model.sort, model.body_id))])
+    ruled = (each for each in (found[model.key], *found.values()) if each.rank and each.begins(model.title))
+    return next(ruled, found[model.key])
 
 
 def suggested_way(ground: Ground, model: Occasion) -> Way:

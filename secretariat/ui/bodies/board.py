@@ -40,6 +40,7 @@ class BoardPage(QWidget):
     mandate_asked = Signal(int)
     body_asked = Signal(int)
     person_asked = Signal(int)  # the body
+    page_asked = Signal(int)  # of a club or a commission
     list_asked = Signal(object)
     declared = Signal(object)
 
@@ -118,7 +119,9 @@ class BoardPage(QWidget):
         if body.kind in GROUPS:
             add = button(_("Add"), "link", icon="plus", compact=True, on=lambda: self.person_asked.emit(body.id))
             add.setAccessibleName(_("Add somebody to “{name}”", name=body.name))
-            card.add(row(label(_(JOINING_LABELS[body.is_by_admission]), "small"), None, add))
+            page = button(_("Its page"), "link", compact=True, on=lambda: self.page_asked.emit(body.id))
+            page.setAccessibleName(_("Page of “{name}”", name=body.name))
+            card.add(row(label(_(JOINING_LABELS[body.is_by_admission]), "small"), None, page, add))
         for each in sheet.warned:
             card.add(self._warning(each))
         for absence in absences:

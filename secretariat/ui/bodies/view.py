@@ -1,4 +1,4 @@
-"""Bodies: the board page of today, all mandates of any day, the hours given; editors open at the right."""
+"""Bodies: the board page of today, the page of a club, all mandates of any day, the hours given."""
 
 from __future__ import annotations
 
@@ -21,6 +21,7 @@ from secretariat.bodies.commands import EndMandate, RecordDeclaration
 from secretariat.bodies.rows import BodyRow, DeclarationRow, HoursRow, HoursSum, MandateRow, PersonChoice
 from secretariat.bodies.rules import BodyKind
 from secretariat.bodies.service import BodiesService
+from secretariat.directory.places import Bodies, OneGroup
 from secretariat.events.rows import EventRow
 from secretariat.events.rules import EventState
 from secretariat.meetings.rules import MeetingState
@@ -28,6 +29,7 @@ from secretariat.ui.act import act
 from secretariat.ui.bodies.board import BoardData, BoardPage
 from secretariat.ui.bodies.columns import mandate_columns
 from secretariat.ui.bodies.editors import BodyEditor, MandateEditor
+from secretariat.ui.bodies.group import GroupPage
 from secretariat.ui.bodies.hours import HoursEditor, HoursPage
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
@@ -91,7 +93,7 @@ def load_bodies(app: Application, year: int | None, on: date | None) -> LoadedBo
 
 
 _WIDE = 900
-BOARD, MANDATES, HOURS = "board", "mandates", "hours"
+BOARD, GROUP, MANDATES, HOURS = "board", "group", "mandates", "hours"
 
 
 def _end_mandate(service: BodiesService, command: EndMandate, _progress: object) -> None:
@@ -99,7 +101,7 @@ def _end_mandate(service: BodiesService, command: EndMandate, _progress: object)
 
 
 class BodiesView(MeetingPart):
-    """Three parts under one choice; editors open at the right."""
+    """Four parts under one choice; editors open at the right."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened
@@ -111,11 +113,12 @@ class BodiesView(MeetingPart):
         super().__init__(_("Bodies and mandates"), self.new_body, self.add, parent=parent)
         self._live = Live(self, context, partial(load_bodies, year=None, on=None), self._show)
         self.parts = Segment(
-            [(BOARD, _("Today")), (MANDATES, _("Mandates")), (HOURS, _("Hours"))], name=_("Part of the bodies")
+            [(BOARD, _("Today")), (GROUP, _("Clubs and commissions")), (MANDATES, _("Mandates")), (HOURS, _("Hours"))],
+            name=_("Part of the bodies"),
         )
-        self.board, self.hours = BoardPage(), HoursPage()
+        self.board, self.group, self.hours = BoardPage(), GroupPage(context), HoursPage()
         self._parts = QStackedWidget()
-        for part in (self.board, self._mandates(), self.hours):
+        for part in (self.board, self.group, self._mandates(), self.hours):
             self._parts.addWidget(part)
         self.mandate_editor, self.body_editor = MandateEditor(context.drafts), BodyEditor(context.drafts)
         self.hours_editor = HoursEditor(context.drafts)
@@ -167,6 +170,10 @@ class BodiesView(MeetingPart):
         self.board.mandate_asked.connect(self._open_by_id)
         self.board.person_asked.connect(partial(self._open_mandate, None))
         self.board.body_asked.connect(self._open_body_by_id)
+        self.board.page_asked.connect(self.show_group)
+        self.group.person_asked.connect(partial(self._open_mandate, None))
+        self.group.mandate_asked.connect(self._open_by_id)
+        self.group.body_asked.connect(self._open_body_by_id)
         self.board.list_asked.connect(self._print_officers)
         self.board.declared.connect(self._declare)
         self.hours.year_chosen.connect(self._choose_year)
@@ -186,12 +193,26 @@ class BodiesView(MeetingPart):
         self._live.ask(partial(load_bodies, year=self._year, on=self.on.value()), self._show)
 
     def shown_list(self) -> ShownList:
-        """The hours, or who sits where."""
+        """The hours, what the page of a club shows, or who sits where."""
+        if self.parts.current() == GROUP:
+            return self.group.shown_list()
         return list_of(self.hours.table if self.parts.current() == HOURS else self.table)
 
     def new_mandate(self) -> None:
         """Type a new mandate in the body chosen."""
-        self._open_mandate(None)
+        self._open_mandate(None, self.group.choice.value() if self.parts.current() == GROUP else None)
+
+    def go_to(self, place: Bodies) -> None:
+        """Show the part that a place names; the bodies are shown as they were left, unless that was at the hours."""
+        if isinstance(place, OneGroup):
+            self.show_group(place.body_id)
+        elif place.hours != (self.parts.current() == HOURS):
+            self.parts.choose(HOURS if place.hours else BOARD)
+
+    def show_group(self, body_id: int | None) -> None:
+        """The page of a club or a commission."""
+        self.group.choose(body_id)
+        self.parts.choose(GROUP)
 
     def _show(self, loaded: LoadedBodies) -> None:
         self._loaded = loaded
@@ -207,7 +228,7 @@ class BodiesView(MeetingPart):
         self.header.subtitle.setText(ngettext("{count} person in office", "{count} persons in office", sitting))
 
     def _show_part(self) -> None:
-        self._parts.setCurrentIndex((BOARD, MANDATES, HOURS).index(self.parts.current()))
+        self._parts.setCurrentIndex((BOARD, GROUP, MANDATES, HOURS).index(self.parts.current()))
 
     def _show_mandates(self) -> None:
         if self._loaded is None:

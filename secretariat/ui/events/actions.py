@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from datetime import date
+from functools import partial
 
-from PySide6.QtCore import QObject, Qt
+from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.base.i18n import _
+from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.bodies.rows import BodyRow
+from secretariat.directory.places import OneGroup
 from secretariat.events.commands import PostponeEvent
 from secretariat.events.rows import EventSheet
 from secretariat.events.rules import EventState, EventStatus
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.events.columns import people_columns, people_in_order
+from secretariat.ui.events.entries import AgendaEntry
 from secretariat.ui.icons import icon
 from secretariat.ui.printing import preview_print
 from secretariat.ui.shown_list import OtherFormat, ShownList, export_shown
@@ -23,7 +27,9 @@ from secretariat.ui.widgets.plain import PlainMenu
 
 
 class EventActions(QObject):
-    """Asks the application; what was done is said by the notice bar."""
+    """Asks the application; what was done is said by the notice bar. ``repeat_asked`` gives the ids of entries."""
+
+    repeat_asked = Signal(object)
 
     def __init__(self, context: UiContext, page: QWidget) -> None:
         super().__init__(page)
@@ -45,6 +51,10 @@ class EventActions(QObject):
             action.triggered.connect(lambda _checked=False: call())
 
         offer(_("Edit"), "edit", edit)
+        offer(_("Do again…"), "refresh", lambda: self.repeat_asked.emit([f"event:{event.id}"]))
+        if event.body_id is not None:
+            page = OneGroup(body_id=event.body_id)
+            offer(_("Page of “{name}”", name=event.body), "people", lambda: self._context.go_to(page))
         if event.state is EventState.DRAFT:
             offer(_("Open registrations"), "check", lambda: self._do(app.events.open_event, sheet))
         elif event.state in (EventState.CANCELLED, EventState.POSTPONED):
@@ -59,15 +69,38 @@ class EventActions(QObject):
             offer(_("Export the people…"), "download", lambda: self._export_people(sheet))
         menu.addSeparator()
         if event.state is not EventState.CANCELLED:
-            offer(_("Cancel the event"), "x", lambda: self.cancel(event.id))
+            offer(_("Cancel the event"), "x", lambda: self.cancel([event.id]))
         if not sheet.registrations:
             offer(_("Delete the event"), "trash", lambda: self._do(app.events.delete_event, sheet))
         return menu
 
-    def cancel(self, event_id: int) -> None:
-        """Give an event up; it keeps its registrations."""
-        app = self._app
-        act(self._context, lambda _progress: app.events.cancel_event(event_id))
+    def offer_for_several(self, menu: QMenu, entries: Sequence[AgendaEntry], groups: Sequence[BodyRow]) -> None:
+        """What may be done with some lines at once; meetings among them are done again, and left alone otherwise."""
+        events, ids = self._app.events, [entry.record_id for entry in entries if entry.is_event]
+
+        def offer(there: QMenu, text: str, call: Callable[[], None]) -> None:
+            there.addAction(text, lambda: act(self._context, lambda _progress: call()))
+
+        menu.addAction(icon("refresh"), _("Do again…"), lambda: self.repeat_asked.emit([each.id for each in entries]))
+        if not ids:
+            return
+        offer(menu, _("Open registrations"), partial(events.open_events, ids))
+        if groups:
+            choice = PlainMenu(_("Club or commission"), menu)
+            menu.addMenu(choice)
+            for body_id, name in (*((each.id, each.name) for each in groups), (None, pgettext("body", "None"))):
+                offer(choice, name, partial(events.give_events, ids, body_id))
+        menu.addSeparator()
+        for text, call in (
+            (ngettext("Cancel {count} event", "Cancel {count} events", len(ids)), events.cancel_events),
+            (ngettext("Delete {count} event", "Delete {count} events", len(ids)), events.delete_events),
+        ):
+            offer(menu, text, partial(call, ids))
+
+    def cancel(self, event_ids: Sequence[int]) -> None:
+        """Give events up; they keep their registrations."""
+        events, (first, *others) = self._app.events, event_ids
+        act(self._context, lambda _progress: events.cancel_events(event_ids) if others else events.cancel_event(first))
 
     def _do(self, call: Callable[[int, int | None], None], sheet: EventSheet) -> None:
         act(self._context, lambda _progress: call(sheet.row.id, sheet.row.version))

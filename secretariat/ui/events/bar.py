@@ -31,6 +31,7 @@ class EventsBar(Toolbar):
     today_asked = Signal()
     group_chosen = Signal(str)
     create_asked = Signal()
+    repeat_asked = Signal()
     searched = Signal(str)
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -60,7 +61,8 @@ class EventsBar(Toolbar):
         self.new = button(_("New event"), "primary", icon="plus", on=self.create_asked.emit)
         self.add_left(self.segment, 4, self.previous, self.month, self.next, 4, self.today, 10, self.chips, self.family)
         self.add_left(self.search)
-        self.add_right(self.year, self.new)
+        self.repeat = icon_button("refresh", _("Do again…"), on=self.repeat_asked.emit, kind="secondary", key="Ctrl+D")
+        self.add_right(self.year, self.repeat, self.new)
         self.family.hide()
         self.segment.chosen.connect(self.view_chosen)
         self.chips.chosen.connect(self._chosen)
@@ -120,7 +122,7 @@ class EventsBar(Toolbar):
     def _arrange(self) -> None:
         """What does not fit goes, the least useful first; one chip then stands for all families."""
         months: tuple[QWidget, ...] = (self.previous, self.month, self.next, self.today)
-        shown = (self.segment, self.new, *((self.search,) if self._is_searching else months))
+        shown = (self.segment, self.repeat, self.new, *((self.search,) if self._is_searching else months))
         room = self.width() - sum(max(each.sizeHint().width(), each.minimumWidth()) + 8 for each in shown) - 60
         chips, year = self.chips.sizeHint().width() + 8, self.year.sizeHint().width() + 8
         has_chips = room >= chips

@@ -6,21 +6,30 @@ from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject
+from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.association.phrases import check_coming
+from secretariat.base import formats
 from secretariat.base.dates import Tense
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.base.money import currency
+from secretariat.base.text import bare
+from secretariat.bodies.rules import BodyKind
+from secretariat.directory.places import EventSettings
 from secretariat.events.commands import CreateEvent, EditEvent
-from secretariat.events.rows import EventDefaults, EventSheet
+from secretariat.events.rows import EventDefaults, EventRow, EventSheet
+from secretariat.events.rows.kinds import KindRow
 from secretariat.events.rules import EventKind, EventMode
+from secretariat.events.rules.kinds import kind_key
 from secretariat.ui.context import UiContext
 from secretariat.ui.events import words
+from secretariat.ui.events.entries import AgendaEntry, YearAgenda
+from secretariat.ui.events.rooms import RoomField
+from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
 from secretariat.ui.widgets.editor import Editor
-from secretariat.ui.widgets.fields import EnumField
+from secretariat.ui.widgets.fields import ComboField, EnumField
 from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.values import CountEdit, MoneyEdit
 
@@ -36,12 +45,15 @@ class EventForm(Form):
         self.defaults = EventDefaults(time_zone="Europe/Paris", currency="EUR", today=date.today())
         self._start: datetime | None = None
         self.known_day: date | None = None
+        self._others: list[AgendaEntry] = []
         description = QPlainTextEdit()
         description.setMaximumHeight(80)
         self.is_draft = QCheckBox(_("Draft: not announced, counted nowhere"))
         self.add("title", _("Title"), QLineEdit(), required=True)
-        self.add("kind", pgettext("event", "Kind"), EnumField(EventKind, words.KINDS), 6)
-        self.add("mode", _("Way of taking part"), EnumField(EventMode, words.MODES), 6)
+        self.kind, self.group = ComboField(), ComboField()
+        self.add("kind", pgettext("event", "Kind"), self.kind, 4)
+        self.add("body_id", _("Club or commission"), self.group, 4)
+        self.add("mode", _("Way of taking part"), EnumField(EventMode, words.MODES), 4)
         first, last = (DateEdit(Tense.COMING, today=self._today) for _field in range(2))
         self.add("starts_on", _("Start"), first, 4, required=True, check=self._check_first_day)
         needed = _("This field is required: fill it in.")
@@ -49,7 +61,7 @@ class EventForm(Form):
         self.add("ends_on", _("End"), last, 4, required=True, check=self._check_last_day)
         self.add("ends", _("End hour"), TimeEdit(), 2, check=self._check_end, missing=needed)
         self.section(_("Where"))
-        self.add("place", _("Place"), QLineEdit(), 6)
+        self.add("place", _("Place"), QLineEdit(), 6, check=self._check_room)
         self.add("address", _("Address"), QLineEdit(), 6)
         self.add("postcode", _("Postcode"), QLineEdit(), 3)
         self.add("city", _("Town"), QLineEdit(), 4)
@@ -62,6 +74,19 @@ class EventForm(Form):
         self.add("guest_price", _("Price for guests"), MoneyEdit(), 6, check=_check_price)
         self.add("description", _("Description"), description)
         self.add_widget(self.is_draft)
+        self.rooms = RoomField(self)
+
+    def offer(self, agenda: YearAgenda, event: EventRow | None) -> None:
+        """Take the kinds and the clubs, and what takes a room already; an event keeps a kind that was put away."""
+        own = None if event is None else kind_key(event.kind, event.kind_id)
+        kept = (own, self.kind.value() if self.isVisible() else None)
+        offered = [each for each in agenda.kinds if each.is_offered or each.id in kept] or agenda.kinds
+        self.kind.set_options([(each.id, each.name) for each in offered])
+        groups = {each.id: each.name for each in agenda.groups}
+        if event is not None and event.body_id is not None:
+            groups[event.body_id] = event.body
+        self.group.set_options([(None, pgettext("body", "None")), *groups.items()])
+        self._others = [each for each in agenda.entries if event is None or each.id != f"event:{event.id}"]
 
     def begin(self, defaults: EventDefaults) -> None:
         """Take the association's day and currency."""
@@ -80,6 +105,8 @@ class EventForm(Form):
             key = self._keys.get(watched)
             if key in ("starts_on", "starts"):
                 self._move_end()
+            if key in ("starts_on", "starts", "ends_on", "ends"):
+                self.validate("place")
         return super().eventFilter(watched, event)
 
     def _move_end(self) -> None:
@@ -107,6 +134,17 @@ class EventForm(Form):
     def _check_first_day(self, day: date) -> tuple[str, str] | None:
         return None if day == self.known_day else check_coming(day, self.defaults.today, self.defaults.territory)
 
+    def _check_room(self, place: str) -> tuple[str, str] | None:
+        start, end = self._moment("starts"), self._moment("ends")
+        if start is None or end is None:
+            return None
+        for other in self._others:
+            first, last = (each.replace(tzinfo=None) for each in (other.starts_at, other.ends_at))
+            if first < end and start < last and not other.is_cancelled and bare(other.place) == bare(place):
+                hours = formats.time_range(first.time(), last.time())
+                return "warning", _("Taken by “{title}”, {hours}", title=other.title, hours=hours)
+        return None
+
     def _check_last_day(self, _value: object) -> tuple[str, str] | None:
         first, last = self.value("starts_on"), self.value("ends_on")
         return _order() if first is not None and last is not None and last < first else None
@@ -122,24 +160,39 @@ class EventEditor(Editor):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._sheet: EventSheet | None = None
+        self._kinds: dict[str, KindRow] = {}
         self._form = EventForm()
+        kinds = button(_("Name the kinds"), "link", compact=True, on=lambda: context.go_to(EventSettings()))
+        kinds.setFocusPolicy(Qt.FocusPolicy.ClickFocus)  # the settings lead there too
+        self._form.fields["kind"].add_link(kinds)
         super().__init__(
             self._form, self._command, title=_("New event"), verb=_("Create the event"), drafts=context.drafts,
             draft_name="event:new", parent=parent,
         )  # fmt: skip
 
-    def open_new(self, defaults: EventDefaults, day: date) -> None:
-        """An empty form on a day, or the draft that was left."""
+    def offer(self, agenda: YearAgenda) -> None:
+        """Follow the kinds, the clubs and the other events, also while something is typed."""
+        self._kinds = {each.id: each for each in agenda.kinds}
+        self._form.offer(agenda, self._sheet.row if self._sheet else None)
+
+    def open_new(self, agenda: YearAgenda, day: date, body_id: int | None = None) -> None:
+        """An empty form on a day, for a club or a commission if one is given; or the draft that was left."""
         self._sheet = None
+        group = next((each for each in agenda.groups if each.id == body_id), None)
+        usual = EventKind.OTHER
+        if group is not None:
+            usual = EventKind.CLUB if group.kind is BodyKind.CLUB else EventKind.COMMISSION
+        offered = [each.id for each in agenda.kinds if each.is_offered]
         start = datetime.combine(day, _FIRST)
         end = start + _LENGTH
         values = dict.fromkeys(self._form.fields) | {
             "starts_on": start.date(), "starts": start.time(), "ends_on": end.date(), "ends": end.time(),
-            "kind": EventKind.OTHER, "mode": EventMode.ON_SITE,
+            "kind": usual.value if usual in offered or not offered else offered[0], "mode": EventMode.ON_SITE,
+            "body_id": group and group.id, "title": group and group.name,
         }  # fmt: skip
-        self._open(defaults, values, _("New event"), "event:new")
+        self._open(agenda, values, _("New event"), "event:new" if group is None else f"event:new:{group.id}")
 
-    def open_sheet(self, sheet: EventSheet, defaults: EventDefaults) -> None:
+    def open_sheet(self, sheet: EventSheet, agenda: YearAgenda) -> None:
         """The form of an event that exists, or the draft of its change."""
         self._sheet = sheet
         event = sheet.row
@@ -147,21 +200,26 @@ class EventEditor(Editor):
         told = {key: getattr(sheet if hasattr(sheet, key) else event, key) for key in self._form.fields.keys() - hours}
         # A price of nothing is an empty field.
         told |= {"member_price": sheet.member_price or None, "guest_price": sheet.guest_price or None}
-        self._open(defaults, told | hours, _("Edit the event"), f"event:{event.id}")
+        told["kind"] = kind_key(event.kind, event.kind_id)
+        self._open(agenda, told | hours, _("Edit the event"), f"event:{event.id}")
 
-    def _open(self, defaults: EventDefaults, values: dict[str, Any], title: str, draft_name: str) -> None:
+    def _open(self, agenda: YearAgenda, values: dict[str, Any], title: str, draft_name: str) -> None:
         is_new = self._sheet is None
         self._form.known_day = None if self._sheet is None else self._sheet.row.starts_on
-        self._form.begin(defaults)
+        self._form.begin(agenda.defaults)
+        self.offer(agenda)
         self._form.is_draft.setVisible(is_new)
         self._form.is_draft.setChecked(False)
         self.record.setText(_("Create the event") if is_new else _("Record"))
         self.begin(values, title=title, draft_name=draft_name)
         self._form.remember_start()
+        self._form.rooms.offer(agenda.rooms)
         self._form.focus("title")
 
     def _command(self, values: dict[str, Any]) -> CreateEvent | EditEvent:
         given = {key: value for key, value in values.items() if value is not None}
+        if kind := self._kinds.get(given.pop("kind", "")):
+            given |= {"kind": kind.kind, "kind_id": kind.kind_id}
         if self._sheet is None:
             return CreateEvent(**given, is_draft=self._form.is_draft.isChecked())
         return EditEvent(**given, event_id=self._sheet.row.id, version=self._sheet.row.version)

@@ -14,7 +14,10 @@ from secretariat.base import formats
 from secretariat.base.dates import add_months
 from secretariat.base.i18n import _
 from secretariat.base.text import fold
+from secretariat.bodies.rows import BodyRow
+from secretariat.bodies.rules import GROUPS
 from secretariat.events.rows import EventDefaults, EventRow, YearCounts
+from secretariat.events.rows.kinds import KindRow, RoomRow
 from secretariat.events.rules import EventGroup, EventStatus
 from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState
@@ -76,7 +79,7 @@ def event_entry(row: EventRow) -> AgendaEntry:
         second=words.second_line(row),
         place=row.place or row.city,
         group=row.group,
-        kind=words.kind_word(row.kind),
+        kind=row.kind_name,
         starts_at=row.starts_at,
         ends_at=row.ends_at,
         registered=words.registered_text(row),
@@ -159,12 +162,15 @@ def heading(entry: AgendaEntry, today: date) -> tuple[object, str]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearAgenda:
-    """What one look at the file gave: a year's entries by time, its counts, and what a new event starts from."""
+    """What one look at the file gave: a year's entries by time, its counts, and what a form offers."""
 
     year: int
     entries: tuple[AgendaEntry, ...]
     counts: YearCounts
     defaults: EventDefaults
+    kinds: tuple[KindRow, ...]
+    rooms: tuple[RoomRow, ...]
+    groups: tuple[BodyRow, ...]  # the clubs and commissions
 
     def of_month(self, day: date) -> list[AgendaEntry]:
         """What touches the month of ``day``."""
@@ -187,7 +193,10 @@ def read_year(app: Application, year: int) -> YearAgenda:
         meeting_entry(found, defaults.time_zone) for found in app.meetings.meetings() if first <= found.held_on <= last
     ]
     entries = tuple(sorted([*events, *meetings], key=lambda entry: (entry.starts_at, entry.id)))
-    return YearAgenda(year=year, entries=entries, counts=app.events.counts(year), defaults=defaults)
+    return YearAgenda(
+        year=year, entries=entries, counts=app.events.counts(year), defaults=defaults, kinds=app.events.kinds(),
+        rooms=app.events.rooms(), groups=tuple(each for each in app.bodies.bodies() if each.kind in GROUPS),
+    )  # fmt: skip
 
 
 def family(entry: AgendaEntry) -> str:

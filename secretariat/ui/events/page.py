@@ -5,69 +5,48 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
-from functools import cached_property
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QSizePolicy, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.base import formats
 from secretariat.base.dates import add_months
-from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.base.text import is_found
-from secretariat.directory.places import NewEvent, OneEvent, OneMeeting, Place
-from secretariat.events.commands import CreateEvent, EditEvent
-from secretariat.events.rows import EventSheet, Promoted
+from secretariat.directory.places import NewEvent, NextSeason, OneEvent, OneMeeting, Place
 from secretariat.ui.context import UiContext
-from secretariat.ui.events import editor as editor_module
-from secretariat.ui.events import panel as panel_module
 from secretariat.ui.events import words
 from secretariat.ui.events.actions import EventActions
 from secretariat.ui.events.bar import ALL, EventsBar
 from secretariat.ui.events.columns import event_columns
-from secretariat.ui.events.editor import EventEditor
-from secretariat.ui.events.entries import AgendaEntry, YearAgenda, chosen, family, heading, next_event, read_year
-from secretariat.ui.events.month import MonthView
-from secretariat.ui.events.panel import EventPanel
-from secretariat.ui.events.views import EventViews
+from secretariat.ui.events.entries import AgendaEntry, YearAgenda, chosen, family, next_event, read_year
+from secretariat.ui.events.sides import EventSides
 from secretariat.ui.live import Live
-from secretariat.ui.page import Page
 from secretariat.ui.scans import TakesScans
 from secretariat.ui.shown_list import ShownList, list_of
-from secretariat.ui.widgets.basics import column, stacked
+from secretariat.ui.widgets.basics import column
 from secretariat.ui.widgets.fields import SearchField
-from secretariat.ui.widgets.split import PanelSplit
+
+if TYPE_CHECKING:
+    from secretariat.seasons.rules.occasions import Occasion
 
 
-class EventsPage(Page, TakesScans):
+class EventsPage(EventSides, TakesScans):
     """The page the main window shows; it reads and writes through the application only."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self.context = context
-        self._app = context.opened
-        self._loaded: YearAgenda | None = None
-        self._chosen: int | None = None
-        self._asked: int | None = None
-        self._is_entering = False
+        super().__init__(context, parent)
         self.bar = EventsBar()
-        self.month = MonthView(self.context.today())
-        self.views = EventViews(self.month, lambda entry: heading(entry, self._today))
         self.list, self.model = self.views.list, self.views.model
-        self.panel = EventPanel(context)
         self.actions_of = EventActions(context, self)
-        self.live, self._live_sheet = Live(self, context), Live(self, context)
-        self._build()
+        self.live = Live(self, context)
+        self.setLayout(column(self.bar, (self._split, 1), spacing=0))
+        self.bar.set_month(self.month.day)
         self._connect()
         self._restore_state()
         self._load(self.month.day.year)
-
-    def _build(self) -> None:
-        self._right = stacked(self.panel)
-        self._split = PanelSplit(self.views, self._right)
-        self.setLayout(column(self.bar, (self._split, 1), spacing=0))
-        self.bar.set_month(self.month.day)
 
     def _connect(self) -> None:
         self.bar.view_chosen.connect(self._show_view)
@@ -75,6 +54,8 @@ class EventsPage(Page, TakesScans):
         self.bar.today_asked.connect(self._go_to_today)
         self.bar.group_chosen.connect(lambda _key: self._show_entries())
         self.bar.create_asked.connect(self.new_record)
+        self.bar.repeat_asked.connect(self.repeat_record)
+        self.actions_of.repeat_asked.connect(self._repeat)
         self.bar.searched.connect(self._search)
         self.bar.search.left_down.connect(self.list.setFocus)
         self.month.day_changed.connect(self._day_changed)
@@ -90,7 +71,7 @@ class EventsPage(Page, TakesScans):
         self.list.activated_row.connect(lambda entry: self._enter_entry(entry.id))
         self.list.edit_asked.connect(lambda _entry: self.edit_record())
         self.list.remove_asked.connect(self._remove)
-        self.list.menu_asked.connect(lambda place, _rows: self._open_menu(place))
+        self.list.menu_asked.connect(self._open_menu_of)
         self.panel.closed.connect(self._close_panel)
         self.panel.edit_asked.connect(self.edit_record)
         self.panel.menu_asked.connect(self._open_menu)
@@ -119,15 +100,21 @@ class EventsPage(Page, TakesScans):
         """Edit the event beside the list."""
         sheet = self.panel.sheet
         if sheet is not None and self._loaded is not None and not self._right.isHidden():
-            self.editor.open_sheet(sheet, self._loaded.defaults)
+            self.editor.open_sheet(sheet, self._loaded)
             self._show_right(self.editor)
+
+    def repeat_record(self) -> None:
+        """Do again the lines that are selected, else the event that is shown, else the season of the month."""
+        self.live.when_shown(lambda: self._repeat(self._in_hand()))
 
     def go_to(self, place: Place) -> None:
         match place:
             case OneEvent(event_id):
                 self.show_record(event_id)
-            case NewEvent():
-                self.live.when_shown(self.new_record)
+            case NewEvent(body_id):
+                self.live.when_shown(lambda: self._create_on(self.month.day, body_id))
+            case NextSeason():
+                self._repeat(())
 
     def show_record(self, record_id: int) -> None:
         """Show one event, whatever its month, with the cursor where names are typed."""
@@ -175,10 +162,6 @@ class EventsPage(Page, TakesScans):
 
     # Reading
 
-    @property
-    def _today(self) -> date:
-        return self._loaded.defaults.today if self._loaded is not None else self.context.today()
-
     def _load(self, year: int) -> None:
         self.live.ask(lambda app: read_year(app, year), self._show_loaded)
 
@@ -187,6 +170,8 @@ class EventsPage(Page, TakesScans):
         self._loaded = loaded
         self.month.set_today(loaded.defaults.today)
         self.bar.set_year(loaded.counts)
+        if "editor" in vars(self):
+            self.editor.offer(loaded)
         if is_first:
             self.month.set_day(loaded.defaults.today)
         self._show_entries()
@@ -276,94 +261,9 @@ class EventsPage(Page, TakesScans):
         self._is_entering = entry_id.startswith("event:")
         self._open_entry(entry_id)
 
-    def _find(self, event_id: int) -> None:
-        """Show one event in its month."""
-        self._asked = event_id
-        self._choose(event_id)
-
     def _row_chosen(self, entry: AgendaEntry | None) -> None:
         if entry is not None and entry.is_event and entry.record_id != self._chosen:
             self._choose(entry.record_id)
-
-    def _choose(self, event_id: int) -> None:
-        self._chosen = event_id
-        self.month.set_chosen(f"event:{event_id}")
-        self._read_sheet(event_id)
-
-    def _read_sheet(self, event_id: int) -> None:
-        self._live_sheet.ask(lambda app: app.events.sheet(event_id), self._show_sheet, on_refused=self._sheet_gone)
-
-    def _show_sheet(self, sheet: EventSheet) -> None:
-        if sheet.row.id != self._chosen:
-            return
-        self.panel.set_sheet(sheet)
-        if self._right.isHidden() or self._right.currentWidget() is self.panel:
-            self._show_right(self.panel)
-        if self._asked == sheet.row.id:
-            self.month.set_day(sheet.row.starts_on)
-            self._asked = None
-        if self._is_entering:
-            self._is_entering = False
-            self.panel.door.field.setFocus()
-
-    def _sheet_gone(self, _refusal: Refusal) -> None:
-        self._close_panel()
-
-    def _show_right(self, which: QWidget) -> None:
-        # Only the page shown decides how narrow the panel may be.
-        (self._right.currentWidget() or which).setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
-        which.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
-        self._right.setCurrentWidget(which)
-        self.views.spare_columns(which is not self.panel)
-        self._split.show_panel(panel_module.WIDTH if which is self.panel else editor_module.WIDTH)
-
-    def _close_panel(self) -> None:
-        self._chosen = None
-        self._live_sheet.forget()
-        self.month.set_chosen("")
-        self._split.hide_panel()
-        self.views.focus_target.setFocus()
-
-    # The editor
-
-    @cached_property
-    def editor(self) -> EventEditor:
-        """The form of an event, built when it is first needed."""
-        made = EventEditor(self.context)
-        made.closed.connect(self._leave_editor)
-        made.recorded.connect(self._record)
-        self._right.addWidget(made)
-        return made
-
-    def _create_on(self, day: date) -> None:
-        if self._loaded is not None:
-            self.editor.open_new(self._loaded.defaults, day)
-            self._show_right(self.editor)
-            self.editor.form.focus("title")
-
-    def _leave_editor(self) -> None:
-        if self._chosen is not None and self.panel.sheet is not None:
-            self._show_right(self.panel)
-        else:
-            self.views.spare_columns(False)
-            self._split.hide_panel()
-        self.views.focus_target.setFocus()
-
-    def _record(self, command: CreateEvent | EditEvent) -> None:
-        app = self._app
-
-        def write(command: CreateEvent | EditEvent) -> tuple[int, tuple[Promoted, ...]]:
-            if isinstance(command, CreateEvent):
-                return app.events.create_event(command), ()
-            return command.event_id, app.events.edit_event(command)
-
-        self.editor.carry_out(self.context, command, write, self._recorded)
-
-    def _recorded(self, found: tuple[int, tuple[Promoted, ...]]) -> None:
-        event_id, promoted = found
-        self._find(event_id)
-        self.editor.close_recorded()
-        self.panel.door.desk.say_promoted(promoted)
 
     # Actions
 
@@ -371,7 +271,32 @@ class EventsPage(Page, TakesScans):
         """Suppr: the gentlest removal, which keeps the event and its registrations."""
         events = [entry for entry in entries if entry.is_event and entry.state.tone != "bad"]
         if events:
-            self.actions_of.cancel(events[0].record_id)
+            self.actions_of.cancel([entry.record_id for entry in events])
+
+    def _in_hand(self) -> list[str]:
+        selected = [] if self.views.shows_month else [entry.id for entry in self.list.selected_rows()]
+        return selected or ([] if self._chosen is None else [f"event:{self._chosen}"])
+
+    def _repeat(self, keys: Sequence[str]) -> None:
+        from secretariat.ui.seasons.dialog import RepeatDialog
+
+        dialog = RepeatDialog(self, self.context, keys, self.month.day)
+        dialog.made.connect(self._show_made)
+        dialog.open()
+
+    def _show_made(self, first: Occasion) -> None:
+        if first.is_meeting:
+            self.month.set_day(first.day)
+        else:
+            self._find(int(first.key.partition(":")[2]))
+
+    def _open_menu_of(self, place: QPoint, entries: Sequence[AgendaEntry]) -> None:
+        if len(entries) == 1 and entries[0].is_event:
+            self._open_menu(place)
+        elif self._loaded is not None:
+            menu = self.list.menu_for(entries)
+            self.actions_of.offer_for_several(menu, entries, self._loaded.groups)
+            menu.popup(place)
 
     def _open_menu(self, place: QPoint) -> None:
         sheet = self.panel.sheet

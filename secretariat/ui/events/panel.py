@@ -80,7 +80,7 @@ class EventPanel(SidePanel):
         self.sheet = sheet
         event = sheet.row
         self._kind.set_state(words.group_word(event.group), words.GROUP_TONES[event.group])
-        self._kind.setToolTip(words.kind_word(event.kind))
+        self._kind.setToolTip(event.kind_name)
         state = words.status_pill(event.status)
         self._state.set_state(state.text, state.tone, state.sign)
         self._title.setText(event.title)

@@ -49,8 +49,7 @@ class EventViews(QStackedWidget):
         super().__init__(parent)
         self.month = month
         self.model = RowsModel(event_columns(), group=group)
-        self.list = RowsView(self.model, row_height=46, name=_("Events"))
-        self.list.setSelectionMode(RowsView.SelectionMode.SingleSelection)
+        self.list = RowsView(self.model, row_height=46, name=_("Events"), several=True)
         self._spared: set[str] = set()
         self._empty = EmptyState("calendar", "")
         for view in (MonthSheet(month), self.list, centred(self._empty, "window")):
@@ -71,7 +70,7 @@ class EventViews(QStackedWidget):
 
     def show_list(self, chosen: str) -> None:
         """Show the list with the chosen entry current, or why it is empty."""
-        if chosen:
+        if chosen and len(self.list.selected_rows()) < 2:
             self.list.blockSignals(True)
             self.list.select_id(chosen)
             self.list.blockSignals(False)

@@ -8,7 +8,6 @@ from decimal import Decimal
 from secretariat.base import formats
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.events.rows import EventRow, EventSheet, RegistrationRow
-from secretariat.events.rules import KIND_LABELS as KINDS
 from secretariat.events.rules import EventGroup, EventKind, EventMode, EventStatus, RegistrationState
 from secretariat.meetings.rules import MeetingState
 from secretariat.ui.draw import PillSpec
@@ -29,11 +28,6 @@ GROUP_TONES: dict[str, str] = {
     EventGroup.BODY: "plum",
     ASSEMBLY: "accent",
 }
-
-
-def kind_word(kind: EventKind) -> str:
-    """« Petit-déjeuner »."""
-    return _(KINDS[kind])
 
 
 def group_word(group: str) -> str:
@@ -159,13 +153,13 @@ def prices(sheet: EventSheet) -> str:
 
 
 def second_line(row: EventRow) -> str:
-    """What a list says below the title: who leads it, or how many places are left, or what kind it is."""
+    """What a list says below the title: who leads it, or how many places are left, or its club, or its kind."""
     if row.host:
         return _("Led by {name}", name=row.host)
     free = row.free_count
     if free is not None and 0 < free <= max(1, (row.capacity or 0) // 4) and row.status is EventStatus.OPEN:
         return ngettext("{count} place left", "{count} places left", free)
-    return "" if row.kind is EventKind.OTHER else kind_word(row.kind)
+    return row.body or ("" if row.kind is EventKind.OTHER and row.kind_id is None else row.kind_name)
 
 
 def registered_text(row: EventRow) -> str:

@@ -31,7 +31,7 @@ from secretariat.meetings.preparing.rows import AgendaOffer, MeetingPlan
 from secretariat.meetings.rows import MeetingRow, MeetingSheet, RollSheet
 from secretariat.meetings.rules import Presence
 from secretariat.ui.act import act
-from secretariat.ui.bodies.view import BOARD, HOURS, BodiesView
+from secretariat.ui.bodies.view import BodiesView
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.meetings.decisions import DecisionsView
@@ -148,8 +148,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
                 self._rows.when_shown(self.show_late_decisions if only_late else self.show_decisions)
             case MinutesRegister():
                 self._rows.when_shown(self.show_seals)
-            case Bodies(hours):
-                self._rows.when_shown(partial(self.show_bodies, hours=hours))
+            case Bodies():
+                self._rows.when_shown(partial(self.show_bodies, place=place))
 
     def _go_to_meeting(self, meeting_id: int | None, step: MeetingStep) -> None:
         if meeting_id is not None:
@@ -335,11 +335,10 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         self.decisions.show_late()
         self.decisions.table.setFocus()
 
-    def show_bodies(self, *, hours: bool = False) -> None:
-        """The bodies and who sits in them, or the hours given."""
+    def show_bodies(self, *, place: Bodies | None = None) -> None:
+        """The bodies and who sits in them, the page of a club, or the hours given."""
         self.right.setCurrentWidget(self.bodies)
-        if hours != (self.bodies.parts.current() == HOURS):
-            self.bodies.parts.choose(HOURS if hours else BOARD)
+        self.bodies.go_to(place or Bodies())
 
     def show_decisions(self) -> None:
         """What was decided in any meeting, and where it stands."""

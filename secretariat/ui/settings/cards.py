@@ -48,7 +48,7 @@ class RowCard(Card):
         return remove
 
     @abstractmethod
-    def command(self, row_id: int | None, version: int | None) -> Any:
+    def command(self, row_id: Any, version: int | None) -> Any:
         """The request that the card makes. Raises ``Invalid``."""
 
     @abstractmethod
@@ -56,7 +56,7 @@ class RowCard(Card):
         """Grant the request (database lane)."""
 
     @abstractmethod
-    def withdraw(self, app: Application, row_id: int) -> Any:
+    def withdraw(self, app: Application, row_id: Any) -> Any:
         """Take the row away (database lane)."""
 
     def save(self) -> None:
@@ -130,7 +130,7 @@ class CardList(QWidget):
         self._column.insertWidget(len(self.cards), card)
         self.cards.append(card)
         self._empty.hide()
-        card.form.focus("name")
+        card.form.focus(next(iter(card.form.fields)))
 
     def _key(self, card: RowCard) -> str:
         return f"{self._kind}:new:{card.position}" if card.shown is None else f"{self._kind}:{card.shown.id}"

@@ -42,6 +42,7 @@ SECTIONS = (
     SectionSpec(key="statutes", label=N_("Statutes"), icon="vote", name="StatutesSection"),
     SectionSpec(key="categories", label=N_("Categories and colleges"), icon="tag", name="CategoriesSection"),
     SectionSpec(key="own_fields", label=N_("Fields of the association"), icon="columns", name="OwnFieldsSection"),
+    SectionSpec(key="events", label=N_("Events"), icon="calendar", name="EventsSection"),
     SectionSpec(key="account", label=N_("Sending account"), icon="send", name="AccountSection"),
     SectionSpec(key="backups", label=N_("Backups"), icon="download", name="BackupsSection"),
     SectionSpec(key="history", label=N_("History"), icon="clock", name="HistorySection"),

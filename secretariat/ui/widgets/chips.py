@@ -198,8 +198,18 @@ class Segment(QFrame):
             self._buttons[key].setChecked(True)
             self.chosen.emit(key)
 
+    def offer(self, key: str, obstacle: str = "") -> None:
+        """Let a part be chosen; or not, with the ``obstacle`` as its tooltip."""
+        self._buttons[key].setEnabled(not obstacle)
+        self._buttons[key].setToolTip(obstacle)
+
+    def set_text(self, key: str, text: str) -> None:
+        """Give a part other words; without any it is not shown."""
+        self._buttons[key].setText(text.replace("&", "&&"))
+        self._buttons[key].setVisible(bool(text))
+
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        keys = list(self._buttons)
+        keys = [key for key, part in self._buttons.items() if part.isChecked() or (part.isEnabled() and part.text())]
         step = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}.get(Qt.Key(event.key()))
         if step is None:
             super().keyPressEvent(event)

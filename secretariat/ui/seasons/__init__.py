@@ -1,0 +1,1 @@
+"""« Refaire… »: one list for a copy, a series and a whole season."""
