@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from secretariat.dues.service import DuesService
     from secretariat.dues.service.letters import DuesLettersService
     from secretariat.events.service import EventsService
+    from secretariat.events.service.attendance import AttendanceService
     from secretariat.events.service.letters import EventLettersService
     from secretariat.lives.service import LivesService
     from secretariat.mailing.accounts import Account
@@ -114,6 +115,7 @@ class Application:
     )
     books: BooksService = _service("books.service:BooksService")
     events: EventsService = _service("events.service:EventsService")
+    attendance: AttendanceService = _service("events.service.attendance:AttendanceService")
     event_letters: EventLettersService = _service("events.service.letters:EventLettersService")
     bodies: BodiesService = _service("bodies.service:BodiesService")
     meetings: MeetingsService = _service(

@@ -17,6 +17,7 @@ from secretariat.base.settings import Settings
 from secretariat.cli import (
     accounts,
     assemblies,
+    badges,
     bank,
     dues,
     events,
@@ -84,7 +85,7 @@ def build_parser() -> argparse.ArgumentParser:
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
     money = (dues, scales, payments, slips, bank, invoices, accounts)
-    for part in (files, members, merging, *money, events, meetings, assemblies, votes, ways, mail, letters):
+    for part in (files, members, merging, *money, events, badges, meetings, assemblies, votes, ways, mail, letters):
         part.add_commands(commands)
     return parser
 

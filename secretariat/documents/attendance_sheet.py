@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
@@ -11,7 +11,7 @@ from secretariat.documents.blocks import Block, PlacedBox, PlacedText, Strip, ga
 from secretariat.documents.flow import Line, fit_line, fit_lines
 from secretariat.documents.fonts import Face, width
 from secretariat.documents.letterhead import Letterhead
-from secretariat.documents.page import new_paper
+from secretariat.documents.page import Paper, new_paper
 from secretariat.documents.signatures import Signatory, signature_strips
 from secretariat.documents.stacked import heading_strips, laid_out, write_stacked
 from secretariat.documents.structure import CELLS, CHAPTER, FIRST_ITEM, HEADINGS, ITEM_BODY, ITEM_PARAGRAPH, NEXT_ITEM
@@ -20,6 +20,7 @@ from secretariat.documents.tables import Column, TableShape, shaded
 from secretariat.documents.target import Target
 
 ROW_HEIGHT = 16.0
+MOST_COLUMNS, _TWO_DAYS = 5, 4
 _NAME_X = 36.0
 _VOTES_X = 117.0
 _SIGNATURE_X = 130.0
@@ -53,7 +54,7 @@ class AttendanceSheet:
     are the extract of the log of those who took part remotely: who, from when, until when. ``signing`` are the titles,
     of one line or two, of several columns to sign in place of votes and signature. ``silent`` are those who attend
     without a vote: they sign in a part of their own and are in no total. ``missing`` are those who were not there, by
-    the word that says so: they need no line to sign.
+    the word that says so: they need no line to sign. ``leader`` names a last line, for who leads a training.
     """
 
     letterhead: Letterhead
@@ -69,36 +70,47 @@ class AttendanceSheet:
     signing: tuple[str, ...] = ()
     silent: Sequence[AttendanceRow] = ()
     missing: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    leader: str = ""
 
 
 def write_attendance_sheet(
     target: Target, sheet: AttendanceSheet, *, progress: Progress | None = None, invariant: bool = False
 ) -> int:
-    """Write the sheet and return its number of pages; the header is repeated and no row is cut."""
+    """Write the sheet and return its number of pages; the header is repeated and no row is cut.
+
+    More columns to sign than a page has room for go on further sheets, four on each.
+    """
+    each = MOST_COLUMNS if len(sheet.signing) <= MOST_COLUMNS else _TWO_DAYS
+    parts = [sheet.signing[at : at + each] for at in range(0, len(sheet.signing) or 1, each)]
     with new_paper(target, title=sheet.title, author=sheet.letterhead.name, invariant=invariant) as paper:
-        lefts = _lefts(len(sheet.signing))
-        rows, spare = [_row(row, lefts) for row in sheet.rows], _row(AttendanceRow(number="", name=""), lefts)
-        ending = _totals(sheet.totals)
-        if sheet.certification:
-            ending += [gap(3.0), *paragraph(sheet.certification, keeps_with_next=True)]
-        ending += signature_strips(paper, sheet.signatories, room=20.0)
+        return sum(_write(paper, replace(sheet, signing=part), progress) for part in parts)
 
-        def blocks(spare_count: int) -> tuple[Block, ...]:
-            return (
-                Block(tuple(heading_strips(sheet.title, sheet.facts, wide=TEXT_WIDTH))),
-                Block((*rows, *(spare,) * spare_count), header=_header(sheet.headings, sheet.signing)),
-                *_silent(sheet.silent, lefts),
-                *(Block(tuple(_missing(label, names))) for label, names in sheet.missing),
-                *_connections(sheet.connections),
-                Block(tuple(ending)),
-            )
 
-        # Lines for whoever comes unexpected, as many as cost no page.
-        least = min(sheet.spare_line_count, 1)
-        pages = len(laid_out(paper, blocks(least)))
-        counts = range(sheet.spare_line_count, least, -1)
-        count = next((each for each in counts if len(laid_out(paper, blocks(each))) == pages), least)
-        return write_stacked(paper, sheet.letterhead, sheet.title, blocks(count), progress=progress)
+def _write(paper: Paper, sheet: AttendanceSheet, progress: Progress | None) -> int:
+    lefts = _lefts(len(sheet.signing))
+    rows, spare = [_row(row, lefts) for row in sheet.rows], _row(AttendanceRow(number="", name=""), lefts)
+    leader = [_row(AttendanceRow(number="", name=sheet.leader), lefts)] if sheet.leader else []
+    ending = _totals(sheet.totals)
+    if sheet.certification:
+        ending += [gap(3.0), *paragraph(sheet.certification, keeps_with_next=True)]
+    ending += signature_strips(paper, sheet.signatories, room=20.0)
+
+    def blocks(spare_count: int) -> tuple[Block, ...]:
+        return (
+            Block(tuple(heading_strips(sheet.title, sheet.facts, wide=TEXT_WIDTH))),
+            Block((*rows, *(spare,) * spare_count, *leader), header=_header(sheet.headings, sheet.signing)),
+            *_silent(sheet.silent, lefts),
+            *(Block(tuple(_missing(label, names))) for label, names in sheet.missing),
+            *_connections(sheet.connections),
+            Block(tuple(ending)),
+        )
+
+    # Lines for whoever comes unexpected, as many as cost no page.
+    least = min(sheet.spare_line_count, 1)
+    pages = len(laid_out(paper, blocks(least)))
+    counts = range(sheet.spare_line_count, least, -1)
+    count = next((each for each in counts if len(laid_out(paper, blocks(each))) == pages), least)
+    return write_stacked(paper, sheet.letterhead, sheet.title, blocks(count), progress=progress)
 
 
 def _lefts(count: int) -> tuple[float, ...]:
@@ -125,7 +137,7 @@ def _header(headings: tuple[str, str, str] | None, signing: tuple[str, ...] = ()
         for rank, line in enumerate(lines):
             baseline = 5.0 if len(lines) == 1 else (3.3, 6.2)[rank]
             mark = ITEM_PARAGRAPH if rank else HEADINGS[1]
-            fitted = fit_line(line, Face.SEMIBOLD, (7.5, 6.5), (RIGHT - _VOTES_X) / len(signing) - 2.0)
+            fitted = fit_lines(line, Face.SEMIBOLD, 7.5, 5.0, (RIGHT - _VOTES_X) / len(signing) - 1.5, 1)
             texts.append(PlacedText(left + 1.0, baseline, fitted.lines[0], fitted.size, INK_SOFT, mark))
     ground = PlacedBox(MARGIN, 0.0, TEXT_WIDTH, 7.5, fill=PANEL)
     return Strip(7.5, tuple(texts), boxes=(ground, PlacedBox(MARGIN, 7.5 - _RULE, TEXT_WIDTH, _RULE, fill=BORDER)))

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sized
+from collections.abc import Callable, Iterable, Sized
 from dataclasses import dataclass
 from itertools import pairwise
+from typing import TypeVar
 
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
@@ -19,6 +20,7 @@ from secretariat.documents.structure import PARAGRAPH, Mark, picture_mark
 from secretariat.documents.styles import ACCENT, HAIRLINE, INK, INK_SOFT, MARK, MM, PAGE_HEIGHT, PAGE_WIDTH
 from secretariat.documents.target import Target
 
+T = TypeVar("T")
 CLEAR = 5.0
 QR_SIDE = 16.0
 _COMPACT_BELOW = 50.0
@@ -70,34 +72,53 @@ def write_cards(
     """
     form = sheet_of(sheet)
     check_placing(form, start_cell, offset_mm)
-    total = len(cards) if isinstance(cards, Sized) else 0
     with new_paper(target, title=_("Membership cards"), author=issuer.name, invariant=invariant) as paper:
-        draw = _CardArtist(paper, issuer, form)
-        marks_ink = paper.ink()
-        draw_cut_marks(marks_ink, form, offset_mm)
-        if outlines:
-            draw_outlines(marks_ink, form, offset_mm)
-        marks = paper.part(marks_ink)
-        ink, current = paper.ink(), 1
-        count = 0
-        for count, card in enumerate(cards, start=1):
-            page, x, y = cell(form, count, start_cell)
-            if page != current:
-                ink.use(marks, is_under=True)
-                paper.page(ink)
-                paper.end_section()
-                if page == TOLD_IN_FULL:
-                    paper.is_brief = True
-                    draw = _CardArtist(paper, issuer, form)
-                ink, current = paper.ink(), page
-            draw.card(ink, card, x + offset_mm[0], y + offset_mm[1])
-            if progress is not None:
-                progress.update(count, total)
-        if not count:
-            raise NothingToPrint
-        ink.use(marks, is_under=True)
-        paper.page(ink)
-        return paper.page_count
+        return fill_sheets(
+            paper, form, cards, lambda: _CardArtist(paper, issuer, form).card,
+            start_cell=start_cell, offset_mm=offset_mm, outlines=outlines, progress=progress,
+        )  # fmt: skip
+
+
+def fill_sheets(
+    paper: Paper,
+    form: Sheet,
+    cards: Iterable[T],
+    artist: Callable[[], Callable[[Ink, T, float, float], None]],
+    *,
+    start_cell: int,
+    offset_mm: tuple[float, float],
+    outlines: bool,
+    progress: Progress | None,
+) -> int:
+    """Have each card drawn in its cell, between marks of cut; the number of pages. ``artist()`` gives what draws one at
+    a top left corner (mm), and is asked again once the paper becomes brief. Raises ``NothingToPrint``."""
+    total = len(cards) if isinstance(cards, Sized) else 0
+    draw = artist()
+    marks_ink = paper.ink()
+    draw_cut_marks(marks_ink, form, offset_mm)
+    if outlines:
+        draw_outlines(marks_ink, form, offset_mm)
+    marks = paper.part(marks_ink)
+    ink, current = paper.ink(), 1
+    count = 0
+    for count, card in enumerate(cards, start=1):
+        page, x, y = cell(form, count, start_cell)
+        if page != current:
+            ink.use(marks, is_under=True)
+            paper.page(ink)
+            paper.end_section()
+            if page == TOLD_IN_FULL:
+                paper.is_brief = True
+                draw = artist()
+            ink, current = paper.ink(), page
+        draw(ink, card, x + offset_mm[0], y + offset_mm[1])
+        if progress is not None:
+            progress.update(count, total)
+    if not count:
+        raise NothingToPrint
+    ink.use(marks, is_under=True)
+    paper.page(ink)
+    return paper.page_count
 
 
 def write_card(target: Target, issuer: CardIssuer, card: MembershipCard) -> None:

@@ -25,8 +25,8 @@ from secretariat.association.rules.codes import (
 from secretariat.base.i18n import language, set_language
 
 KEY = "cle-de-test"
-READER = CodeReader(key=KEY, on=date(2027, 6, 1), meetings=frozenset({"2027-AGO-01"}))
-GIVEN = {"key": KEY, "number": "0042", "valid_until": date(2027, 12, 31), "meeting": "2027-AGO-01"}
+READER = CodeReader(key=KEY, on=date(2027, 6, 1), meetings=frozenset({"2027-AGO-01"}), event_id=58)
+GIVEN = {"key": KEY, "number": "0042", "valid_until": date(2027, 12, 31), "meeting": "2027-AGO-01", "event_id": 58}
 # Whatever writes a code takes the association's key and gives a text; a new one is tried without being named here.
 WRITERS: dict[str, Callable[..., str]] = {
     name: found
@@ -49,7 +49,7 @@ def printed(writer: Callable[..., str], **changes: object) -> str:
 def test_the_code_of_a_card_is_that_of_the_reference() -> None:
     assert token_code(KEY, "ASSO1|M0042|20271231") == "P2WYDJD6GVKD62CH"
     assert card_code(KEY, "0042", date(2027, 12, 31)) == "ASSO1|M0042|20271231|P2WYDJD6GVKD62CH"
-    assert set(WRITERS) == {"card_code", "proxy_code"}
+    assert set(WRITERS) == {"badge_code", "card_code", "proxy_code"}
 
 
 @pytest.mark.parametrize("writer", WRITERS.values(), ids=WRITERS)

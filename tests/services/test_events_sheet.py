@@ -15,6 +15,7 @@ from secretariat.base.clock import FixedClock
 from secretariat.documents.attendance_sheet import AttendanceSheet
 from secretariat.events import printing
 from secretariat.events.commands import Register
+from secretariat.events.reads.half_days import to_sign
 from secretariat.events.rules import EventKind
 from tests.documents.papers import texts
 from tests.services.test_events import draft, person, register
@@ -28,7 +29,9 @@ def association(app: Application) -> None:
 
 
 def sheet_of(app: Application, event_id: int) -> AttendanceSheet:
-    return printing.attendance_sheet(app.association.sheet(), None, app.events.sheet(event_id))
+    sheet = app.events.sheet(event_id)
+    with app.store.read() as unit:
+        return printing.attendance_sheet(app.association.sheet(), None, sheet, to_sign(unit.session, sheet.row))
 
 
 def test_people_find_themselves_by_their_family_name(app: Application, person: tuple[int, int]) -> None:
@@ -60,12 +63,12 @@ def test_the_sheet_says_who_came_and_what_each_pays(app: Application, clock: Fix
         (EventKind.TRAINING, 3, 0),
         (EventKind.TRAINING, 8, 2),
         (EventKind.TRAINING, 32, 4),
-        (EventKind.TRAINING, 56, 3),
+        (EventKind.TRAINING, 56, 6),
         (EventKind.FAIR, 32, 2),
         (EventKind.FAIR, 15, 0),  # until midnight
     ],
 )
-def test_there_is_a_column_to_sign_for_each_day_and_for_each_half_day_of_a_short_training(
+def test_there_is_a_column_to_sign_for_each_day_and_for_each_half_day_of_a_training(
     app: Application, kind: EventKind, hours: int, columns: int
 ) -> None:
     """EVENTS-11"""
@@ -74,7 +77,7 @@ def test_there_is_a_column_to_sign_for_each_day_and_for_each_half_day_of_a_short
     event_id = app.events.create_event(draft(on=date(2027, 6, 15), kind=kind, **changes))
     titles = sheet_of(app, event_id).signing
     assert len(titles) == columns
-    assert all(len(line) <= 12 for title in titles for line in title.splitlines()), "five columns have room for no more"
+    assert all(len(title.splitlines()[0]) <= 12 for title in titles), "five columns have room for no more"
 
 
 def test_a_sheet_is_printed_before_anybody_registered(app: Application, tmp_path: Path) -> None:

@@ -1,7 +1,7 @@
-"""The codes that cards and pouvoirs carry (CARD-2): written here, and read back here, at every door and desk.
+"""The codes that cards, badges and pouvoirs carry (CARD-2): written here, and read back here, at every door and desk.
 
 A code proves to whoever holds the association's key that the association made it: to this program, opened on its file.
-A telephone reads the text of a code, but cannot tell a true one from a false one.
+A telephone reads the text of a code, but only the program tells it a true one from a false one.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from secretariat.base.i18n import N_
 _CODE_BYTES = 10
 _CARD, _PROXY = "ASSO1", "POUV1"
 _BEGINNING = re.compile(r"(ASSO|POUV)\d*\|", re.IGNORECASE)
+NOT_OURS = N_("This code was not made by the association, or was badly read: scan it again, or look for the name.")
 
 
 class CodeRefused(Refusal):
@@ -34,17 +35,20 @@ class CodeStanding(enum.StrEnum):
     GENUINE = "genuine"
     EXPIRED = "expired"
     OTHER_MEETING = "other_meeting"
+    OTHER_EVENT = "other_event"
     UNKNOWN = "unknown"  # forged, damaged, or made by another association
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PrintedCode:
-    """What a code says; ``number`` is as printed, ``0042`` or ``0042-02`` for a contact."""
+    """What a code says; ``number`` is as printed, ``0042`` or ``0042-02`` for a contact; that of a badge
+    (``is_badge``) is the id of a registration."""
 
     standing: CodeStanding
     number: str = ""
     valid_until: date | None = None
     meeting: str = ""
+    is_badge: bool = False
 
     @property
     def member_numbers(self) -> tuple[str, ...]:
@@ -54,9 +58,7 @@ class PrintedCode:
     def refusal(self) -> CodeRefused | None:
         """Why the code is not taken, and what to do instead."""
         if self.standing is CodeStanding.UNKNOWN:
-            return CodeRefused(
-                N_("This code was not made by the association, or was badly read: scan it again, or look for the name.")
-            )
+            return CodeRefused(NOT_OURS)
         if self.standing is CodeStanding.EXPIRED:
             assert self.valid_until is not None
             return CodeRefused(
@@ -67,18 +69,21 @@ class PrintedCode:
                 N_("This proxy form was made for another meeting ({reference}): it is not valid here."),
                 reference=self.meeting,
             )
+        if self.standing is CodeStanding.OTHER_EVENT:
+            return CodeRefused(N_("This badge was made for another event: look for the name instead."))
         return None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CodeReader:
     """Reads codes back with the association's ``key`` on the day ``on``; ``meetings`` are the references of those whose
-    pouvoirs are taken. Without a key, no code is genuine. Where persons sit, and not members, ``bearers`` are their
-    party ids by the numbers of the cards that bear their names."""
+    pouvoirs are taken, ``event_id`` the event whose badges are. Without a key, no code is genuine. Where persons sit,
+    and not members, ``bearers`` are their party ids by the numbers of the cards that bear their names."""
 
     key: str = ""
     on: date = date.max
     meetings: frozenset[str] = frozenset()
+    event_id: int | None = None
     bearers: Mapping[str, int] = field(default_factory=dict, hash=False)
 
     def read(self, text: str) -> PrintedCode | None:
@@ -88,6 +93,8 @@ class CodeReader:
             return None
         genuine = next((spelled for spelled in spellings if is_genuine(self.key, spelled)), "")
         kind, *said = genuine.split("|")[:-1] or [""]
+        if kind == _CARD and len(said) > 1 and said[0].startswith("B"):
+            return self._badge("|".join(said[:-1]), said[-1])
         if kind == _CARD and len(said) > 1:
             return self._card("|".join(said[:-1]), said[-1])
         if kind == _PROXY and len(said) > 1:
@@ -102,6 +109,11 @@ class CodeReader:
             raise refusal
         return found
 
+    def _badge(self, bearer: str, event: str) -> PrintedCode:
+        if event != str(self.event_id):
+            return PrintedCode(standing=CodeStanding.OTHER_EVENT, is_badge=True)
+        return PrintedCode(standing=CodeStanding.GENUINE, number=bearer.removeprefix("B"), is_badge=True)
+
     def _card(self, bearer: str, until: str) -> PrintedCode:
         valid_until = datetime.strptime(until, "%Y%m%d").date()
         return PrintedCode(
@@ -114,6 +126,11 @@ class CodeReader:
 def card_code(key: str, number: str, valid_until: date) -> str:
     """The code of a card, ``number`` as printed: ``ASSO1|M0042-02|20271231|…``."""
     return _signed(key, _CARD, f"M{number}", f"{valid_until:%Y%m%d}")
+
+
+def badge_code(key: str, event_id: int, number: str) -> str:
+    """The code of a badge, a card for one event; ``number`` is the id of the registration: ``ASSO1|B731|58|…``."""
+    return _signed(key, _CARD, f"B{number}", str(event_id))
 
 
 def proxy_code(key: str, meeting: str, number: str) -> str:

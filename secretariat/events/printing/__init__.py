@@ -2,34 +2,37 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import timedelta
 
 from secretariat.association.printing import letterhead
 from secretariat.association.rows import AssociationSheet
-from secretariat.base.formats import day_month, long_date, money, time_text
+from secretariat.base.formats import day_month, long_date, money, time_range, time_text
 from secretariat.base.i18n import _, pgettext
 from secretariat.base.text import fold
-from secretariat.documents.attendance_sheet import AttendanceRow, AttendanceSheet
+from secretariat.documents.attendance_sheet import MOST_COLUMNS, AttendanceRow, AttendanceSheet
 from secretariat.events.rows import EventRow, EventSheet, RegistrationRow
-from secretariat.events.rules import TAKES_A_PLACE, EventKind
+from secretariat.events.rules import TAKES_A_PLACE
+from secretariat.events.rules.half_days import Hours, day_count
 from secretariat.members.rules.names import split_full_name
 
 # For those who come without having registered.
 SPARE_LINES = 6
 FIRST_PAGE = 11
-MOST_COLUMNS = 5
 
 
-def attendance_sheet(association: AssociationSheet, logo: bytes | None, sheet: EventSheet) -> AttendanceSheet:
+def attendance_sheet(
+    association: AssociationSheet, logo: bytes | None, sheet: EventSheet, half_days: Sequence[Hours] = ()
+) -> AttendanceSheet:
     """Everybody who has a place, in order of family names, with the hour at which they came, then lines to fill in by
-    hand (domain 10.3)."""
-    event, signing = sheet.row, _columns_to_sign(sheet.row)
+    hand (domain 10.3). Who leads signs for each of the ``half_days`` too."""
+    event, signing = sheet.row, _columns_to_sign(sheet.row, half_days)
     hours = f"{time_text(event.starts_at.time())} – {time_text(event.ends_at.time())}"
     days = long_date(event.starts_on)
     if event.ends_on != event.starts_on:
         days = f"{days} – {long_date(event.ends_on)}"
     place = place_text(sheet)
-    people = sorted((row for row in sheet.registrations if row.state in TAKES_A_PLACE), key=_family_first)
+    people = sorted((row for row in sheet.registrations if row.state in TAKES_A_PLACE), key=family_first)
     return AttendanceSheet(
         letterhead=letterhead(association, logo),
         title=_("Attendance sheet: {meeting}", meeting=event.title),
@@ -45,6 +48,7 @@ def attendance_sheet(association: AssociationSheet, logo: bytes | None, sheet: E
         ),
         headings=(_("Name and organisation"), "", _("Signature")),
         signing=signing,
+        leader=_("Trainer") if half_days else "",
     )
 
 
@@ -55,7 +59,8 @@ def _row(at: int, row: RegistrationRow, price: str, *, has_room: bool) -> Attend
     return AttendanceRow(number=str(at), name=row.name, detail=detail, note=arrival)
 
 
-def _family_first(row: RegistrationRow) -> tuple[str, str]:
+def family_first(row: RegistrationRow) -> tuple[str, str]:
+    """The key that puts people in the order of their family names."""
     is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
     if row.sort_key or is_organisation:
         return row.sort_key or fold(row.name), row.search_key
@@ -63,14 +68,12 @@ def _family_first(row: RegistrationRow) -> tuple[str, str]:
     return fold(f"{name.last_name} {name.first_name}"), row.search_key
 
 
-def _columns_to_sign(event: EventRow) -> tuple[str, ...]:
-    """A column for each day of an event of several; for each half-day of a training, as its funders ask."""
-    last_on = max(event.starts_on, (event.ends_at - timedelta(seconds=1)).date())
-    days = [event.starts_on + timedelta(days=at) for at in range((last_on - event.starts_on).days + 1)]
-    is_long = event.ends_at - event.starts_at >= timedelta(hours=6)
-    if event.kind is EventKind.TRAINING and is_long and len(days) <= MOST_COLUMNS // 2:
-        halves = (_("{day}\na.m."), _("{day}\np.m."))
-        return tuple(half.format(day=day_month(day)) for day in days for half in halves)
+def _columns_to_sign(event: EventRow, half_days: Sequence[Hours]) -> tuple[str, ...]:
+    """A column for each of several half-days, as funders ask; else for each day of an event of several."""
+    if len(half_days) > 1:
+        first = event.starts_on
+        return tuple(f"{day_month(each.on(first))}\n{time_range(each.starts, each.ends)}" for each in half_days)
+    days = [event.starts_on + timedelta(days=at) for at in range(day_count(event.starts_at, event.ends_at))]
     return tuple(day_month(day) for day in days) if 1 < len(days) <= MOST_COLUMNS else ()
 
 

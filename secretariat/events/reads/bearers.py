@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.association import reads as association_reads
 from secretariat.association.rules.codes import is_card_number, member_numbers
 from secretariat.base.errors import NotFound
+from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.base.text import bare, is_found, is_same_name, search_key
 from secretariat.events import reads
@@ -28,11 +29,14 @@ _MOST_NAMESAKES = 50
 
 
 def bearer(session: Session, event: EventRow, text: str, today: date) -> Bearer | None:
-    """The member of a scanned card or of a typed number, with those registered for it; nothing for a name.
+    """The member of a scanned card or badge or of a typed number, with those registered for it; nothing for a name.
 
     Raises ``CodeRefused`` for a card that is not valid on the day of the event, ``NotFound`` for an unknown number.
     """
-    code = association_reads.code_reader(session, min(today, event.ends_on)).accept(text)
+    reader = association_reads.code_reader(session, min(today, event.ends_on))
+    code = replace(reader, event_id=event.id).accept(text)
+    if code is not None and code.is_badge:
+        return _wearer(session, event.id, int(code.number))
     if code is None and not is_card_number(text):
         return None
     numbers = member_numbers(text.strip() if code is None else code.number)
@@ -57,6 +61,18 @@ def bearer(session: Session, event: EventRow, text: str, today: date) -> Bearer 
         registration_ids=tuple(row.id for row in rows),
         people=people,
     )
+
+
+def _wearer(session: Session, event_id: int, registration_id: int) -> Bearer:
+    """Whom a badge was printed for; who withdrew since is no longer on the list, unless registered anew."""
+    rows = reads.registration_rows(session, event_id)
+    row = next((each for each in rows if each.id == registration_id), None)
+    if row is None:
+        raise NotFound(N_("The registration of this badge was undone: look for the name."))
+    listed = [each for each in rows if each.state is not RegistrationState.CANCELLED]
+    same = [each for each in listed if (each.person_id, each.search_key) == (row.person_id, row.search_key)]
+    ids = (row.id,) if row in listed else tuple(each.id for each in same)
+    return made_from(Bearer, row, registration_ids=ids, people=(made_from(PersonChoice, row),))
 
 
 def one_each(session: Session, line: Register) -> tuple[Register, ...]:

@@ -217,7 +217,7 @@ class YearCounts:
 class CheckIn:
     """What a check-in gave: who, from where, and the local hour; none for who is noted after the event.
 
-    Who ``had_waited`` was on the waiting list, and had no place.
+    Who ``had_waited`` was on the waiting list, and had no place. ``version`` is that of the registration now.
     """
 
     registration_id: int
@@ -228,3 +228,4 @@ class CheckIn:
     is_member: bool
     is_walk_in: bool = False
     had_waited: bool = False
+    version: int = 0

@@ -21,6 +21,7 @@ from secretariat.documents.attendance_sheet import write_attendance_sheet
 from secretariat.events import printing, reads, transfer
 from secretariat.events.commands import BulkEvent, CreateEvent, EditEvent, EventDetails, PostponeEvent, Register
 from secretariat.events.reads.bearers import bearer, one_each
+from secretariat.events.reads.half_days import to_sign
 from secretariat.events.reads.parts import parts_of
 from secretariat.events.records import Event, Registration
 from secretariat.events.rows import Bearer, EventDefaults, EventRow, EventSheet, PersonChoice, Promoted, YearCounts
@@ -209,7 +210,8 @@ class EventsService(KindActions, RegistrationDesk):
             association = association_reads.association_sheet(unit.session)
             logo = association_reads.logo(unit.session)
             sheet = reads.event_sheet(unit.session, event_id, now=self._store.clock.now())
-        document = printing.attendance_sheet(association, logo, sheet)
+            half_days = to_sign(unit.session, sheet.row)
+        document = printing.attendance_sheet(association, logo, sheet, half_days)
         return write_attendance_sheet(target, document, progress=progress)
 
     def _change_all(self, event_ids: Sequence[int], name: str, value: object, labels: tuple[str, str]) -> None:

@@ -122,10 +122,10 @@ class RegistrationDesk(Actions):
             row.arrived_at = _arrival(unit, event, at)
             return replace(_checked(unit, row, event), had_waited=had_waited)
 
-    def undo_check_in(self, registration_id: int) -> Placed:
+    def undo_check_in(self, registration_id: int, version: int | None = None) -> Placed:
         """Note that a person has not arrived after all; who came without registering leaves the list."""
         with self._store.write(N_("Check-in of {name} withdrawn")) as unit:
-            row, event = _both(unit, registration_id)
+            row, event = _both(unit, registration_id, version)
             unit.label(N_("Check-in of {name} withdrawn"), name=row.name)
             if row.state is not RegistrationState.PRESENT:
                 raise NotPresent(N_("{name} was not checked in."), name=row.name)
@@ -287,6 +287,7 @@ def _arrival(unit: WriteUnit, event: Event, at: datetime | None) -> datetime | N
 
 
 def _checked(unit: WriteUnit, row: Registration, event: Event) -> CheckIn:
+    unit.session.flush()
     person = unit.session.get(Party, row.person_id) if row.person_id is not None else None
     return made_from(
         CheckIn,

@@ -88,7 +88,7 @@ class FollowingActions(OutboxPart):
         with self._store.read() as unit:
             today = self._today(unit)
             code = code_reader(unit.session, today).read(text)
-            if code is not None and code.standing is CodeStanding.UNKNOWN and code.refusal:
+            if code is not None and (code.standing is CodeStanding.UNKNOWN or code.is_badge) and code.refusal:
                 raise code.refusal
             return reads.posted_letters(unit.session, text, code.member_numbers if code else (), today)
 

@@ -1,0 +1,59 @@
+"""Reads the half-days of an event, and who attended them."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.events import reads
+from secretariat.events.records import HalfDay, Presence
+from secretariat.events.rows import EventRow
+from secretariat.events.rows.half_days import HalfDaysSheet
+from secretariat.events.rules import TAKES_A_PLACE, EventKind, RegistrationState
+from secretariat.events.rules.half_days import Hours, likely
+
+
+def recorded(session: Session, event_id: int) -> dict[Hours, HalfDay]:
+    """The half-days that were recorded for an event, in order, by their hours."""
+    query = select(HalfDay).where(HalfDay.event_id == event_id).order_by(HalfDay.day, HalfDay.starts)
+    return {Hours(row.day, row.starts, row.ends): row for row in session.scalars(query)}
+
+
+def presences(session: Session, event_id: int) -> list[Presence]:
+    """All that was noted of who attended the half-days of an event."""
+    query = select(Presence).join(HalfDay, HalfDay.id == Presence.half_day_id).where(HalfDay.event_id == event_id)
+    return list(session.scalars(query.order_by(Presence.id)))
+
+
+def to_sign(session: Session, event: EventRow) -> tuple[Hours, ...]:
+    """The half-days that people sign for: those recorded; else those that a training is likely to have; else none."""
+    found = tuple(recorded(session, event.id))
+    return found or (likely(event.starts_at, event.ends_at) if event.kind is EventKind.TRAINING else ())
+
+
+def half_days_sheet(session: Session, event_id: int, *, now: datetime) -> HalfDaysSheet:
+    """The half-days of an event and its people. Raises ``NotFound``.
+
+    Only who is present attended anything; where there is one half-day, being checked in is having attended it.
+    """
+    event, rows = reads.event_row(session, event_id, now=now), recorded(session, event_id)
+    half_days = tuple(rows) or likely(event.starts_at, event.ends_at)
+    noted = {(each.registration_id, each.half_day_id) for each in presences(session, event_id)}
+    had_a_place = TAKES_A_PLACE | {RegistrationState.ABSENT}
+    people = tuple(row for row in reads.registration_rows(session, event_id) if row.state in had_a_place)
+
+    def attended(registration_id: int) -> tuple[Hours, ...]:
+        if len(half_days) == 1:
+            return half_days
+        return tuple(hours for hours, row in rows.items() if (registration_id, row.id) in noted)
+
+    return HalfDaysSheet(
+        event=event,
+        half_days=half_days,
+        begun=tuple(each for each in half_days if each.has_begun(event.starts_at, now)),
+        is_recorded=bool(rows),
+        people=people,
+        attended={row.id: attended(row.id) if row.state is RegistrationState.PRESENT else () for row in people},
+    )

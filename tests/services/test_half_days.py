@@ -1,0 +1,196 @@
+"""A training of two days: its half-days, who attended them, the certificates; and the badges of an event."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+from itertools import pairwise
+from pathlib import Path
+
+import pytest
+import zxingcpp
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.application import Application
+from secretariat.association.commands import CreateAssociation
+from secretariat.association.rules.codes import CodeRefused
+from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Invalid, NotFound
+from secretariat.base.i18n import language, set_language
+from secretariat.documents.badges import Badge, Badges, write_badges
+from secretariat.documents.membership_card import CLEAR, CardIssuer
+from secretariat.documents.sheets import SHEETS, cell
+from secretariat.events.commands import EditEvent, PostponeEvent, Register
+from secretariat.events.commands.half_days import SaveHalfDay
+from secretariat.events.rules import EventKind, RegistrationState
+from secretariat.events.rules.half_days import Hours, day_count, likely, minutes
+from secretariat.events.service.attendance import HalfDayStays, NoCertificate, NotHeldYet
+from tests.documents.papers import image, ink_box, texts
+from tests.helpers.tables import assert_undoable
+from tests.services.test_events import PARIS, TODAY, draft, edited
+
+TOMORROW = TODAY + timedelta(days=1)
+MORNING, AFTERNOON, THIRD, LAST = ALL = tuple(
+    Hours(day, *hours) for day in (0, 1) for hours in ((time(9), time(12, 30)), (time(13, 30), time(17)))
+)
+AFTERWARDS = datetime(2027, 6, 3, 10, tzinfo=PARIS)
+
+
+@pytest.fixture
+def training(app: Application) -> Iterator[int]:
+    """Today and tomorrow from 9 to 17, for Paul Martin and Zoé Aubert; it is noon."""
+    before = language()
+    set_language("fr")
+    app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+    hours = {"starts": time(9), "ends_on": TOMORROW, "ends": time(17)}
+    made = app.events.create_event(draft("Le RGPD en pratique", kind=EventKind.TRAINING, **hours))
+    for name in ("Paul Martin", "Zoé Aubert"):
+        app.events.register(Register(event_id=made, name=name, organisation_name="Quai Libre"))
+    yield made
+    set_language(before)
+
+
+def ids(app: Application, event_id: int) -> list[int]:
+    return [row.id for row in app.events.registrations(event_id)]
+
+
+def ending(app: Application, event_id: int, on: date, at: time = time(17)) -> EditEvent:
+    return edited(app, event_id, kind=EventKind.TRAINING, starts=time(9), ends_on=on, ends=at)
+
+
+def pages(file: Path) -> list[str]:
+    return [" ".join(page.split()) for page in texts(file.read_bytes())]
+
+
+@pytest.mark.parametrize(
+    ("starts", "ends", "count", "hours"),
+    [
+        ("06-01 09:00", "06-01 12:00", 1, 3),
+        ("06-01 11:00", "06-01 14:00", 1, 3),
+        ("06-01 09:00", "06-01 17:00", 2, 7),
+        ("06-01 14:00", "06-02 12:00", 2, 6),
+        ("06-01 00:00", "06-03 00:00", 4, 14),  # whole days
+        ("06-04 09:00", "06-07 17:00", 4, 14),  # Friday and Monday
+        ("06-01 09:00", "06-29 12:00", 2, 6),  # the days between are anybody's guess
+    ],
+)
+def test_half_days_are_proposed_from_the_hours_of_the_event(starts: str, ends: str, count: int, hours: int) -> None:
+    found = likely(datetime.fromisoformat(f"2027-{starts}"), datetime.fromisoformat(f"2027-{ends}"))
+    assert (len(found), minutes(found)) == (count, hours * 60)
+
+
+@given(st.integers(0, 7 * 1440), st.integers(1, 20 * 1440))
+def test_any_event_has_half_days_in_order_on_its_own_days(start: int, length: int) -> None:
+    starts_at = datetime(2027, 6, 1) + timedelta(minutes=start)
+    ends_at = starts_at + timedelta(minutes=length)
+    found = likely(starts_at, ends_at)
+    assert all(each.starts < each.ends and 0 <= each.day < day_count(starts_at, ends_at) for each in found)
+    assert all(one < other and not one.overlaps(other) for one, other in pairwise(found))
+    assert 0 < minutes(found) <= length
+
+
+def test_half_days_are_changed_added_and_removed_and_move_with_their_event(app: Application, training: int) -> None:
+    service = app.attendance
+    assert (service.sheet(training).half_days, service.sheet(training).is_recorded) == (ALL, False)
+    early = SaveHalfDay(event_id=training, starts_on=TODAY, starts=time(8), ends=time(12), replaces=MORNING)
+    assert_undoable(app, lambda: service.save_half_day(early))
+    assert_undoable(app, lambda: service.drop_half_day(training, LAST))
+    service.save_half_day(SaveHalfDay(event_id=training, starts_on=TOMORROW, starts=time(18), ends=time(20)))
+    later = {"starts_on": date(2027, 6, 8), "starts": time(9), "ends_on": date(2027, 6, 9), "ends": time(17)}
+    app.events.postpone(PostponeEvent(event_id=training, version=app.events.sheet(training).row.version, **later))
+    sheet = service.sheet(training)
+    assert sheet.half_days == (Hours(0, time(8), time(12)), AFTERNOON, THIRD, Hours(1, time(18), time(20)))
+    assert sheet.half_days[-1].on(sheet.event.starts_on) == date(2027, 6, 9)
+
+
+def test_what_is_no_half_day_of_the_event_is_refused_beside_its_field(app: Application, training: int) -> None:
+    for field, on, starts in (("ends", TODAY, 19), ("starts_on", date(2027, 6, 3), 17), ("starts", TODAY, 16)):
+        hours = {"starts_on": on, "starts": time(starts), "ends": time(18)}
+        with pytest.raises(Invalid) as refused:
+            app.attendance.save_half_day(SaveHalfDay(event_id=training, **hours))
+        assert set(refused.value.errors) == {field}
+    with pytest.raises(NotFound):
+        app.attendance.drop_half_day(training, Hours(0, time(7), time(8)))
+    assert not app.attendance.sheet(training).is_recorded
+
+
+def test_who_attended_a_half_day_is_present_and_keeps_it_from_being_removed(app: Application, training: int) -> None:
+    service, (paul, zoe) = app.attendance, ids(app, training)
+    assert_undoable(app, lambda: service.note_presence(training, [paul, zoe], [MORNING], is_present=True))
+    service.note_presence(training, [zoe], [MORNING], is_present=False)
+    assert service.sheet(training).attended == {paul: (MORNING,), zoe: ()}
+    assert [row.state for row in app.events.registrations(training)] == ["present", "registered"]
+    with pytest.raises(HalfDayStays):
+        service.drop_half_day(training, MORNING)
+    with pytest.raises(NotHeldYet):
+        service.note_presence(training, [paul], [AFTERNOON], is_present=True)
+    app.events.mark_registration(paul, RegistrationState.ABSENT)
+    assert service.sheet(training).attended[paul] == ()
+    service.drop_half_day(training, MORNING)
+
+
+def test_at_an_event_of_one_half_day_the_door_says_who_attended(app: Application, training: int) -> None:
+    app.events.edit_event(ending(app, training, TODAY, time(12, 30)))
+    paul, zoe = ids(app, training)
+    app.events.check_in(paul)
+    assert app.attendance.sheet(training).attended == {paul: (MORNING,), zoe: ()}
+    with pytest.raises(HalfDayStays):
+        app.attendance.drop_half_day(training, MORNING)
+    app.attendance.save_half_day(SaveHalfDay(event_id=training, starts_on=TODAY, starts=time(14), ends=time(16)))
+    assert app.attendance.sheet(training).attended == {paul: (MORNING,), zoe: ()}
+
+
+def test_a_certificate_tells_the_hours_that_each_attended(
+    app: Application, training: int, clock: FixedClock, tmp_path: Path
+) -> None:
+    service, (paul, zoe), file = app.attendance, ids(app, training), tmp_path / "certificats.pdf"
+    service.note_presence(training, [paul], [MORNING], is_present=True)
+    with pytest.raises(NoCertificate, match="dernière demi-journée"):
+        service.write_certificates(training, file)
+    clock.instant = AFTERWARDS
+    with pytest.raises(NoCertificate, match="Aucune présence"):
+        service.write_certificates(training, file, only=zoe)
+    service.note_presence(training, [zoe], ALL, is_present=True)
+    assert service.write_certificates(training, file) == 2
+    of_zoe, of_paul = pages(file)
+    for said in ("Certificat de réalisation", "Zoé Aubert", "Quai Libre", "Le RGPD", "14 h (4 demi-journées)"):
+        assert said in of_zoe
+    assert "3 h 30 de présence, sur 14 h au programme (1 demi-journée)" in of_paul
+    app.events.edit_event(ending(app, training, TODAY))
+    with pytest.raises(NoCertificate, match="pas un jour de l’événement"):
+        service.write_certificates(training, file)
+
+
+def test_a_long_training_is_signed_on_one_sheet_for_two_days(app: Application, training: int, tmp_path: Path) -> None:
+    app.events.edit_event(ending(app, training, date(2027, 6, 3)))
+    assert app.events.write_attendance_sheet(training, tmp_path / "feuille.pdf") == 2
+    found = pages(tmp_path / "feuille.pdf")
+    assert [page.count("13 h 30 – 17 h") for page in found] == [2, 1]
+    assert all("Zoé Aubert" in page and "Formateur" in page for page in found)
+
+
+def test_a_printed_badge_names_its_wearer_at_its_own_event_only(app: Application, training: int) -> None:
+    paper, (paul, zoe) = io.BytesIO(), ids(app, training)
+    assert write_badges(paper, app.attendance.badges(training, blank=7)) == 2
+    codes = sorted(code.text for code in zxingcpp.read_barcodes(image(paper.getvalue())))
+    assert [app.events.bearer(training, code).registration_ids for code in codes] == [(paul,), (zoe,)]
+    with pytest.raises(CodeRefused, match="autre événement"):
+        app.events.bearer(app.events.create_event(draft()), codes[0])
+    app.events.cancel_registration(paul)
+    assert [each.first_name for each in app.attendance.badges(training).badges] == ["Zoé"]
+    withdrawn = app.events.bearer(training, codes[0])
+    assert (withdrawn.name, withdrawn.registration_ids) == ("Paul Martin", ())
+
+
+@pytest.mark.parametrize("sheet", ["L7418", "L4785", "PLAIN"])
+def test_the_longest_names_stay_within_their_badge_and_off_its_code(sheet: str) -> None:
+    long, paper, form = "Marie-Gwenaëlle de Quérangal-Pigeot des Essarts ", io.BytesIO(), SHEETS[sheet]
+    badge = Badge(first_name=long, last_name=long, organisation=long * 3, role="Adhérent", token="ASSO1|B1|1|" * 3)
+    issuer = CardIssuer(name=long, is_demonstration=True)
+    write_badges(paper, Badges(issuer=issuer, title=long * 2, day="1er juin 2027", badges=[badge]), sheet=sheet)
+    page, (_page, x, y) = image(paper.getvalue()), cell(form, 1)
+    left, top, right, bottom = ink_box(page, x + 1, y + 1, x + form.width - 1, y + form.height - 1)
+    assert min(left - x, top - y, x + form.width - right, y + form.height - bottom) > CLEAR - 0.4
+    assert [code.text for code in zxingcpp.read_barcodes(page)] == [badge.token]
