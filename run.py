@@ -33,6 +33,7 @@ QT_LIBRARIES = (
     "libglib2.0-0 libgl1 libegl1 libxkbcommon0 libfontconfig1 libdbus-1-3 "
     "libxcb-cursor0 libxkbcommon-x11-0 libxcb-icccm4 libxcb-keysyms1 libxcb-shape0"
 )
+BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 
 
 def main(words: list[str]) -> None:
@@ -47,6 +48,7 @@ def main(words: list[str]) -> None:
         prepare("[dev]")
         need_qt("offscreen")
         need_server()
+        need_browser()
         hand_over("-m", "pytest", *words[1:])
     prepare("")
     if os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"):
@@ -115,10 +117,21 @@ def need_qt(platform: str) -> None:
 def need_server() -> None:
     """See to Debian's PostgreSQL, which the tests of several seats start; where it cannot be had they are left out."""
     is_there = shutil.which("initdb") or any(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
-    if sys.platform == "linux" and not is_there:
-        line = line_to_add("PostgreSQL manque pour les essais à plusieurs postes", "postgresql")
-        if line:
-            say(f"Ces essais sont laissés de côté. Sous Debian et Ubuntu, cette ligne l’installe :\n\n    {line}\n")
+    if not is_there:
+        add_for_tests("PostgreSQL manque pour les essais à plusieurs postes", "postgresql")
+
+
+def need_browser() -> None:
+    """The same for Debian's Chromium, which stands for the telephones at the door."""
+    if not any(map(shutil.which, BROWSERS)):
+        add_for_tests("Chromium manque pour les essais de la porte sur téléphone", "chromium")
+
+
+def add_for_tests(reason: str, packages: str) -> None:
+    """Install packages that some tests need, or tell the line to type and go on without them."""
+    line = line_to_add(reason, packages) if sys.platform == "linux" else ""
+    if line:
+        say(f"Ces essais sont laissés de côté. Sous Debian et Ubuntu, cette ligne l’installe :\n\n    {line}\n")
 
 
 def add_to_system(reason: str, packages: str) -> None:

@@ -27,10 +27,14 @@ class Answered(BaseException):
 
 
 class Operation:
-    """What one gesture asks for; may be carried out again after a fault of the computer. ``number`` is its own."""
+    """What one gesture asks for; may be carried out again after a fault of the computer. ``number`` is its own.
 
-    def __init__(self) -> None:
-        self.number = uuid4().hex
+    A gesture made on a ``device`` (« Téléphone 2 ») brings its number. The device is a seat of its own: the journal
+    names it, and the window's « Annuler » does not take its actions back.
+    """
+
+    def __init__(self, number: str = "", *, device: str = "") -> None:
+        self.number, self.device = number or uuid4().hex, device
         self._step = 0
         self._receipts: dict[int, tuple[Any, int]] = {}  # with the last step of the same call
         self._doubts: dict[int, EnvironmentFault] = {}
@@ -57,6 +61,11 @@ class Operation:
         self._receipts.pop(step, None)
         self._doubts.pop(step, None)
         return number
+
+    @property
+    def first_step(self) -> str:
+        """The number of its first write unit."""
+        return f"{self.number}-1"
 
     def doubt(self, fault: EnvironmentFault) -> bool:
         """The line was cut while the present step was committed, and nobody knows whether it is there.

@@ -165,8 +165,10 @@ class Store:
             live.stand_by(self.engine)
         operation = present_operation()
         number = operation.next_step(self._is_journaled)
+        device = operation.device
+        actor, seat, own = (device, f"{self.seat} {device}", set()) if device else (self.actor, self.seat, self._own)
         with self._told(), Session(self._writing, autoflush=True, expire_on_commit=False) as session:
-            unit = WriteUnit(session, now=self.clock.now(), actor=self.actor, seat=self.seat, own=self._own)
+            unit = WriteUnit(session, now=self.clock.now(), actor=actor, seat=seat, own=own)
             unit.operation = number
             unit.label(message, **values)
             yield unit
@@ -185,7 +187,7 @@ class Store:
             self._settler.touch()
         self.has_written = True
         self._known.add(entry_id)
-        self._own.add(entry_id)
+        own.add(entry_id)
         self.changes.publish(
             Changes(
                 entry_id=entry_id,
@@ -239,6 +241,10 @@ class Store:
         with self.read() as unit:
             found = unit.session.scalar(select(journal_entry.c.id).where(journal_entry.c.operation == number))
             return found is not None
+
+    def has_recorded(self, operation: Operation) -> bool:
+        """Whether an operation of this number has recorded something, in whichever run of the program."""
+        return self._is_journaled(operation.first_step)
 
     def seal_history(self) -> None:
         """Make everything done so far the starting point: it can no longer be undone."""

@@ -58,6 +58,7 @@ OPENERS = {
     "selftest.py": "files of its own",
     "store/backup.py": "the notes beside backups",
     "store/copying.py": "a file that does not exist yet",
+    "application/door/page.py": "the page of the door, and the colours of the program",
     "store/engine.py": "a file that does not exist yet",
     "store/restoring.py": "a file that nobody has open",
     "store/seal.py": "a new copy; the file itself only in another process",

@@ -169,6 +169,16 @@ def test_the_server_of_the_tests_is_installed_or_they_go_on_without_it(
     assert ("laissés de côté" in capsys.readouterr().err) != installed
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="other systems have no package of it")
+def test_the_browser_of_the_tests_is_seen_to_in_the_same_way(bare: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(os, "geteuid", lambda: 0)
+    run.need_browser()
+    assert bare == []  # it is there
+    monkeypatch.setattr(run.shutil, "which", lambda name: None if name in run.BROWSERS else f"/usr/bin/{name}")
+    run.need_browser()
+    assert bare[-1].endswith(" chromium")
+
+
 def test_a_python_without_environments_tells_its_package(
     steps: Steps, bare: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
