@@ -26,6 +26,7 @@ from secretariat.meetings.register.rows import Pack
 from secretariat.members.rules import Channel
 from secretariat.ui.dialogs.bug import BugDialog
 from secretariat.ui.dialogs.question import PasswordDialog, Question
+from secretariat.ui.events.attendance import open_badges, open_half_days
 from secretariat.ui.home.assistant import NewAssociation
 from secretariat.ui.mailing.account import open_account
 from secretariat.ui.mailing.left import open_left
@@ -40,6 +41,7 @@ from secretariat.ui.members.conflict import ConflictDialog
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.test_mail_page import write_to
+from tests.ui.trainings import a_training
 from tests.ui.windows import settle
 
 SCREENS = Path(__file__).parents[2] / "secretariat" / "ui"
@@ -95,6 +97,14 @@ def on_letter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
         settle(window)
         page: Any = window.current_page()
         call(page.letter.parts)
+
+    return do
+
+
+def on_event(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
+    """Something on a training of the demonstration."""
+    def do(window: MainWindow) -> None:
+        call(*a_training(window))
 
     return do
 
@@ -172,6 +182,8 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "ErratumDialog": on_meeting(lambda page, sheet: ErratumDialog(page.context, page, sheet, print).open()),
     "FactDialog": a_vote,
     "RepeatDialog": lambda window: window.go_to(NextSeason()),
+    "BadgesDialog": on_event(lambda page, sheet: open_badges(page, page.context, sheet)),
+    "HalfDaysDialog": on_event(open_half_days),
     "PackDialog": on_meeting(
         lambda page, sheet: PackDialog(page.context, page, sheet, Pack(name="a", files=(), lacks=("Statuts",))).open()
     ),

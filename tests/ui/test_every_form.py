@@ -72,6 +72,7 @@ from tests.ui.hands import Hands
 from tests.ui.interview import open_statutes
 from tests.ui.signing import header_of
 from tests.ui.test_mail_page import SENDER, write_to
+from tests.ui.trainings import a_half_day
 from tests.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
@@ -304,6 +305,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     "dues, scale": [("dues/scale.py", in_scales)],
     "dues, unlocking": [("books/forms.py", unlocking)],
     "events": [("events/editor.py", lambda window: window.new_record())],
+    "events, half-day": [("events/half_days.py", a_half_day)],
     "meetings": [
         ("meetings/editors.py", lambda window: window.new_record()),
         ("meetings/editors.py", lambda window: on_agenda(window, lambda page, _item: page.editing.edit_item(None))),

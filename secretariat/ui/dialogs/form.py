@@ -21,12 +21,14 @@ from secretariat.ui.widgets.recording import point_at, recorded_command
 class FormDialog(SheetDialog):
     """``make`` turns the values into a request (it may raise ``Invalid``), ``send`` is called with it away from the
     GUI thread, ``then`` once it is done. Under a ``draft_name`` what is typed is kept until recorded or forgotten.
+    It stands over the window of its page, or ``over`` another dialog.
     """
 
     def __init__(self, page: Page, form: Form, *, title: str, subtitle: str = "", verb: str,
                  make: Callable[[dict[str, Any]], Any], send: Callable[[Any], Any],
-                 then: Callable[[], Any] | None = None, size: QSize | None = None, draft_name: str) -> None:
-        super().__init__(page, title, subtitle, size=size or QSize(640, 420))
+                 then: Callable[[], Any] | None = None, size: QSize | None = None, draft_name: str,
+                 over: SheetDialog | None = None) -> None:
+        super().__init__(over or page, title, subtitle, size=size or QSize(640, 420))
         self._page, self._context = page, page.context
         self.form, self._make, self._send, self._then = form, make, send, then
         self._draft_name = draft_name

@@ -18,6 +18,7 @@ from secretariat.events.rows import EventSheet
 from secretariat.events.rules import EventState, EventStatus
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.events import attendance
 from secretariat.ui.events.columns import people_columns, people_in_order
 from secretariat.ui.events.entries import AgendaEntry
 from secretariat.ui.icons import icon
@@ -67,6 +68,8 @@ class EventActions(QObject):
             offer(_("Postpone without a date"), "pause", lambda: self._postpone(sheet))
         if sheet.registrations:
             offer(_("Export the people…"), "download", lambda: self._export_people(sheet))
+        for entry in attendance.entries(self._page, self._context, sheet):
+            offer(*entry)
         menu.addSeparator()
         if event.state is not EventState.CANCELLED:
             offer(_("Cancel the event"), "x", lambda: self.cancel([event.id]))

@@ -7,7 +7,7 @@ from datetime import date
 
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QFocusEvent, QKeyEvent
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QApplication, QBoxLayout, QWidget
 
 from secretariat.association.rules.codes import is_card_number, is_code
 from secretariat.base import formats
@@ -23,6 +23,7 @@ from secretariat.ui.events import said
 from secretariat.ui.events.columns import people_columns, people_in_order
 from secretariat.ui.events.door_desk import DoorDesk
 from secretariat.ui.events.door_offers import DoorOffers, LastResult, ScanField, person_menu
+from secretariat.ui.events.phones_button import PhonesButton
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import column, label, line, row
 from secretariat.ui.widgets.panels import Panel
@@ -47,7 +48,9 @@ class Door(QWidget):
         self.desk = DoorDesk(context, self.result)
         self._offers = DoorOffers(self, self.field)
         box = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
-        box.add(row(self.title, None, self.beside), self.field, self.result)
+        self.phones = PhonesButton(context)
+        self._heading = row((self.title, 1), self.beside, spacing=0)
+        box.add(row((self._heading, 1), self.phones), self.field, self.result)
         self.model = RowsModel(people_columns(self._is_over, self._price))
         self.people = RowsView(self.model, row_height=44, lead=12, name=_("People"))
         self.people.setSelectionMode(RowsView.SelectionMode.SingleSelection)
@@ -92,6 +95,10 @@ class Door(QWidget):
         self.field.setToolTip(_("Somebody unknown: “Name, organisation”, then Enter."))
         self.field.setEnabled(sheet.row.state is not EventState.CANCELLED)
         self.beside.setText(self._said_beside(sheet))
+        self.beside.setVisible(bool(self.beside.text()))
+        self.phones.set_event(sheet.row)
+        ways = QBoxLayout.Direction
+        self._heading.setDirection(ways.LeftToRight if self.phones.isHidden() else ways.TopToBottom)
         self.model.replace(people_in_order(sheet.registrations))
         self._show_people()
 

@@ -10,10 +10,11 @@ from PySide6.QtWidgets import QLabel, QWidget
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import WritingToGuests
 from secretariat.events.rows import EventSheet, RegistrationCounts
-from secretariat.events.rules import EventStatus, RegistrationState
+from secretariat.events.rules import EventKind, EventStatus, RegistrationState
 from secretariat.ui.context import UiContext
 from secretariat.ui.draw import BarPart
 from secretariat.ui.events import words
+from secretariat.ui.events.attendance import open_badges, open_half_days
 from secretariat.ui.events.door import Door
 from secretariat.ui.widgets.basics import Picture, Pill, boxed, button, column, icon_button, label, line, row
 from secretariat.ui.widgets.charts import StackBar
@@ -55,7 +56,9 @@ class EventPanel(SidePanel):
             tip=_("Print the sheet to sign"),
         )
         self.write = button(pgettext("mail", "Write"), icon="mail", on=self._write, compact=True)
-        self.set_foot(self.attendance, self.write, None)
+        self.badges = button(_("Badges"), icon="card", on=lambda: open_badges(self, context, self.sheet), compact=True)
+        self.half_days = button(_("Half-days"), icon="grid", on=lambda: open_half_days(self, self.sheet), compact=True)
+        self.set_foot(self.attendance, self.badges, self.half_days, self.write, None)
 
     def _fill(self) -> None:
         identity = Panel("surface", margins=(16, 0, 16, 8), spacing=2)
@@ -94,6 +97,8 @@ class EventPanel(SidePanel):
         self._show_counts(event.counts, event.status is EventStatus.HELD)
         people = [row for row in sheet.registrations if row.state is not RegistrationState.CANCELLED]
         self.write.setEnabled(bool(people))
+        self.half_days.setVisible(event.kind is EventKind.TRAINING)
+        self.badges.setVisible(self.half_days.isHidden())  # the menu has both
         self.door.set_sheet(sheet)
 
     def shows_elsewhere(self, event_id: int | None, day: date) -> bool:

@@ -77,6 +77,7 @@ class SheetsDialog(SheetDialog):
     """
 
     file_name = "{date}"
+    kept_as = ""  # where its sheet is not that of cards or of labels
 
     def __init__(self, window: QWidget | None, context: UiContext, *, title: str, usual: str, is_cards: bool,
                  subtitle: str = "") -> None:
@@ -85,7 +86,7 @@ class SheetsDialog(SheetDialog):
         self._target = Path()
         self._today = ""
         self._count = 0
-        self._kind = "cards" if is_cards else "labels"
+        self._kind = self.kept_as or ("cards" if is_cards else "labels")
         self.form = Form()
         sheets = [(ref, _("{ref} – {count} per sheet", ref=ref, count=sheet.cell_count))
                   for ref, sheet in SHEETS.items() if sheet.is_cards == is_cards]
