@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from datetime import date, timedelta
+from datetime import date
 from functools import cached_property
 from importlib import import_module
 from pathlib import Path
@@ -16,7 +16,6 @@ from secretariat.base.progress import Progress
 from secretariat.store.backup import Backup
 from secretariat.store.changes import ChangeFeed
 from secretariat.store.journal import HistoryRow, history
-from secretariat.store.migrate import head
 from secretariat.store.operations import answering
 from secretariat.store.store import Store
 from secretariat.store.undo import UndoLog
@@ -25,7 +24,6 @@ if TYPE_CHECKING:
     from secretariat.application.papers import PrintedConvocations
     from secretariat.application.post import Postman
     from secretariat.application.refusals import MailReader
-    from secretariat.association.rules import Period
     from secretariat.association.service import AssociationService
     from secretariat.bank.service import BankService
     from secretariat.bodies.service import BodiesService
@@ -272,31 +270,8 @@ class Application:
         self.store.seal_history()
 
     import_sample_statement = _later("demo.bank:import_sample")
-
-    def check(self) -> dict[str, Any]:
-        """What ``check`` reports: integrity, schema, the key figures of today, and whether the register holds.
-
-        ``integrity`` is ``ok``, ``altered`` when a byte is not as the program left it, or what the database found.
-        ``register`` is ``ok``, or the sentence that names the first broken link.
-        """
-        counts = self.directory.counts()
-        broken = self.register.verify()
-        events = self.events.counts(self.today.year)
-        return {
-            "integrity": self.store.integrity(),
-            "schema": head(),
-            "association": self.association.sheet().name,
-            "members": counts.members,
-            "up_to_date": counts.up_to_date,
-            "late": counts.late,
-            "jobs_represented": counts.jobs_represented,
-            "departments": len(counts.departements),
-            "events": events.total,
-            "events_held": events.held,
-            "meetings": len(self.meetings.meetings()),
-            "register_sealed": len(self.register.entries()),
-            "register": "ok" if broken is None else str(broken),
-        }
+    check = _later("application.surveys:check")
+    paid_ahead = _later("application.surveys:paid_ahead")
 
     def next_assembly_reference(self) -> str:
         """The reference of the next assembly to convene; raises ``NoAssembly``."""
@@ -311,25 +286,6 @@ class Application:
         from secretariat.application.papers import print_convocations
 
         return print_convocations(self, reference, target, record=record, progress=progress or Progress())
-
-    def paid_ahead(self) -> tuple[Period, frozenset[int] | None] | None:
-        """The coming membership year and, once its dues are called, the members who owe nothing of it (party ids).
-
-        None where each member's year begins on the day of joining.
-        """
-        from secretariat.association.rules import YearKind
-        from secretariat.dues.rules import Standing
-
-        if self.association.sheet().year_kind is YearKind.ROLLING:
-            return None
-        coming = self.association.period(self.association.period().ends_on + timedelta(days=1))
-        sheet = self.dues.campaign_sheet(coming.year)
-        if sheet.campaign is None:
-            return coming, None
-        settled = (Standing.UP_TO_DATE, Standing.EXEMPT)
-        return coming, frozenset(
-            row.party_id for row in sheet.rows if row.standing in settled and not row.is_cancelled
-        )
 
     def print_cards(
         self,
