@@ -53,6 +53,7 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
 
 # All tables: opening a file compares them, and what is deleted or undone may be tied to any of them.
@@ -151,6 +152,7 @@ class Application:
         join_dues="dues.service.joining:join_dues",
         add_item="meetings.service.agenda:add_item",
     )
+    search: SearchService = _service("search.service:SearchService")
     member_letters: MemberLettersService = _service("directory.service.letters:MemberLettersService")
 
     # What a text for many takes: each of them is a function that is given the application.
@@ -341,7 +343,7 @@ class Application:
     def _end_work(self) -> None:
         """Wait for what is done in other threads."""
         self._is_closed = True
-        for name in {"postman", "mail_reader"} & vars(self).keys():
+        for name in {"postman", "mail_reader", "search"} & vars(self).keys():
             getattr(self, name).end()
         self.store.end_steps()
 

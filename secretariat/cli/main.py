@@ -30,6 +30,7 @@ from secretariat.cli import (
     merging,
     payments,
     scales,
+    search,
     slips,
     votes,
     ways,
@@ -85,7 +86,8 @@ def build_parser() -> argparse.ArgumentParser:
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
     money = (dues, scales, payments, slips, bank, invoices, accounts)
-    for part in (files, members, merging, *money, events, badges, meetings, assemblies, votes, ways, mail, letters):
+    records = (files, search, members, merging)
+    for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters):
         part.add_commands(commands)
     return parser
 

@@ -179,12 +179,22 @@ class Meetings(Place):
 
 
 @dataclass(frozen=True)
+class Quoted:
+    """A sentence of minutes below its heading, and what was typed to find it."""
+
+    heading: str
+    sentence: str
+    sought: str
+
+
+@dataclass(frozen=True)
 class OneMeeting(Meetings):
     """A meeting, at one of its steps; without a meeting, the one that is shown."""
 
     meeting_id: int | None = None
     step: MeetingStep = MeetingStep.PREPARE
     decision_id: int | None = None
+    quoted: Quoted | None = None
 
 
 class NewMeeting(Meetings):

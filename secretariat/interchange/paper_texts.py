@@ -1,18 +1,23 @@
-"""The words of a paper that left and comes back: a PDF, a saved e-mail with the PDFs in it, or a time stamp."""
+"""The words of a paper that left and comes back (a PDF, a saved e-mail, a time stamp), or of a kept document."""
 
 from __future__ import annotations
 
 import html
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from secretariat.base.apart import Perished, ask
+from secretariat.base.apart import Apart, Perished, ask
+from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
 from secretariat.interchange.shapes import UnreadableFile
 from secretariat.interchange.time_stamps import read_stamp
+
+_DOCUMENT_S = 30
+_MOST_LETTERS = 1_000_000  # of one document: a book
+_MOST_UNPACKED = 200_000_000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,6 +54,84 @@ def parts(data: bytes) -> Iterator[tuple[str, str]]:
         yield "stamp", stamp.digest
     else:
         yield from _message(data)
+
+
+def open_documents(contents: Iterable[bytes], progress: Progress | None = None) -> Iterator[list[str]]:
+    """The text of each page of each document, read apart: PDF, Word, OpenDocument, workbooks (by sheet), plain text.
+
+    A page that is a picture is empty; a file that cannot be read, whatever the reason, has none. Raises ``Cancelled``.
+    """
+    process = None
+    try:
+        for content in contents:
+            process = process or Apart()
+            try:
+                pages = list(process.ask(f"{__name__}:document", content, seconds=_DOCUMENT_S, progress=progress))
+            except (Perished, Refusal):
+                process.close()
+                process, pages = None, []
+            yield pages
+    finally:
+        if process is not None:
+            process.close()
+
+
+def document(data: bytes) -> Iterator[str]:
+    """In the process apart: each page, a paragraph on each line."""
+    left = _MOST_LETTERS
+    for page in _document(data):
+        lines = (" ".join(re.sub(r"[\x00-\x08\ud800-\udfff\ufffe]", "", line).split()) for line in page.splitlines())
+        yield (text := "\n".join(filter(None, lines))[:left])
+        if (left := left - len(text)) <= 0:
+            return
+
+
+def _document(data: bytes) -> Iterator[str]:
+    import io
+    import zipfile
+
+    from secretariat.interchange.encodings import decode
+
+    if data[:1024].lstrip().startswith(b"%PDF-"):
+        # A line of a PDF ends where the page does; a sentence goes on.
+        yield from (re.sub(r"(?<![.!?:\r])\r?\n(?=[a-zà-ÿ])", " ", text) for _kind, text in _pages(data))
+    elif data.startswith(b"PK"):
+        archive = zipfile.ZipFile(io.BytesIO(data))
+        names = archive.namelist()
+        if sum(each.file_size for each in archive.infolist()) > _MOST_UNPACKED:
+            return
+        if "word/document.xml" in names:
+            yield from _marked_up(archive.read("word/document.xml"))
+        elif "content.xml" in names and b"spreadsheet" not in archive.read("mimetype"):
+            yield from _marked_up(archive.read("content.xml"))
+        else:
+            yield from _sheets(data)
+    elif data.startswith(b"\xd0\xcf\x11\xe0"):
+        yield from _sheets(data)
+    elif data.startswith((b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"II*\0", b"MM\0*")):
+        yield ""
+    elif not re.match(rb"(?:[\w-]+: .*\r?\n(?:[ \t].*\r?\n)*){3}", data) and "\0" not in (text := decode(data)[0]):
+        # Not a saved e-mail: its text is a note already, and the rest is no language.
+        yield text
+
+
+def _marked_up(xml: bytes) -> list[str]:
+    """The pages of a Word or OpenDocument text, as its program last laid them out."""
+    text = re.sub(r"<w:(instrText|delText)\b[^<>]*>[^<]*", "", xml.decode("utf-8", "replace"))
+    turns = r"<w:lastRenderedPageBreak/>" if "lastRenderedPageBreak" in text else r'<w:br w:type="page"/>'
+    text = re.sub(rf"{turns}|<text:soft-page-break/>", "\f", text)
+    text = re.sub(r"</(?:w:p|text:p|text:h)>|<(?:w:br|text:line-break)\b[^<>]*>", "\n", text)
+    text = re.sub(r"<(?:w:tab|text:tab|text:s)\b[^<>]*>", " ", text)
+    return html.unescape(re.sub(r"<[^<>]*>", "", text)).split("\f")
+
+
+def _sheets(data: bytes) -> Iterator[str]:
+    from secretariat.interchange.workbooks import read_workbook, zip_format
+
+    if data.startswith(b"PK"):
+        zip_format(data)  # refuses what would unpack to too much
+    for name in read_workbook(data)[2]:
+        yield "\n".join(" ; ".join(filter(None, row.cells)) for row in read_workbook(data, name)[0])
 
 
 def _pages(data: bytes) -> Iterator[tuple[str, str]]:

@@ -1,13 +1,15 @@
 """Files kept inside the association's file, addressed by the digest of their content."""
 
 import hashlib
+from importlib import import_module
 
-from sqlalchemy import BigInteger, Column, LargeBinary, String, Table, insert, select
+from sqlalchemy import BigInteger, Column, ForeignKey, LargeBinary, String, Table, insert, literal, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.i18n import N_
 from secretariat.store.base import Base
+from secretariat.store.types import Json
 
 LARGEST = 25 * 1024 * 1024
 
@@ -19,6 +21,13 @@ attachment = Table(
     Column("media_type", String, nullable=False),
     Column("size", BigInteger, nullable=False),
     Column("content", LargeBinary, nullable=False),
+)
+# What a document says, page by page: worked out from its bytes, so in no journal, and gone with them.
+attachment_text = Table(
+    "attachment_text",
+    Base.metadata,
+    Column("digest", String(64), ForeignKey("attachment.digest", ondelete="CASCADE"), primary_key=True),
+    Column("pages", Json, nullable=False),
 )
 
 
@@ -51,6 +60,14 @@ def keep(session: Session, content: bytes, *, file_name: str, media_type: str) -
             )
         )
     return digest
+
+
+def keep_text(session: Session, digest: str, pages: list[str]) -> None:
+    """Store the text of each page of a content, unless that is gone, or another seat was quicker."""
+    dialect = import_module(f"sqlalchemy.dialects.{session.get_bind().dialect.name}")
+    still_there = select(attachment.c.digest, literal(pages, Json)).where(attachment.c.digest == digest)
+    adding = dialect.insert(attachment_text).from_select(attachment_text.c, still_there)
+    session.execute(adding.on_conflict_do_nothing())
 
 
 def content_of(session: Session, digest: str) -> bytes:

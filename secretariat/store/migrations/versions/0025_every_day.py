@@ -235,4 +235,8 @@ def _personal_data() -> None:
 
 
 def _passages() -> None:
-    pass
+    op.create_table(
+        "attachment_text",
+        sa.Column("digest", sa.String(64), sa.ForeignKey("attachment.digest", ondelete="CASCADE"), primary_key=True),
+        sa.Column("pages", sa.Text(), nullable=False),
+    )

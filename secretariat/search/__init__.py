@@ -1,0 +1,1 @@
+"""Rechercher partout: everything that was written in the file, found by a few words (decision 051)."""

@@ -1,0 +1,154 @@
+"""Events, notes and tasks, payments, what was sent, and the documents that are kept."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.association.reads import time_zone
+from secretariat.association.records import StatuteText
+from secretariat.base.formats import long_date, money
+from secretariat.base.i18n import _
+from secretariat.directory.places import (
+    Home,
+    InJournal,
+    OneEvent,
+    OneMailing,
+    OneMeeting,
+    OneMember,
+    Payments,
+    Place,
+    YourStatutes,
+)
+from secretariat.dues.phrases import METHODS
+from secretariat.dues.reads.scales import currency_of
+from secretariat.dues.records import Payment
+from secretariat.events.records import Event, Registration
+from secretariat.mailing.records import Mailing
+from secretariat.meetings.records import Annex, MeetingDocument
+from secretariat.members.reads import present_memberships
+from secretariat.members.records import Membership, Party
+from secretariat.members.rules.extra import extra_text, extra_title
+from secretariat.notes.records import Note, PartyFile, Task
+from secretariat.search.reads.meetings import held
+from secretariat.search.reads.people import joined
+from secretariat.search.rows import Filed, Passage, Source
+from secretariat.search.rules import Group
+from secretariat.store.attachments import attachment_text
+
+
+def events(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
+    """Each event with its place and what it announces."""
+    query = select(Event.id, Event.title, Event.starts_at, Event.time_zone, Event.place, Event.city, Event.host,
+                   Event.description, Event.kind)  # fmt: skip
+    for id_, title, starts_at, zone, place, city, host, description, kind in session.execute(query):
+        day = starts_at.astimezone(ZoneInfo(zone)).date()
+        detail = joined(long_date(day), place)
+        yield Passage(
+            Group.OCCASIONS, OneEvent(id_), Source(title, detail), title, description, detail, day,
+            facts=f"{place} {city} {host}", about=joined(_("Event"), _(kind.label)),
+        )  # fmt: skip
+
+
+def _noted(place: Place, of: str, sort: str, text: str, day: date | None = None, who: str = "") -> Passage:
+    source = Source(of or sort, joined(sort if of else "", day and long_date(day), who))
+    detail = joined(of, who or sort)
+    return Passage(Group.NOTES, place, source, text=text.strip(), detail=detail, day=day, about=f"{of} {sort} {who}")
+
+
+def notes(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
+    """Notes and tasks, what a record holds beside its usual fields, and remarks on a registration."""
+    zone = ZoneInfo(time_zone(session))
+    said = select(Note.id, Note.party_id, Party.name, Note.kind, Note.at, Note.author, Note.subject, Note.text)
+    for id_, party_id, name, kind, at, author, subject, text in session.execute(
+        said.join(Party, Party.id == Note.party_id)
+    ):
+        place = InJournal(party_id, note_id=id_)
+        yield _noted(place, name, _(kind.label), f"{subject}\n{text}", at.astimezone(zone).date(), author)
+    tasks = select(Task.party_id, Party.name, Task.text, Task.due_on, Task.done_at)
+    for party_id, name, text, due_on, done_at in session.execute(tasks.outerjoin(Party, Party.id == Task.party_id)):
+        sort = _("Task done") if done_at else _("To do")
+        yield _noted(OneMember(party_id) if party_id else Home(), name or "", sort, text, due_on)
+    kept = select(Party.id, Party.name, Party.notes, Party.extra).where(
+        (Party.notes != "") | (Party.extra != {}), Party.id.in_(present_memberships(Membership.party_id))
+    )
+    for party_id, name, text, extra in session.execute(kept):
+        fields = (_("{name}: {value}", name=extra_title(key), value=extra_text(value)) for key, value in extra.items())
+        yield _noted(OneMember(party_id), name, _("On the record"), "\n".join((text, *fields)))
+    remarks = select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.note)
+    for id_, title, at, name, text in session.execute(
+        remarks.join(Event, Event.id == Registration.event_id).where(Registration.note != "")
+    ):
+        yield _noted(OneEvent(id_), title, _("Registration"), text, at.astimezone(zone).date(), name)
+
+
+def payments(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
+    """Each payment by its amount and its numbers; the name of who paid only tells them apart."""
+    query = select(
+        Payment.party_id, Party.name, Payment.payer, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
+        Payment.cheque_number, Payment.reference, Payment.note, Payment.cancelled_on,
+    ).outerjoin(Party, Party.id == Payment.party_id)  # fmt: skip
+    currency, sort = currency_of(session), _("Payment")
+    rows = session.execute(query)
+    for party_id, name, payer, number, day, amount, method, cheque, reference, note, cancelled_on in rows:
+        how = f"{_(METHODS[method])} {cheque}".strip()
+        detail = joined(name or payer, how, _("cancelled") if cancelled_on else "")
+        place, source = OneMember(party_id) if party_id else Payments(), Source(name or payer, joined(sort, number))
+        yield Passage(
+            Group.PAYMENTS, place, source, money(amount, currency), joined(reference, note), detail, day,
+            codes=(number, cheque) if cheque else (number,), about=f"{sort} {detail}",
+        )  # fmt: skip
+
+
+def mailings(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
+    """What was written to members, by its title."""
+    zone, sort = ZoneInfo(time_zone(session)), _("Mailings")
+    for id_, title, at in session.execute(select(Mailing.id, Mailing.title, Mailing.created_at)):
+        day = at.astimezone(zone).date()
+        yield Passage(Group.DOCUMENTS, OneMailing(id_), Source(sort, long_date(day)), text=title, detail=sort, day=day)
+
+
+def files(session: Session) -> Iterator[tuple[Filed, str, Place, str, date]]:
+    """Each document that people chose to keep: its title, the place and the name of what it belongs to, its day."""
+    known, zone = held(session), ZoneInfo(time_zone(session))
+    for kind in (MeetingDocument, Annex):
+        query = select(kind.meeting_id, kind.title, kind.file_name, kind.digest).where(kind.digest.is_not(None))
+        for meeting_id, title, name, digest in session.execute(query):
+            meeting = known[meeting_id]
+            yield Filed(digest or "", name), title, OneMeeting(meeting_id), meeting.source.title, meeting.day
+    kept = select(PartyFile, Party.name).join(Party, Party.id == PartyFile.party_id)
+    for file, owner in session.execute(kept):
+        place = InJournal(file.party_id, file_id=file.id)
+        yield Filed(file.digest, file.name), file.name, place, owner, file.added_at.astimezone(zone).date()
+    statutes = select(StatuteText.digest, StatuteText.file_name, StatuteText.effective_on)
+    for digest, name, day in session.execute(statutes):
+        yield Filed(digest, name), _("Statutes"), YourStatutes(), name, day
+
+
+def texts_kept(session: Session) -> dict[str, list[str]]:
+    """The pages of the documents that were read, by digest."""
+    return dict(session.execute(select(attachment_text.c.digest, attachment_text.c.pages)).all())
+
+
+def documents(session: Session, texts: Mapping[str, Sequence[str]]) -> Iterator[Passage]:
+    """Each document by its title, and each page of those whose text is known."""
+    for file, title, place, owner, day in files(session):
+        pages = texts.get(file.digest)
+        is_mute = pages is not None and not any(pages)
+        mute = _("text cannot be read (picture)") if pages else _("text cannot be read")
+        source = Source(title, joined(owner, long_date(day)))
+        yield Passage(
+            Group.DOCUMENTS, place, source, title, detail=joined(owner, mute if is_mute else ""), day=day,
+            facts=file.name, about=owner, after=pages[0] if pages else "", file=file,
+        )  # fmt: skip
+        for number, text in enumerate(pages or (), 1):
+            page = _("page {number}", number=number) if len(pages or ()) > 1 else ""
+            if text:
+                yield Passage(
+                    Group.DOCUMENTS, place, source, text=text, detail=joined(title, page), day=day,
+                    about=f"{title} {owner}", heading=page, file=file._replace(page=number),
+                )  # fmt: skip

@@ -1,0 +1,174 @@
+"""The passages in SQLite's full-text tables, in memory: one for each group. Any thread may ask, any may write."""
+
+from __future__ import annotations
+
+import sqlite3
+import threading
+from collections import Counter
+from collections.abc import Callable, Iterable
+from datetime import date
+from itertools import chain, count
+
+from secretariat.base.formats import phone
+from secretariat.base.i18n import language
+from secretariat.directory.places import Place
+from secretariat.search.rows import Answer, Passage, Section
+from secretariat.search.rules import Fit, Group, Standing
+from secretariat.search.rules.expressions import Expressions
+from secretariat.search.rules.questions import Question, day_words, month_words
+from secretariat.search.rules.words import figures, slips, tokens
+
+_SHELVES = tuple(group for group in Group if group not in (Group.PHONES, Group.ACTIONS))
+_BATCH = 400
+_WITHIN_FROM = 4  # letters of what is looked for inside the words of names
+_FEW = 50  # where fewer than these begin with it
+# The id of a row is its rank: standing, then how far its day is, then the order in which it was read.
+_STANDING, _DISTANCE = 60, 38
+_PAST, _NO_DAY = 1 << 19, 1 << 21
+_PUT_AWAY = Standing.PUT_AWAY << _STANDING
+_END = (1 << 63) - 1
+
+Row = tuple[int, str, str, str, str, str]
+
+
+class Index:
+    """Holds what each source gave when it was last read; what is to come ranks first, then the latest."""
+
+    def __init__(self, today: date) -> None:
+        self._today = today
+        self._lock = threading.RLock()
+        self._base = sqlite3.connect(":memory:", check_same_thread=False)
+        self._base.execute("PRAGMA temp_store=MEMORY")  # nothing of it ever touches a disk
+        for group in _SHELVES:
+            # Names answer from their first letter on.
+            short = ", prefix='1 2'" if group is Group.PEOPLE else ""
+            self._base.execute(
+                f"CREATE VIRTUAL TABLE {group} USING fts5(whole, title, text, about, dial, tokenize=ascii,"
+                f" columnsize=0{short})"
+            )
+        self._held: dict[object, dict[Passage, int]] = {}
+        self._passages: dict[int, Passage] = {}
+        self._records: dict[Place, Passage] = {}
+        self._names: dict[int, str] = {}
+        self._words: Counter[str] = Counter()  # all that were ever held, and how often
+        self._order = count()
+
+    def replace(self, source: object, passages: Iterable[Passage], go_on: Callable[[], object]) -> None:
+        """Hold these passages for a source from now on; only what differs is written. ``go_on`` may raise to stop."""
+        held = self._held.setdefault(source, {})
+        gone, fresh, abouts = set(held.values()), {}, dict[str, str]()
+        for passage in passages:
+            with self._lock:  # who asks meanwhile has the processor to itself
+                if (known := held.get(passage)) is not None:
+                    gone.discard(known)
+                elif passage not in fresh:
+                    fresh[passage] = self._row(passage, abouts)
+            if len(fresh) == _BATCH:
+                go_on()
+                self._write(held, fresh, ())
+        self._write(held, fresh, gone)
+        with self._lock:
+            self._base.commit()
+
+    def _write(self, held: dict[Passage, int], fresh: dict[Passage, Row], gone: Iterable[int]) -> None:
+        with self._lock:
+            for id_ in gone:
+                passage = self._passages.pop(id_)
+                del held[passage]
+                self._names.pop(id_, None)
+                if self._records.get(passage.place) == passage:
+                    del self._records[passage.place]
+                self._base.execute(f"DELETE FROM {passage.group} WHERE rowid = ?", (id_,))
+            for group in {passage.group for passage in fresh}:
+                self._base.executemany(
+                    f"INSERT INTO {group} (rowid, whole, title, text, about, dial) VALUES (?, ?, ?, ?, ?, ?)",
+                    [row for passage, row in fresh.items() if passage.group is group],
+                )
+            for passage, row in fresh.items():
+                held[passage], self._passages[row[0]] = row[0], passage
+                if passage.group is Group.PEOPLE:
+                    self._names[row[0]] = row[2]
+                if passage.title and passage.group in (Group.PEOPLE, Group.OCCASIONS) and not passage.standing:
+                    self._records[passage.place] = passage
+            self._words.update(" ".join(chain.from_iterable(row[2:5] for row in fresh.values())).split())
+            fresh.clear()
+
+    def _row(self, passage: Passage, abouts: dict[str, str]) -> Row:
+        title = tokens(passage.title) if passage.title else []
+        codes = [form for code in passage.codes for form in _code_forms(code)]
+        whole = ["".join(title), *codes]
+        if passage.group is Group.PEOPLE:  # « legoff » is « Le Goff »
+            names = [title, *map(tokens, passage.names)]
+            title = [*chain(*names), *("".join(name[at:]) for name in names for at in range(len(name) - 1))]
+        if (about := abouts.get(passage.about)) is None:
+            about = abouts[passage.about] = " ".join(tokens(passage.about))
+        distance = _NO_DAY
+        if (day := passage.day) is not None:
+            about = " ".join((about, *day_words(day), *month_words(day.month, language())))
+            ahead = (day - self._today).days
+            distance = min(ahead, _PAST - 1) if ahead >= 0 else _PAST - ahead
+        text = [*tokens(f"{passage.text} ; {passage.facts} ; {passage.email}"), *codes]
+        dial = [form for number, _sort in passage.phones for form in _phone_forms(number)]
+        id_ = passage.standing << _STANDING | distance << _DISTANCE | next(self._order)
+        return id_, " ".join(whole), " ".join(title), " ".join(text), about, " ".join(dial)
+
+    def record(self, place: Place) -> Passage | None:
+        """The member, contact, event or meeting that a place shows, while it is there."""
+        return self._records.get(place)
+
+    def sections(self, question: Question, groups: Iterable[Group], most: int) -> list[Section]:
+        """The ``most`` fitting answers of each of these groups that has any."""
+        with self._lock:
+            expressions = Expressions(question, self._words)
+            found = (self._section(question, expressions, group, most) for group in groups)
+            return [section for section in found if section.answers]
+
+    def _section(self, question: Question, expressions: Expressions, group: Group, most: int) -> Section:
+        shelf, tiers = Group.PEOPLE if group is Group.PHONES else group, expressions.tiers(group)
+        if not tiers:
+            return Section(group, (), 0)
+        matching = f"FROM {shelf} WHERE {shelf} MATCH ?"
+        (total,) = self._base.execute(f"SELECT count(*) {matching}", (expressions.any(group),)).fetchone()
+        best = f"SELECT rowid {matching} AND rowid BETWEEN ? AND ? ORDER BY rowid LIMIT ?"
+        found: dict[int, Fit] = {}
+        for first, last in ((0, _PUT_AWAY - 1), (_PUT_AWAY, _END)):
+            for fit, expression in tiers:
+                if len(found) < min(most, total):
+                    for (id_,) in self._base.execute(best, (expression, first, last, most)):
+                        found.setdefault(id_, fit)
+        if group is Group.PEOPLE and total < _FEW and (within := self._within(question)):
+            matched = {id_ for (id_,) in self._base.execute(f"SELECT rowid {matching}", (expressions.any(group),))}
+            found |= {id_: Fit.SAYS for id_ in within if id_ not in matched}
+            total = len(matched.union(within))
+        in_order = sorted(found.items(), key=lambda each: each[0] >= _PUT_AWAY)[:most]
+        answers = (Answer(self._passages[id_], question, group, fit) for id_, fit in in_order)
+        return Section(group, tuple(answers), total)
+
+    def _within(self, question: Question) -> list[int]:
+        """The names that hold the words anywhere: « tech » is half of « Biotech »."""
+        longest = max((word.text for word in question.words), key=len)
+        if len(longest) < _WITHIN_FROM or not all(word.is_open and word.text.isalpha() for word in question.words):
+            return []
+        holding = [id_ for id_, name in self._names.items() if longest in name]
+        return sorted(id_ for id_ in holding if all(word.text in self._names[id_] for word in question.words))
+
+    def times_held(self, word: str) -> int:
+        """How often a folded word was ever held."""
+        return self._words[word]
+
+    def meant(self, word: str) -> list[str]:
+        """The words one slip away from this one that were ever held, the most frequent first."""
+        with self._lock:
+            return sorted(slips(word) & self._words.keys(), key=lambda each: (-self._words[each], each))
+
+
+def _code_forms(code: str) -> set[str]:
+    whole = "".join(tokens(code))
+    return {whole, whole.lstrip("0") or whole}
+
+
+def _phone_forms(number: str) -> set[str]:
+    """A telephone as it is dialled here and from abroad; and backwards behind an ``r``, to be found by its end."""
+    usual = figures(number)
+    here = usual if usual.startswith("0") else figures(phone(number))
+    return {usual, here, here.lstrip("0"), f"r{usual[::-1]}"}

@@ -1,0 +1,215 @@
+"""« Rechercher partout » finds what the file holds now, whoever wrote it, and leaves no trace."""
+
+from __future__ import annotations
+
+import io
+import zipfile
+from datetime import date, time
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from sqlalchemy import delete, func, select, update
+
+from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
+from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Cancelled
+from secretariat.base.progress import Progress
+from secretariat.directory.places import InJournal, OneMeeting, OneMember
+from secretariat.dues.commands import RecordPayment
+from secretariat.interchange.paper_texts import open_documents
+from secretariat.interchange.writers import write_table
+from secretariat.meetings.commands import SaveMeeting, SaveMinutes
+from secretariat.meetings.writing.commands import AddAnnex
+from secretariat.members.commands import AddMember, EditMember, NewContact, SaveCategory
+from secretariat.members.records import Party
+from secretariat.notes.commands import AddNote, SaveTask
+from secretariat.notes.rules import NoteKind
+from secretariat.search.rules import Fit, Group, Standing
+from secretariat.store.attachments import attachment, attachment_text
+from secretariat.store.store import Store
+from tests.helpers.seats import elsewhere
+from tests.helpers.statutes_pdf import statutes_pdf
+from tests.services.import_files import csv_file, found
+from tests.services.voting_sample import board_in_session
+
+
+def add(app: Application, name: str, **facts: object) -> int:
+    category = app.members.categories()[0].id
+    return app.members.add_member(AddMember(name=name, category_id=category, **facts))  # type: ignore[arg-type]
+
+
+def lines(app: Application, text: str) -> list[str]:
+    return [" ".join(each.line.text.split()) for each in app.search.find(text).answers]
+
+
+def minutes(app: Application, day: date, body: str) -> int:
+    meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=day, starts=time(18)))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, chaired_by="", secretary="", body=body))
+    return meeting
+
+
+@pytest.fixture
+def caillou(app: Application) -> int:
+    karim = NewContact(first_name="Karim", last_name="Khelifi", function="Gérant", mobile="06 39 98 12 01")
+    found(app).members.save_category(SaveCategory(name="Entreprise"))
+    return add(app, "Caillou & Fils", city="Niort", phone="05 36 49 77 10", contacts=(karim,))
+
+
+def test_it_follows_an_action_its_undoing_an_import_and_a_colleague(
+    app: Application, caillou: int, tmp_path: Path
+) -> None:
+    assert lines(app, "galet") == []
+    app.members.edit_member(EditMember(party_id=caillou, version=app.members.member(caillou).version, name="Galet"))
+    assert lines(app, "galet") == ["Galet"]
+    (former,) = app.search.find("caillou").answers
+    assert "anciennement Caillou & Fils" in former.detail.text
+    app.undo()
+    assert lines(app, "galet") == []
+    app.redo()
+    assert lines(app, "galet") == ["Galet"]
+    app.imports.import_file(csv_file(tmp_path / "l.csv", [["Raison sociale", "Ville"], ["Galets du Port", "Royan"]]))
+    assert lines(app, "galet") == ["Galet", "Galets du Port"]
+    app.undo()
+    with elsewhere(app) as colleague:
+        colleague.notes.add_note(AddNote(party_id=caillou, text="Livre des galets jeudi."))
+    assert lines(app, "galet") == ["Galet", "Livre des galets jeudi."]
+
+
+def test_it_reads_again_only_what_was_written_and_records_nothing(app: Application, caillou: int) -> None:
+    app.search.find("caillou")
+    app.notes.save_task(SaveTask(text="Commander des badges"))
+    before, read = app.history(), list[int]()
+    app.search.catch_up(Progress(lambda done, _total, _text: read.append(done)))
+    assert len(read) == 1
+    app.search.catch_up(Progress(lambda done, _total, _text: read.append(done)))
+    assert len(read) == 1
+    assert lines(app, "badge") == ["Commander des badges"]
+    assert app.history() == before
+
+
+def test_a_reading_that_was_stopped_goes_on_the_next_time(app: Application, caillou: int) -> None:
+    app.notes.add_note(AddNote(party_id=caillou, text="Veut un stand."))
+    progress = Progress(lambda *_told: progress.cancel())
+    with pytest.raises(Cancelled):
+        app.search.catch_up(progress)
+    assert [len(app.search.answer(text).answers) for text in ("khelifi", "stand")] == [1, 0]
+    assert lines(app, "stand") == ["Veut un stand."]
+
+
+def test_what_it_forgets_is_not_found_nor_guessed_whatever_the_journal_says(app: Application, caillou: int) -> None:
+    assert lines(app, "khelifi") == ["Karim Khelifi"]
+    with app.store.write("") as unit:
+        unit.session.execute(update(Party).where(Party.name == "Karim Khelifi").values(name="Anonyme"))
+    app.search.forget()
+    assert (lines(app, "khelifi"), lines(app, "kelifi"), lines(app, "anonyme")) == ([], [], ["Anonyme"])
+
+
+def test_a_telephone_comes_first_with_what_to_know(app: Application, caillou: int) -> None:
+    note = app.notes.add_note(AddNote(party_id=caillou, text="Rappeler au 06 39 98 12 01", kind=NoteKind.CALL))
+    caller, noted = app.search.find("+33 6 39 98").answers
+    assert (caller.group, caller.called[1], caller.detail.text) == (Group.PHONES, "portable", "Gérant · Caillou & Fils")
+    assert caller.place == OneMember(caillou, app.members.member(caillou).contacts[0].person_id)
+    assert noted.place == InJournal(caillou, note_id=note)
+    assert lines(app, "7710") == ["05 36 49 77 10 · Caillou & Fils"]
+    assert lines(app, "710") == []
+    assert [" ".join(f"{each.text} {each.when}".split()) for each in app.search.to_know(caillou)] == [
+        "Dernier appel : Rappeler au 06 39 98 12 01 1er juin"
+    ]
+
+
+def test_whole_words_come_before_parts_and_records_put_away_last(app: Application, caillou: int) -> None:
+    gone = add(app, "Tech")
+    for name in ("Biotech", "Technopole", "Val Tech"):
+        add(app, name)
+    app.members.archive_members([gone])
+    assert lines(app, "tech") == ["Val Tech", "Technopole", "Biotech", "Tech"]
+    assert app.search.find("tech").answers[-1].passage.standing is Standing.PUT_AWAY
+    (section,) = app.search.find("tech", most=2).sections
+    assert len(section.answers) == 2 < section.count
+
+
+def test_sentences_come_whole_words_first_then_the_latest_then_their_synonyms(app: Application, caillou: int) -> None:
+    minutes(app, date(2027, 5, 11), "Un rappel suffit.\n\nLe relanceur est en panne.")
+    minutes(app, date(2027, 3, 2), "Il faut espacer les relances.")
+    april = minutes(app, date(2027, 4, 13), "## 2. Cotisations\n\nOn attend. Une **relance** partira.\n\nD’accord.")
+    assert lines(app, "relancer") == [
+        "Une relance partira.", "Il faut espacer les relances.", "Un rappel suffit.",
+    ]  # fmt: skip
+    first, _second, begun, near = app.search.find("relance").answers
+    assert (begun.sentence, near.fit) == ("Le relanceur est en panne.", Fit.NEAR)
+    assert [each.text for each in first.around] == ["On attend.", "Une relance partira.", "D’accord."]
+    assert first.detail.text.endswith("point 2")
+    assert "mardi 13 avril 2027" in " ".join(first.quotation.split())
+    assert lines(app, "partira relance") == lines(app, '"relance partira"') == lines(app, "relance avril")
+    assert lines(app, '"partira relance"') == []
+    assert [each.place for each in app.search.find("13/4").answers] == [OneMeeting(april)]
+
+
+def test_a_draft_is_found_by_the_sentences_of_its_facts(app: Application, clock: FixedClock) -> None:
+    room = board_in_session(app, clock)
+    assert lines(app, "unanimité") == []
+    app.voting.open_vote(room.resolution)
+    app.voting.unanimous(room.resolution)
+    app.voting.proclaim(room.resolution)
+    (said,) = app.search.find("unanimité").answers
+    assert said.group is Group.MINUTES
+
+
+def test_a_slip_is_tried_only_when_nothing_else_is_found_and_is_said(app: Application, caillou: int) -> None:
+    guess = app.search.find("cailou")
+    assert (guess.instead, [each.passage.title for each in guess.answers]) == ("caillou", ["Caillou & Fils"])
+    assert lines(app, "fils") != [] == lines(app, "fuls")
+    add(app, "Cailou")
+    assert (app.search.find("cailou").instead, lines(app, "cailou")) == ("", ["Cailou"])
+
+
+def test_an_amount_finds_payments_and_sentences_of_that_amount_only(app: Application, caillou: int) -> None:
+    for amount in ("600", "6000", "600.50"):
+        app.dues.record_payment(
+            RecordPayment(party_id=caillou, paid_on=date(2027, 5, 3), amount=Decimal(amount), keep_credit=True)
+        )
+    minutes(app, date(2027, 4, 13), "Il doit 600 €.\n\nElle doit 1 600,00 €.")
+    assert lines(app, "600,00") == ["600,00 €", "Il doit 600 €."]
+    assert lines(app, "600,5") == ["600,50 €"]
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_nothing_that_is_typed_is_taken_for_an_order_of_the_index(app: Application, caillou: int) -> None:
+    for text in ('"', '""a', "* OR", "title: NEAR(a b)", "a AND", "^(", "'; --", "\0", "½ ² ٣٣٣٣", "+", "0,", "é" * 99):
+        assert all(each.line.text for each in app.search.find(text).answers), text
+
+
+def test_a_document_is_read_once_and_its_text_goes_with_it(app: Application, caillou: int) -> None:
+    meeting = minutes(app, date(2027, 4, 13), "Rien.")
+    for title, content in (("Statuts", statutes_pdf()), ("Courrier scanné", statutes_pdf(is_scan=True))):
+        app.writing.add_annex(AddAnnex(meeting_id=meeting, title=title, file_name="a.pdf", content=content))
+    assert app.search.catch_up() == 2
+    assert [each.passage.title for each in app.search.answer("scanné", group=Group.DOCUMENTS).answers] == [
+        "Courrier scanné"
+    ]
+    looking = Application(Store.open(app.store.target, clock=app.clock, read_only=True))
+    assert lines(looking, "vacance")
+    looking.let_go()
+    before = app.history()
+    (page,) = app.search.find("vacance").answers
+    assert page.sentence.startswith("En cas de vacance")
+    assert (page.detail.text, page.passage.file and page.passage.file.page) == ("Statuts · page 1", 1)
+    assert "texte non lisible (image)" in app.search.find("scanné", group=Group.DOCUMENTS).answers[0].detail.text
+    assert app.history() == before
+    with elsewhere(app) as colleague:
+        assert colleague.search.catch_up() == 0
+    with app.store.write("") as unit:
+        unit.session.execute(delete(attachment))
+        assert unit.session.scalar(select(func.count()).select_from(attachment_text)) == 0
+
+
+def test_word_excel_and_text_files_are_read_and_a_damaged_one_stops_no_other(tmp_path: Path) -> None:
+    word = io.BytesIO()
+    with zipfile.ZipFile(word, "w") as archive:
+        said = '<w:p><w:t>Ba</w:t><w:t>il &amp; loyer</w:t></w:p><w:br w:type="page"/>Fin'
+        archive.writestr("word/document.xml", said)
+    write_table(tmp_path / "a.xlsx", ["Poste", "Ville"], [["Salon", "Niort"]])
+    contents = (word.getvalue(), b"%PDF-1.4 rien", (tmp_path / "a.xlsx").read_bytes(), "Été\r\n".encode("cp1252"))
+    assert list(open_documents(contents)) == [["Bail & loyer", "Fin"], [], ["Poste ; Ville\nSalon ; Niort"], ["Été"]]
