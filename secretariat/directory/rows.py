@@ -9,7 +9,6 @@ from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 
-from secretariat.directory.places import Place
 from secretariat.directory.rules import Status
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import Standing, StandingResult
@@ -160,32 +159,6 @@ class DirectoryCounts:
     candidates: int
     standings: Mapping[Standing, int]
     departements: tuple[DepartementCount, ...]
-
-
-class Found(enum.StrEnum):
-    """What a search came upon."""
-
-    MEMBER = "member"
-    PERSON = "person"
-    EVENT = "event"
-    MEETING = "meeting"
-    DECISION = "decision"
-    PASSAGE = "passage"
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SearchRow:
-    """One thing found by Ctrl+K, and the place that shows it.
-
-    A person is shown by the card of the organisation, a decision and a passage of the minutes by their meeting.
-    ``is_near``: nothing has the words typed, this nearly has them.
-    """
-
-    found: Found
-    place: Place
-    title: str
-    subtitle: str
-    is_near: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

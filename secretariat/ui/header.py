@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QEvent, QObject, QSize, QTimer, Signal
+from PySide6.QtCore import QEvent, QObject, QSize, Qt, Signal
 from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QPushButton, QWidget
 
@@ -34,8 +34,7 @@ class Header(QFrame):
     """Emits what was asked; the window answers."""
 
     tab_chosen = Signal(str)
-    searched = Signal(str)
-    search_entered = Signal()
+    search_asked = Signal(str)
     menus_pressed = Signal()
     association_pressed = Signal()
     undo_pressed = Signal()
@@ -47,7 +46,7 @@ class Header(QFrame):
         super().__init__(parent)
         self.setProperty("panel", "surface")
         self.setFixedHeight(HEADER_HEIGHT)
-        self._is_searching = self._is_demonstration = False
+        self._is_demonstration = False
         self._layout = row(spacing=0, margins=(11, 0, 12, 0))
         self.setLayout(self._layout)
         self._build()
@@ -88,12 +87,13 @@ class Header(QFrame):
             self._tabs[tab.key] = button
             layout.addWidget(button)
         layout.addStretch(1)
-        self.search = SearchField(_("Search everywhere"), key="Ctrl+K", quiet=True, delay=60, widths=(150, 232))
-        self.search.searched.connect(self.searched)
-        self.search.left_down.connect(self.search_entered)
+        self.search = SearchField(_("Search everywhere"), key="Ctrl+K", quiet=True, widths=(150, 232))
+        self.search.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.search.textEdited.connect(self._ask_search)
+        self.search.left_down.connect(self._ask_search)
         self.search.installEventFilter(self)
         layout.addWidget(self.search, 100)
-        self.search_icon = icon_button("search", _("Search everywhere"), on=self.open_search, key="Ctrl+K")
+        self.search_icon = icon_button("search", _("Search everywhere"), on=self._ask_search, key="Ctrl+K")
         self.search_icon.hide()
         fill(layout, self.search_icon, 8)
         self.undo = icon_button("undo", _("Undo"), on=self.undo_pressed.emit, key="Ctrl+Z")
@@ -138,17 +138,16 @@ class Header(QFrame):
     def tab(self, key: str) -> QPushButton:
         return self._tabs[key]
 
-    def open_search(self) -> None:
-        """Give the focus to the search everywhere, shown again when the window is narrow."""
-        self._is_searching = True
-        self._fit()
-        self.search.take_focus()
+    def _ask_search(self) -> None:
+        """The field only leads to the search: what is typed or pasted in it goes on there."""
+        text = self.search.text()
+        self.search.clear()
+        self.search_asked.emit(text)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        # A search left empty gives its place back to what it covered.
-        if watched is self.search and event.type() == QEvent.Type.FocusOut and not self.search.text():
-            self._is_searching = False
-            QTimer.singleShot(0, self, self._fit)
+        if watched is self.search and event.type() == QEvent.Type.MouseButtonPress:
+            self._ask_search()
+            return True
         return super().eventFilter(watched, event)
 
     def minimumSizeHint(self) -> QSize:
@@ -160,15 +159,12 @@ class Header(QFrame):
         self._fit()
 
     def _fit(self) -> None:
-        """Give up the search, then the words of the tabs; a search asked for takes the place of the association."""
+        """Give up the field of the search, then the words of the tabs."""
         self.search.fit_hint()
-        steps = ((True, True), (True, False)) if self._is_searching else ((True, True), (False, True), (False, False))
-        for at, (has_search, has_words) in enumerate(steps):
-            yields = self._is_searching and at > 0
+        self._demonstration.setVisible(self._is_demonstration)
+        for has_search, has_words in ((True, True), (False, True), (False, False)):
             self.search.setVisible(has_search)
             self.search_icon.setVisible(not has_search)
-            self.association.setVisible(not yields)
-            self._demonstration.setVisible(self._is_demonstration and not yields)
             for tab in TABS:
                 self._tabs[tab.key].setText(_(tab.label).replace("&", "&&") if has_words else "")
             self._layout.invalidate()

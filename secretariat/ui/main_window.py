@@ -120,10 +120,8 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         header.association_pressed.connect(self.show_association)
         header.actor_pressed.connect(self.show_settings)
         header.notices_pressed.connect(self.show_history)
-        header.searched.connect(self._search)
-        header.search_entered.connect(self._enter_search)
+        header.search_asked.connect(self.find_everywhere)
         header.show_actor(self.settings.actor)
-        self._search_popup: Any = None
         self.menus = Menus(self)
         self.menuBar().hide()
         self.menus.enable(has_association=False)
@@ -208,27 +206,6 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
 
         open_import(self, self.context, source, payers)
 
-    # Search everywhere
-
-    def _search(self, text: str) -> None:
-        from secretariat.ui.home.search import SearchPopup
-
-        if self._search_popup is None:
-            self._search_popup = SearchPopup(self.context, self.header.search, self)
-            self._search_popup.gone.connect(self._leave_search)
-        self._search_popup.search(text)
-
-    def _leave_search(self) -> None:
-        """The keys go back to the page, unless it has taken them."""
-        if self.header.search.hasFocus():
-            self.current_page().activate()
-        if self.header.search.hasFocus():
-            self.current_page().setFocus()
-
-    def _enter_search(self) -> None:
-        if self._search_popup is not None:
-            self._search_popup.enter()
-
     # Look and language
 
     def choose_language(self, code: str) -> None:
@@ -242,7 +219,6 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         app, tab = self.context.app, self._tab
         self._forget_pages()
         self.overlay.notice.hide()
-        self._search_popup = None
         for action in self.actions():
             self.removeAction(action)
         self._build()
@@ -327,7 +303,7 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
             if self.menuBar().isVisible():
                 self.menuBar().hide()
             elif self.header.search.hasFocus():
-                self._leave_search()
+                self.current_page().setFocus()
             elif self.overlay.notice.isVisible():
                 self.overlay.notice.dismiss()
             else:

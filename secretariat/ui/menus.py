@@ -18,12 +18,14 @@ SEPARATOR = ""
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Declared:
     """One action: the window's method it calls, its words with the mnemonic, its keys; ``sought`` are others that
-    people type in the search for it."""
+    people type in the search for it. One that changes something at once is ``shown_by`` another, which the search
+    opens in its place."""
 
     name: str
     text: str
     keys: tuple[str, ...] = ()
     sought: str = ""
+    shown_by: str = ""
     needs_association: bool = True
 
 
@@ -50,8 +52,8 @@ MENUS: tuple[tuple[str, tuple[Declared | str, ...]], ...] = (
         Declared(name="close", text=N_("&Quit"), keys=("Ctrl+Q",), needs_association=False),
     )),
     (N_("&Edit"), (
-        Declared(name="undo", text=N_("&Undo"), keys=("Ctrl+Z",)),
-        Declared(name="redo", text=N_("&Redo"), keys=("Ctrl+Y", "Ctrl+Shift+Z")),
+        Declared(name="undo", text=N_("&Undo"), keys=("Ctrl+Z",), shown_by="show_history"),
+        Declared(name="redo", text=N_("&Redo"), keys=("Ctrl+Y", "Ctrl+Shift+Z"), shown_by="show_history"),
         SEPARATOR,
         Declared(name="new_record", text=N_("&New"), keys=("Ctrl+N",)),
         Declared(name="edit_record", text=N_("&Edit the record"), keys=("F2",)),
@@ -100,6 +102,8 @@ class Menus:
     def __init__(self, window: Any) -> None:
         self._window = window
         self.actions: dict[str, QAction] = {}
+        self.titles: dict[str, str] = {}  # of the menu that each stands in
+        self.choices: list[tuple[str, QAction]] = []  # each behind the title of its list
         for declared in ACTIONS:
             action = QAction(_(declared.text), window)
             action.setShortcuts([QKeySequence(key) for key in declared.keys])
@@ -142,6 +146,7 @@ class Menus:
     def _add(self, menu: QMenu, entry: Declared | str) -> None:
         if isinstance(entry, Declared):
             menu.addAction(self.actions[entry.name])
+            self.titles[entry.name] = menu.title()
         elif entry == SEPARATOR:
             menu.addSeparator()
         elif entry == "recent":
@@ -149,6 +154,7 @@ class Menus:
         elif entry == "tabs":
             for tab in TABS:
                 menu.addAction(self.actions[f"tab:{tab.key}"])
+                self.titles[f"tab:{tab.key}"] = menu.title()
         elif entry == "theme":
             settings = self._window.settings
             self._choices(
@@ -182,6 +188,7 @@ class Menus:
             action.setChecked(value == current)
             action.triggered.connect(_caller(choose, value))
             group.addAction(action)
+            self.choices.append((title, action))
 
 
 def _caller(method: Callable[..., Any], *arguments: Any) -> Callable[..., Any]:

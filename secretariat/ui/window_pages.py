@@ -17,6 +17,7 @@ if TYPE_CHECKING:  # places and tabs are loaded once the window is painted
     from secretariat.ui.context import UiContext
     from secretariat.ui.header import Header
     from secretariat.ui.overlay import Overlay
+    from secretariat.ui.search.sheet import SearchSheet
 
 
 class WindowPages:
@@ -32,6 +33,7 @@ class WindowPages:
     _tab: str
     open_place: Callable[[Program], None]
     _watch: QTimer
+    search_sheet: SearchSheet | None = None
     _before = "home"  # the tab that a page with its own frame was opened from
 
     def show_tab(self, key: str) -> None:
@@ -112,6 +114,10 @@ class WindowPages:
                     call(form, "keep_draft")
 
     def _forget_pages(self) -> None:
+        if self.search_sheet is not None:
+            self.search_sheet.hide()
+            self.search_sheet.deleteLater()
+            self.search_sheet = None
         for page in self._pages.values():
             self.stack.removeWidget(page)
             page.deleteLater()
@@ -150,12 +156,13 @@ class WindowPages:
         else:
             self.find_everywhere()
 
-    def find_everywhere(self) -> None:
-        """Ctrl+K; a page without the header has only its own search."""
-        if self.header.isVisible():
-            self.header.open_search()
-        elif (field := self.current_page().search_field()) is not None:
-            field.take_focus()
+    def find_everywhere(self, text: str = "") -> None:
+        """Ctrl+K, over any page."""
+        from secretariat.ui.search.sheet import SearchSheet
+
+        if self.context.app is not None:
+            self.search_sheet = self.search_sheet or SearchSheet(self.context, self)
+            self.search_sheet.open(text)
 
     def next_part(self) -> None:
         self._go_part(1)

@@ -18,7 +18,7 @@ from secretariat.base.text import is_found
 from secretariat.bodies.records import Body
 from secretariat.bodies.rules import BodyKind
 from secretariat.directory.places import OneMember
-from secretariat.directory.rows import Found, MemberRow, Occasion
+from secretariat.directory.rows import MemberRow, Occasion
 from secretariat.directory.rules import Status
 from secretariat.dues.records import Allocation, Campaign, Due, Payment, Scale
 from secretariat.dues.rules import PaymentMethod, Standing
@@ -38,6 +38,8 @@ from secretariat.members.commands import (
     SetHeadcount,
 )
 from secretariat.members.rules import Role, State
+from secretariat.search.rows import Passage
+from secretariat.search.rules import Group
 from tests.helpers.tables import assert_undoable
 
 MARCH = date(2027, 3, 1)
@@ -346,15 +348,18 @@ def test_the_search_finds_members_persons_events_and_meetings(app: Application, 
                 starts=time(18),
             )
         )
-    search = app.directory.search
-    assert [(row.found, row.title) for row in search("Sécurité")] == [
-        (Found.MEMBER, "SAS Cobalt Sécurité"),
-        (Found.EVENT, "Forum de la sécurité"),
+
+    def search(text: str) -> tuple[Passage, ...]:
+        return tuple(each.passage for each in app.search.find(text).answers)
+
+    assert [(row.group, row.title) for row in search("Sécurité")] == [
+        (Group.PEOPLE, "SAS Cobalt Sécurité"),
+        (Group.OCCASIONS, "Forum de la sécurité"),
     ]
     (person,) = search("marchand JULIEN")
-    assert (person.found, person.place, person.subtitle) == (
-        Found.PERSON,
-        OneMember(cluster["cobalt"]),
+    julien = next(each for each in app.members.member(cluster["cobalt"]).contacts if each.last_name == "Marchand")
+    assert (person.place, person.detail) == (
+        OneMember(cluster["cobalt"], julien.person_id),
         "Gérant · SAS Cobalt Sécurité",
     )
     assert [row.place for row in search("0047")] == [OneMember(cluster["cobalt"])]
@@ -397,7 +402,7 @@ def test_a_renamed_member_is_found_by_both_names_and_its_town_by_both_spellings(
     before = app.members.member(cluster["bocage"])
     edited = EditMember(party_id=before.id, version=before.version, name="Au Bon Pain", city="St Benoît")
     app.members.edit_member(edited)
-    assert OneMember(before.id) in [row.place for row in app.directory.search(typed)]
+    assert OneMember(before.id) in [each.place for each in app.search.find(typed).answers]
     assert "Au Bon Pain" in [row.name for row in app.directory.rows() if is_found(typed, row.search_key)]
     assert before.name in app.members.member(before.id).noted
 

@@ -9,7 +9,6 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.base.text import is_found
-from secretariat.directory.places import OneMember
 from secretariat.members.commands import (
     AddMember,
     EditMember,
@@ -49,7 +48,7 @@ def test_who_calls_is_found_by_any_number_typed_in_any_way(app: Application, mem
     same = app.members.categories()[0].id
     app.members.add_member(AddMember(name="Abeille", category_id=same, phone="05 36 49 11 22", mobile="0650441234"))
     assert found(app, typed) == [member]
-    assert {row.place for row in app.directory.search(typed)} == {OneMember(member)}
+    assert {each.place.party_id for each in app.search.find(typed).answers} == {member}  # type: ignore[attr-defined]
 
 
 @pytest.mark.parametrize("typed", ["courrier papier", "energie", "awa ndiaye", "awa@ndiaye.fr"])

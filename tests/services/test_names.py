@@ -38,9 +38,13 @@ def _finder(app: Application, text: str) -> list[str]:
     return [each.name for each in Finder(electors).find(text)]
 
 
+def _everywhere(app: Application, text: str) -> list[str]:
+    return [each.passage.title for each in app.search.find(text).answers]
+
+
 PLACES: dict[str, Callable[[Application, str], list[str]]] = {
     "the list": lambda app, text: [row.name for row in app.directory.rows() if is_found(text, row.search_key)],
-    "the search everywhere": lambda app, text: [row.title for row in app.directory.search(text)],
+    "the search everywhere": _everywhere,
     "the door of an event": lambda app, text: [row.name for row in app.events.people(text)],
     "the door of an assembly": _finder,
     "the payment of a due": lambda app, text: [row.name for row in app.dues.payers() if is_found(text, row.search_key)],
@@ -66,9 +70,9 @@ def test_an_import_takes_the_same_names_for_the_same_members(known: Application,
 def test_a_name_brought_back_by_undo_is_found_as_before(known: Application) -> None:
     row = next(row for row in known.directory.rows() if row.name == "Yann Le Goff")
     known.members.delete_members([row.id])
-    assert known.directory.search("legoff") == ()
+    assert _everywhere(known, "legoff") == []
     known.undo()
-    assert [each.title for each in known.directory.search("legoff")] == ["Yann Le Goff"]
+    assert _everywhere(known, "legoff") == ["Yann Le Goff"]
 
 
 def test_a_plural_makes_no_other_category(app: Application, tmp_path: Path) -> None:
@@ -89,6 +93,6 @@ def test_the_search_everywhere_finds_a_town_and_a_number_as_people_type_them(app
     ]  # fmt: skip
     app.imports.import_file(csv_file(tmp_path / "towns.csv", rows))
     for typed in ("chatellerault", "Châtellerault", "42", "0042"):
-        assert [each.title for each in app.directory.search(typed)] == ["Quai Libre"], typed
+        assert _everywhere(app, typed) == ["Quai Libre"], typed
     for typed in ("la couronne", "a-7", "A7"):
-        assert [each.title for each in app.directory.search(typed)] == ["Abeille IA"], typed
+        assert _everywhere(app, typed) == ["Abeille IA"], typed

@@ -11,7 +11,6 @@ from secretariat.application import Application
 from secretariat.association.rules import MajorityBase
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid, StaleRecord
-from secretariat.directory.rows import Found
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.sitting.commands import CheckOut
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, SaveResolution
@@ -36,6 +35,7 @@ from secretariat.meetings.voting.service.votes import (
     NoCastingVote,
     TooManyVotes,
 )
+from secretariat.search.rules import Group
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import at, prepare_board, seat_everybody
@@ -94,10 +94,10 @@ def test_what_was_voted_is_found_by_its_title_before_what_only_names_it(app: App
     app.voting.open_vote(room.resolution)
     app.voting.unanimous(room.resolution)
     app.voting.proclaim(room.resolution)
-    found = app.directory.search("budget 2028")
-    assert [row.title for row in found] == ["Budget 2028", "Dépassement du budget 2028 et report"]
-    assert found[0].found is Found.DECISION
-    assert found[0].subtitle.startswith("Adoptée")
+    found = [each for each in app.search.find("budget 2028").answers if each.passage.state]  # not the draft's sentences
+    assert [each.line.text for each in found] == ["Budget 2028", "Dépassement du budget 2028 et report"]
+    assert found[0].group is Group.DECISIONS
+    assert found[0].detail.text.startswith("Adoptée")
 
 
 def test_no_vote_is_opened_outside_the_sitting(app: Application, clock: FixedClock) -> None:

@@ -88,7 +88,8 @@ def test_ctrl_k_goes_to_the_search_everywhere(opened: MainWindow, qtbot: QtBot) 
     opened.show_tab("members")
     settle(opened)
     qtbot.keyClick(opened.focusWidget() or opened, Qt.Key.Key_K, Qt.KeyboardModifier.ControlModifier)
-    qtbot.waitUntil(opened.header.search.hasFocus)
+    assert opened.search_sheet is not None
+    qtbot.waitUntil(opened.search_sheet.field.hasFocus)
 
 
 @pytest.mark.parametrize("tab", [tab.key for tab in TABS])

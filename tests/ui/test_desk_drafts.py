@@ -198,9 +198,9 @@ def test_who_leaves_a_letter_is_told_where_it_waits_and_can_take_it_up(office: O
     office.assert_whole("Premier")
 
 
-def test_ctrl_k_on_the_desk_types_into_a_field_that_is_seen(office: Office) -> None:
+def test_ctrl_f_on_the_desk_types_into_a_field_that_is_seen(office: Office) -> None:
     office.write("Premier")
-    office.hands.press("Ctrl+K")
+    office.hands.press("Ctrl+F")
     assert office.desk.list.search.hasFocus()
     assert office.desk.list.search.isVisible()
 

@@ -18,18 +18,20 @@ def test_the_search_answers_after_each_letter(opened: MainWindow, hands: Hands) 
     hands.press("Ctrl+K")
     for letter in name[:6]:
         hands.type(letter)
-        popup = opened._search_popup
-        assert popup.isVisible()
-        assert popup.hits()
-        assert popup.height() >= 40 * len(popup.hits())
+        assert opened.search_sheet is not None
+        lines = opened.search_sheet.lines
+        assert lines.isVisible()
+        assert lines.hits
+        assert lines.height() >= 40 * min(10, len(lines.hits))
     hands.press("Backspace")
-    assert popup.height() >= 40 * len(popup.hits())
+    assert lines.height() >= 40 * min(10, len(lines.hits))
 
 
 def test_accents_and_capitals_arrive(opened: MainWindow, hands: Hands) -> None:
     opened.find_everywhere()
-    hands.type("École d’été", into=opened.header.search)
-    assert opened.header.search.text() == "École d’été"
+    assert opened.search_sheet is not None
+    hands.type("École d’été", into=opened.search_sheet.field)
+    assert opened.search_sheet.field.text() == "École d’été"
 
 
 def test_clocks_ring_in_their_order_without_waiting(opened: MainWindow, hands: Hands) -> None:
@@ -60,8 +62,7 @@ def test_a_double_click_arrives_as_two_clicks(opened: MainWindow, hands: Hands) 
 
 def test_on_a_slow_computer_the_answer_comes_later(opened: MainWindow, hands: Hands) -> None:
     with hands.slow_computer():
-        hands.press("Ctrl+K")
-        hands.type("a")
-        assert opened._search_popup is not None
-        assert not opened._search_popup.isVisible()
-    assert opened._search_popup.isVisible()
+        hands.press("Ctrl+2")
+        table = opened.page("members").view  # type: ignore[attr-defined]
+        assert not table.shown_rows()
+    assert table.shown_rows()

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from PySide6.QtCore import QCoreApplication, Qt
+from PySide6.QtCore import QCoreApplication
 from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
 
@@ -19,7 +19,6 @@ from secretariat.directory.places import (
     LateDues,
     MeetingStep,
     OneMeeting,
-    OneMember,
     Place,
     UnreachableMembers,
 )
@@ -31,7 +30,6 @@ from secretariat.ui.home.assistant import NewAssociation, ask_new_association
 from secretariat.ui.home.help import PAGES, AboutDialog, HelpDialog, help_text
 from secretariat.ui.home.page import HomePage
 from secretariat.ui.home.safer_place import place_warning
-from secretariat.ui.home.search import SearchPopup
 from secretariat.ui.home.today import TodayRow
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.pages import FRAMED, TABS, tab_of
@@ -125,51 +123,6 @@ def test_the_treasurers_desk_shows_only_its_lines(opened: MainWindow) -> None:
     page = _home(opened)
     page.today.desk.choose("treasurer")
     assert all(line.desk.value == "treasurer" for line in page.today.shown_lines())
-
-
-def test_searching_groups_what_is_found_and_entree_opens_it(opened: MainWindow, qtbot: QtBot) -> None:
-    app = opened.context.app
-    assert app is not None
-    wanted = app.directory.rows()[0]
-    gone: list[Place] = []
-    opened.context.go_to = gone.append
-    popup = SearchPopup(opened.context, opened.header.search, opened)
-    popup.search(wanted.name)
-    until(opened, popup.isVisible, qtbot)
-    hit = popup.current()
-    assert hit is not None
-    assert (hit.place, hit.title) == (OneMember(wanted.id), wanted.name)
-    assert_no_cut_text(popup, allow_elided=True)
-    popup.enter()
-    assert gone == [OneMember(wanted.id)]
-    assert not popup.isVisible()
-
-
-def test_the_actions_of_the_menus_are_found_by_their_words(opened: MainWindow, qtbot: QtBot) -> None:
-    popup = SearchPopup(opened.context, opened.header.search, opened)
-    popup.search("sauvegar")
-    until(opened, popup.isVisible, qtbot)
-    assert "Sauvegardes" in [hit.title for hit in popup.hits() if hit.action is not None]
-
-
-def test_arrows_choose_and_escape_closes_the_search(opened: MainWindow, qtbot: QtBot) -> None:
-    popup = SearchPopup(opened.context, opened.header.search, opened)
-    popup.search("a")
-    until(opened, lambda: popup.isVisible() and len(popup.hits()) > 1, qtbot)
-    first = popup.current()
-    qtbot.keyClick(opened.header.search, Qt.Key.Key_Down)
-    assert popup.current() is not first
-    qtbot.keyClick(opened.header.search, Qt.Key.Key_Up)
-    assert popup.current() is first
-    qtbot.keyClick(opened.header.search, Qt.Key.Key_Escape)
-    assert not popup.isVisible()
-
-
-def test_nothing_found_says_so(opened: MainWindow, qtbot: QtBot) -> None:
-    popup = SearchPopup(opened.context, opened.header.search, opened)
-    popup.search("zzzyx")
-    until(opened, popup.isVisible, qtbot)
-    assert popup.hits() == ()
 
 
 def _fill(dialog: NewAssociation, file: Path) -> None:

@@ -60,11 +60,13 @@ def test_the_search_over_everything_says_that_a_name_is_only_near(
     typed, name = slip
     hands.press("Ctrl+K")
     hands.type(typed)
-    near = [hit.title for hit in opened._search_popup.hits() if hit.group.endswith("noms proches")]
-    assert name in near
-    opened._search(name)
-    settle(opened)
-    assert {hit.group for hit in opened._search_popup.hits() if hit.title == name} == {"Adhérents"}
+    sheet = opened.search_sheet
+    assert sheet is not None
+    assert name in [hit.title.text for hit in sheet.lines.hits]
+    assert sheet.said.isVisible()
+    assert sheet.said.text().startswith(f"Aucun «\u00a0{typed}\u00a0». Voici")
+    opened.find_everywhere(name)
+    assert (sheet.lines.hits[0].title.text, sheet.said.isVisible()) == (name, False)
 
 
 def test_a_payment_never_goes_to_a_name_that_is_only_near(

@@ -187,18 +187,14 @@ def test_the_import_is_whole_at_each_step(looked: MainWindow, opened: MainWindow
     wizard.reject()
 
 
-def test_a_search_in_a_narrow_header_takes_a_place_of_its_own_and_gives_it_back(opened: MainWindow) -> None:
+def test_a_narrow_header_has_a_button_for_the_search(opened: MainWindow) -> None:
     opened.resize(911, 512)
     settle(opened)
     header = opened.header
     assert not header.search.isVisible()
-    opened.find_everywhere()
-    settle(opened)
-    assert header.search.isVisible()
-    assert not header.search_icon.isVisible()
-    assert not header.search.geometry().intersects(header.undo.geometry())
     assert_no_cut_text(header, allow_elided=True)
-    header.tab("home").setFocus()
+    header.search_icon.click()
     settle(opened)
-    assert not header.search.isVisible()
+    assert opened.search_sheet is not None
+    assert opened.search_sheet.field.hasFocus()
     assert header.association.isVisible()

@@ -2,17 +2,30 @@
 
 from __future__ import annotations
 
-import pytest
-from PySide6.QtWidgets import QApplication, QDialog
+import re
+import threading
 
-from secretariat.directory.places import MeetingStep, OneMeeting
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
+
+from secretariat.directory.places import MeetingStep, NotingCall, OneMeeting, OneMember, Place, Sitting
 from secretariat.meetings.commands import SaveMinutes
-from secretariat.ui.home.search import KNOWN
+from secretariat.meetings.writing.commands import AddAnnex
+from secretariat.members.commands import AddMember, EditMember
+from secretariat.search.rules import Group
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.pages import tab_of
+from secretariat.ui.pages import TABS, tab_of
+from secretariat.ui.search.known import KNOWN
+from secretariat.ui.search.sheet import SearchSheet
+from secretariat.ui.widgets.subtabs import SubTabs
+from tests.helpers.statutes_pdf import statutes_pdf
 from tests.ui.hands import Hands
+from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.screens import an_app, assembly
-from tests.ui.windows import settle
+from tests.ui.windows import preview_shown, settle
+
+pytestmark = pytest.mark.leaves_home
 
 ASKED = (
     "cartes", "étiquettes", "convocation", "pouvoir", "relance", "appel cotisation", "paiement", "émargement",
@@ -22,26 +35,55 @@ ASKED = (
 )  # fmt: skip
 
 
+def ask(window: MainWindow, text: str = "") -> SearchSheet:
+    window.find_everywhere(text)
+    settle(window)
+    assert window.search_sheet is not None
+    return window.search_sheet
+
+
+def titles(sheet: SearchSheet, group: Group | None = None) -> list[str]:
+    return [hit.title.text for part in sheet.lines.parts if group in (None, part.group) for hit in part.hits]
+
+
 def test_each_word_of_the_trade_leads_to_what_it_names(opened: MainWindow) -> None:
     """WINDOW-08: three of these sixteen words had an answer."""
-    opened.find_everywhere()
+    assert not [word for word in ASKED if not titles(ask(opened, word), Group.ACTIONS)]
+    assert titles(ask(opened, "banque"), Group.ACTIONS)[0] == "Relevé de banque", "before what it only suggests"
+    assert "Sauvegardes" in titles(ask(opened, "sauvegar"))
+    assert ask(opened, "convoquer assemblee").lines.hits[0].place == OneMeeting(
+        assembly(an_app(opened)), MeetingStep.CONVENE
+    )
+    remind, near = ask(opened, "relance").lines.parts[0].hits[:2]
+    assert re.fullmatch(r"\d+ adhérents, .*€", remind.detail.text)
+    assert near.aside(opened.context.today()) == "sens proche"
+
+
+def test_every_part_of_a_tab_and_its_main_button_are_found_by_their_words(opened: MainWindow) -> None:
     mute = []
-    for word in ASKED:
-        opened._search(word)
-        settle(opened)
-        if not any(hit.group == "Actions" for hit in opened._search_popup.hits()):
-            mute.append(word)
+    for tab in TABS:
+        opened.show_tab(tab.key)
+        parts = opened.current_page().findChild(SubTabs)
+        for key, name in {key: each.text() for key, each in parts._tabs.items()}.items() if parts else [("", "")]:
+            if parts is not None:
+                sheet = ask(opened, re.sub(r"\d", "", name))
+                sheet.leave()
+                for place in filter(None, (hit.place for hit in sheet.lines.hits[:3] if hit.answer is None)):
+                    opened.go_to(place)
+                    settle(opened)
+                    if parts.isVisible() and parts.current() == key:
+                        break
+                else:
+                    mute.append(name)
+            settle(opened)
+            buttons = [each for each in opened.current_page().findChildren(QPushButton) if each.isVisible()]
+            for said in [each.text() for each in buttons if each.property("kind") == "primary"][:1]:
+                if said and not titles(ask(opened, re.sub(r"\d.*", "", said)), Group.ACTIONS):
+                    mute.append(said)
     assert not mute
 
 
-def test_an_action_that_bears_the_word_comes_before_those_that_it_only_suggests(opened: MainWindow) -> None:
-    opened.find_everywhere()
-    opened._search("banque")
-    settle(opened)
-    assert next(hit.title for hit in opened._search_popup.hits() if hit.group == "Actions") == "Relevé de banque"
-
-
-def test_whatever_the_search_names_is_there(opened: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_whatever_the_search_names_is_there(opened: MainWindow) -> None:
     """WINDOW-08: each answer opens its page and does there what it says."""
     for known in KNOWN:
         opened.go_to(known.place)
@@ -55,50 +97,165 @@ def test_whatever_the_search_names_is_there(opened: MainWindow, monkeypatch: pyt
         settle(opened)
 
 
-def test_a_sentence_of_the_minutes_is_found_with_its_meeting(opened: MainWindow, hands: Hands) -> None:
+def test_a_sentence_of_the_minutes_is_read_copied_and_opened_at_its_place(opened: MainWindow, hands: Hands) -> None:
     """WINDOW-02: « qu’avions-nous décidé ? » is the usual reason to search."""
-    app = opened.context.app
-    assert app is not None
+    app = an_app(opened)
     meeting = next(each for each in app.meetings.meetings() if each.minutes_state == "none")
+    said = "Le conseil décide d’acheter un vidéoprojecteur pour la salle."
     app.meetings.save_minutes(SaveMinutes(
         meeting_id=meeting.id, chaired_by="", secretary="",
-        body="## Matériel\n\nLa séance reprend. Le conseil décide d’acheter un **vidéoprojecteur** pour la salle.",
+        body="On parle.\n\n" * 60 + f"## Matériel\n\nLa séance reprend. {said}\n\nC’est voté.",
     ))  # fmt: skip
     hands.press("Ctrl+K")
-    hands.type("vidéoprojecteur")
-    (hit,) = opened._search_popup.hits()
-    assert "acheter un vidéoprojecteur" in hit.title
-    assert meeting.reference in hit.detail
-    hands.press("Return")
+    hands.type("videoproj")
+    sheet = ask(opened)
+    assert titles(sheet) == [said]
+    assert sheet.reading.text.toPlainText().splitlines() == ["Matériel", "La séance reprend.", said, "C’est voté."]
+    assert meeting.reference in sheet.reading.subtitle.text()
+    hands.press("Down", "Ctrl+C", "Return")
+    assert said in QApplication.clipboard().text()
+    assert meeting.reference in QApplication.clipboard().text()
     page = opened.page("meetings")
     assert page.view.sheet.id == meeting.id  # type: ignore[attr-defined]
-    assert page.right.currentWidget() is page.minutes  # type: ignore[attr-defined]
+    text = page.minutes.text  # type: ignore[attr-defined]
+    assert text.hasFocus()
+    assert [each.cursor.selectedText() for each in text.extraSelections()] == ["vidéoprojecteur"]
+    assert text.textCursor().block().text().endswith(said)
+    assert text.viewport().rect().contains(text.cursorRect())
     hands.press("Esc")  # the minutes take the whole tab
     hands.type("videoproj", into=page.list.search)  # type: ignore[attr-defined]
     assert [each.id for each in page.list.shown_rows()] == [meeting.id]  # type: ignore[attr-defined]
     decision = app.decisions.decisions()[0]
-    opened._search(" ".join(decision.text.split()[:4]))
-    settle(opened)
-    assert any(hit.group == "Décisions" for hit in opened._search_popup.hits())
+    assert decision.text in titles(ask(opened, " ".join(decision.text.split()[:4])), Group.DECISIONS)
+    sheet.leave()
     for decision in app.decisions.decisions()[:3]:
         opened.context.go_to(OneMeeting(decision.meeting_id, MeetingStep.DECISIONS, decision.id))
         settle(opened)
         assert page.decisions.table.current_row().id == decision.id  # type: ignore[attr-defined]
 
 
-@pytest.mark.parametrize(("typed", "key", "tab"), [("impayés", "Return", "dues"), ("relancer", "Return", "writing"),
-                                                   ("", "Esc", "home")])  # fmt: skip
-def test_the_search_gives_the_keys_back(opened: MainWindow, hands: Hands, typed: str, key: str, tab: str) -> None:
-    opened.show_tab("home")
-    opened.find_everywhere()
-    hands.type(typed)
-    hands.wait(300)
-    hands.press(key)
-    assert (opened.current_page(), opened.header.search.hasFocus()) == (opened.page(tab), False)
+def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: MainWindow, hands: Hands) -> None:
+    app, gone = an_app(opened), list[Place]()
+    debtor = app.members.member(app.dues.debts()[0].party_id)
+    app.members.edit_member(EditMember(party_id=debtor.id, version=debtor.version, mobile="06 39 98 77 01"))
+    opened.context.go_to = gone.append
+    hands.press("Ctrl+K")
+    hands.type("06 39 98 77")
+    sheet = opened.search_sheet
+    assert sheet is not None
+    assert (sheet.lines.parts[0].heading, sheet.reading.title.text()) == ("Ce numéro", debtor.name)
+    assert any("à payer" in each.text() for each in sheet.reading.to_know.findChildren(QLabel) if each.isVisible())
+    assert_no_cut_text(sheet.frame, allow_elided=True)
+    assert_accessible(sheet.frame)
+    hands.press("Ctrl+Return", "Ctrl+K")
+    assert sheet.field.selectedText() == "06 39 98 77", "the last search is there again"
+    hands.press("Return")
+    assert gone == [NotingCall(debtor.id), OneMember(debtor.id)]
+    hands.wait(60_000)
+    hands.press("Ctrl+K")
+    assert [part.heading for part in sheet.lines.parts] == ["Récemment", "Souvent"]
+    assert titles(sheet)[0] == debtor.name
 
 
-def test_a_meeting_is_convened_by_its_name(opened: MainWindow) -> None:
-    opened.find_everywhere()
-    opened._search("convoquer assemblee")
-    settle(opened)
-    assert opened._search_popup.current().place == OneMeeting(assembly(an_app(opened)), MeetingStep.CONVENE)
+def test_arrows_choose_tab_filters_and_a_line_stays_while_answers_arrive(opened: MainWindow, hands: Hands) -> None:
+    app, sheet = an_app(opened), ask(opened, "conseil")
+    first = sheet.lines.current
+    hands.press("Down", "Down", "Up")
+    chosen = sheet.lines.current
+    assert chosen is not None
+    assert (chosen is first, sheet.lines.at) == (False, 1)
+    app.members.add_member(AddMember(name="Conseil", category_id=app.members.categories()[0].id))
+    hands.wait(200)
+    assert titles(sheet, Group.PEOPLE)[0] == "Conseil"
+    assert sheet.lines.hits[sheet.lines.at].identity == chosen.identity
+    counts = {part.group: part.count for part in sheet.lines.parts}
+    assert len(titles(sheet, Group.MINUTES)) == 5 < counts[Group.MINUTES]
+    for group in (each for each in Group if each in counts):
+        hands.press("Tab")
+        assert (sheet.chips.current(), len(titles(sheet)), sheet.field.hasFocus()) == (group, counts[group], True)
+    hands.press("Tab")
+    assert len(sheet.lines.parts) == len(counts)
+
+
+def test_in_a_narrow_window_the_passage_takes_the_place_of_the_answers(opened: MainWindow, hands: Hands) -> None:
+    opened.resize(911, 500)
+    sheet = ask(opened, "quorum atteint")
+    for key, is_read in (("End", False), ("Right", True), ("Left", False)):
+        hands.press(key)
+        assert (sheet.reading.isVisible(), sheet.lines.isVisible()) == (is_read, not is_read)
+        assert opened.rect().contains(sheet.frame.geometry())
+        assert_no_cut_text(sheet.frame, allow_elided=True)
+
+
+def test_nothing_found_says_where_it_looked_and_entree_begins_nothing(opened: MainWindow, hands: Hands) -> None:
+    sheet = ask(opened, "zzzyx")
+    hands.press("Return")
+    assert re.match(r"Rien pour .*zzzyx.*procès-verbaux", sheet.said.text())
+    assert (sheet.isVisible(), titles(sheet)[0]) == (True, "Créer un adhérent")
+
+
+def test_entree_typed_before_the_first_answer_opens_it(opened: MainWindow, hands: Hands) -> None:
+    app, gone, gate = an_app(opened), list[Place](), threading.Event()
+    wanted = app.directory.rows()[0]
+    opened.context.go_to = gone.append
+    for _each in range(2):
+        opened.context.runner._pools["files"].start(lambda: gate.wait(60))
+    opened.find_everywhere(wanted.name)
+    assert opened.search_sheet is not None
+    assert opened.search_sheet.said.text() == "Recherche…"
+    opened.search_sheet.enter()
+    gate.set()
+    hands.wait()
+    assert gone == [OneMember(wanted.id)]
+
+
+def test_nothing_is_undone_from_the_search_and_no_key_reaches_the_page(opened: MainWindow, hands: Hands) -> None:
+    app = an_app(opened)
+    app.members.add_member(AddMember(name="Quai Libre", category_id=app.members.categories()[0].id))
+    opened.go_to(Sitting(assembly(app)))
+    before = app.history()
+    hands.press("Ctrl+K", "Ctrl+Z", "Ctrl+2", "F2")
+    hands.type("annuler")
+    sheet = opened.search_sheet
+    assert sheet is not None
+    assert (sheet.field.text(), titles(sheet)[0]) == ("annuler", "Annuler")
+    assert opened.current_page() is opened.page("sitting")
+    hands.press("Return")
+    assert app.history() == before
+    assert QApplication.activeModalWidget() is not None
+    hands.press("Esc")
+
+
+def test_the_field_of_the_header_opens_it_and_the_keys_come_back(opened: MainWindow, hands: Hands) -> None:
+    opened.resize(1_700, 768)
+    opened.show_tab("members")
+    field = opened.current_page().search_field()
+    assert field is not None
+    hands.click(field)
+    hands.click(opened.header.search)
+    hands.type("ab")
+    sheet = opened.search_sheet
+    assert sheet is not None
+    hands.press("Esc")
+    assert (sheet.isVisible(), sheet.field.text()) == (True, "")
+    hands.press("Esc")
+    assert (sheet.isVisible(), field.hasFocus()) == (False, True)
+    opened.header.search.setFocus()
+    hands.type("impayés")
+    hands.press("Return")
+    assert (opened.current_page(), sheet.isVisible()) == (opened.page("dues"), False)
+    assert opened.current_page().isAncestorOf(opened.focusWidget())
+    hands.press("Ctrl+K")
+    hands.click(sheet, QPoint(4, 700))
+    assert not sheet.isVisible()
+
+
+def test_a_pdf_is_opened_at_the_page_that_was_found(opened: MainWindow, hands: Hands) -> None:
+    app = an_app(opened)
+    app.writing.add_annex(AddAnnex(meeting_id=assembly(app), title="Projet", file_name="p.pdf", content=statutes_pdf()))
+    sheet = ask(opened, "projet scrutin secret")
+    sheet.chips.choose(Group.DOCUMENTS)
+    page = int(sheet.lines.hits[0].detail.text.rpartition(" ")[2])
+    hands.press("Return")
+    assert preview_shown().preview.page == page > 1
+    hands.press("Esc")

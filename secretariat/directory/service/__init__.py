@@ -7,10 +7,10 @@ from datetime import date
 from pathlib import Path
 from typing import TypeVar
 
-from secretariat.association.actions import Actions, reading
+from secretariat.association.actions import Actions
 from secretariat.base.progress import Progress
 from secretariat.directory import reads, transfer
-from secretariat.directory.reads import finds, sheets
+from secretariat.directory.reads import sheets
 from secretariat.directory.reads.history import changes_of
 from secretariat.directory.reads.votes import assembly_votes
 from secretariat.directory.rows import AssemblyVotes, DirectoryCounts, MemberRow, MemberSheet
@@ -20,9 +20,7 @@ R = TypeVar("R")
 
 
 class DirectoryService(Actions):
-    """Lists members, shows one whole, counts them and searches everything; days default to today."""
-
-    search = reading(finds.search)
+    """Lists members, shows one whole, and counts them; days default to today."""
 
     def rows(self, on: date | None = None, *, archived: bool = False) -> tuple[MemberRow, ...]:
         """Every member as of a day, by name; those put away when ``archived``."""

@@ -39,6 +39,7 @@ from secretariat.ui.meetings.editing import MeetingEditing
 from secretariat.ui.meetings.meeting_actions import MeetingActions
 from secretariat.ui.meetings.meeting_list import MeetingList, list_columns
 from secretariat.ui.meetings.minutes import MinutesView, is_text_only
+from secretariat.ui.meetings.minutes_quoted import Quoting
 from secretariat.ui.meetings.parts import MeetingParts
 from secretariat.ui.meetings.roll import RollView
 from secretariat.ui.meetings.seals import SealsView
@@ -113,8 +114,7 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
 
     def new_record(self) -> None:
         """Type a new meeting; a new decision where decisions are shown."""
-        current = self.right.currentWidget()
-        if isinstance(current, DecisionsView):
+        if isinstance(current := self.right.currentWidget(), DecisionsView):
             current.new_decision()
             return
         app = self.app
@@ -134,7 +134,9 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
 
     def go_to(self, place: Place) -> None:
         match place:
-            case OneMeeting(meeting_id, step, decision_id):
+            case OneMeeting(meeting_id, step, decision_id, quoted):
+                if quoted is not None:
+                    Quoting(self.minutes, meeting_id, quoted)
                 if decision_id is not None:
                     self.decisions.sought = decision_id
                 self._rows.when_shown(lambda: self._go_to_meeting(meeting_id, step))
@@ -203,15 +205,13 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         return shown or ShownList(title=_("Meetings"), columns=list_columns(), rows=self.list.shown_rows())
 
     def export_rows(self) -> None:
-        current = self.right.currentWidget()
-        if isinstance(current, MinutesView):
+        if isinstance(current := self.right.currentWidget(), MinutesView):
             current.export()
         else:
             super().export_rows()
 
     def print_rows(self) -> None:
-        current = self.right.currentWidget()
-        if isinstance(current, MinutesView):
+        if isinstance(current := self.right.currentWidget(), MinutesView):
             current.export()
         else:
             super().print_rows()

@@ -51,8 +51,8 @@ class WritingService(CourseActions, VoteActions):
         """By meeting what a search by ``is_written`` looks in: minutes, points, resolutions and decisions."""
         found: dict[int, str] = {}
         with self._store.read() as unit:
-            for each in writings(unit.session):
-                found[each.meeting_id] = found.get(each.meeting_id, "") + text_key(each.text)
+            for meeting_id, text in writings(unit.session):
+                found[meeting_id] = found.get(meeting_id, "") + text_key(text)
         return found
 
     def draft_minutes(self, meeting_id: int) -> str:

@@ -1,0 +1,1 @@
+"""« Rechercher partout »: the sheet that Ctrl+K lays over any page."""
