@@ -26,6 +26,8 @@ first_visit     longest freeze when each tab, the sitting and  the second visit 
 payment         Ctrl+Entrée → due and totals painted, among    one INSERT, one row read, one repaint
                 5 000
 search          key → painted, 10 000 and 100 000 members      one folded key per row in a list, a plain view
+search_all      key → painted in « Rechercher partout », 5 000 ``LIKE`` on each word in the same tables, a plain list
+                members and twenty years of minutes
 sort            click → painted, 10 000 and 100 000 members    the same
 memory          resident memory for 100 000 members shown,     the same rows as tuples in a plain model
                 above an empty window

@@ -1,0 +1,205 @@
+"""An office after many years: members with their contacts, minutes, decisions, events, notes, payments, documents.
+
+Written straight into the tables, since only the search reads it. Among what is drawn by lot stand the answers to
+``benchmarks/questions.py``.
+"""
+
+from __future__ import annotations
+
+import random
+from datetime import UTC, date, datetime, time, timedelta
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import select
+
+from benchmarks.samples import SEED, people
+from secretariat import bootstrap
+from secretariat.association.commands import CreateAssociation
+from secretariat.association.rules import MeetingKind
+from secretariat.base.settings import Settings
+from secretariat.base.text import fold, sort_name, words
+from secretariat.bodies.records import Body
+from secretariat.bodies.rules import BodyKind
+from secretariat.demo.words import HEADS, PLACES, TAILS
+from secretariat.dues.records import Payment
+from secretariat.events.records import Event
+from secretariat.meetings.decisions.records import Decision
+from secretariat.meetings.records import AgendaItem, Meeting, MeetingDocument, Minutes
+from secretariat.members.records import Category, Contact, Membership, Party, PartyName
+from secretariat.notes.records import Note
+from secretariat.store.attachments import keep
+from secretariat.store.units import WriteUnit
+
+LAST_DAY = date(2027, 6, 1)
+
+# By member's number: name, town, other facts; then contacts with their function, mobile and line at work.
+_KNOWN: dict[int, tuple[str, str, dict[str, str], tuple[tuple[str, str, str, str], ...]]] = {
+    31: ("Caillou & Fils Informatique", "Niort", {"phone": "+33536497710", "siret": "81234567600017"},
+         (("Karim Khelifi", "Gérant", "+33639981201", ""),)),
+    47: ("Atelier Brume", "Poitiers", {}, (("Pauline Quéré", "Directrice", "+33639981218", ""),)),
+    52: ("L’Œuvre Vive", "Saintes", {}, (("Aïssatou N’Diaye", "Comptable", "", "+33536497755"),)),
+    58: ("Tramontane Énergies", "Rochefort", {}, (("Soizic Le Goffic", "Présidente", "", ""),)),
+    63: ("Encre Marine", "La Rochelle", {}, ()),
+    70: ("Boulangerie des Halles", "Melle", {}, ()),
+    71: ("Boulangerie du Pont", "Niort", {}, ()),
+}  # fmt: skip
+_SAID = (
+    "Le conseil décide l’achat d’un **vidéoprojecteur** pour la grande salle.",
+    "Le déménagement du siège est envisagé pour l’automne ; le bail actuel prend fin le 30 septembre.",
+    "La Région a refusé la subvention demandée pour le salon.",
+    "Il est proposé d’embaucher un alternant en communication à la rentrée.",
+    "Le droit d’entrée est supprimé pour les entreprises de moins de deux ans.",
+    "La trésorière propose de changer de banque et d’ouvrir un compte au Crédit Maritime.",
+    "Un défibrillateur sera installé dans le hall.",
+    "Les relances ont ramené 4\u202f200,00\u00a0€ en deux mois.",
+    "Le mandat du commissaire aux comptes est renouvelé pour six exercices.",
+)
+_POINTS = (
+    "Approbation du procès-verbal précédent", "Suivi des décisions", "Admissions et départs", "Point sur les comptes",
+    "Point sur les cotisations", "Projets et événements", "Communication", "Partenariats", "Questions diverses",
+)  # fmt: skip
+_VERBS = ("présente", "rappelle", "propose de revoir", "s’interroge sur", "fait le point sur", "demande de préciser")
+_MATTERS = (
+    "le budget prévisionnel", "les cotisations en retard", "la relance des adhérents", "le programme des ateliers",
+    "la convention avec la Région", "le site et la lettre", "l’accueil des nouveaux adhérents", "les frais de banque",
+    "la demande de subvention", "le règlement intérieur", "l’entretien du siège", "les achats de fournitures",
+    "la préparation de l’assemblée générale", "le salon de printemps", "les comptes du trimestre", "le droit de vote",
+)  # fmt: skip
+_ENDS = (
+    "Après échange, le point est reporté à la prochaine réunion.", "Les membres présents en prennent acte.",
+    "Un groupe de travail fera des propositions avant la fin du mois.", "La dépense est estimée à {amount},00\u00a0€.",
+    "{firm} accepte de s’en charger avec le secrétariat.", "Plusieurs administrateurs souhaitent un bilan chiffré.",
+)  # fmt: skip
+_OUTINGS = ("Petit-déjeuner", "Atelier", "Afterwork", "Visite", "Conférence", "Formation")
+_THEMES = ("export", "recrutement", "financement", "données", "énergie", "marchés publics", "transmission", "design")
+_DOCUMENTS = {
+    "Règlement intérieur": "Article 4. Après deux relances restées sans réponse, le bureau peut suspendre l’adhérent.",
+    "Contrat d’assurance": "Garanties du local.\nEn cas de dégât des eaux, la franchise est de 380 €.",
+}
+
+
+def write_archive(file: Path, *, members: int, years: int) -> None:
+    """Make the file of an association with so many members (80 at least) and ``years`` of sixteen meetings."""
+    app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
+    try:
+        app.association.create_association(CreateAssociation(name="Arvenne Numérique", city="Niort"))
+        with app.store.write("") as unit:
+            archive = _Archive(unit, members)
+            archive.add_members()
+            archive.add_meetings(years)
+            archive.add_days(years)
+    finally:
+        app.let_go()
+
+
+class _Archive:
+    def __init__(self, unit: WriteUnit, members: int) -> None:
+        self._unit, self._lot = unit, random.Random(SEED)
+        self._persons = people(2 * members)
+        # Half a name has a right answer only where no fifty firms bear it.
+        asked = {word for name, *_facts in _KNOWN.values() for word in words(name)[:2]} - {"atelier", "energies"}
+        heads = [each for each in HEADS if asked.isdisjoint(words(each))]
+        self._firms = [" ".join(map(self._lot.choice, (heads, TAILS, heads))) for _each in range(members)]
+        self._ids: list[int] = []
+
+    def _party(self, name: str, **facts: Any) -> dict[str, Any]:
+        return {"name": name, "sort_key": sort_name(name), "folded_name": fold(name), "extra": {}, **facts}
+
+    def _phone(self, start: str) -> str:
+        return f"+33{start}{self._lot.randrange(10**6):06d}"
+
+    def add_members(self) -> None:
+        unit, lot = self._unit, self._lot
+        firms, persons, contacts = [], [], []
+        for at, drawn in enumerate(self._firms):
+            usual = tuple((name, lot.choice(("Gérant", "Directrice", "Comptable")), self._phone("612"), "")
+                          for name in self._persons[2 * at : 2 * at + 2])  # fmt: skip
+            name, city, facts, known = _KNOWN.get(at + 1, (drawn, lot.choice(PLACES)[1], {}, usual))
+            domain = "-".join(words(name)[:2]) + ".example"
+            reached = {"city": city, "phone": self._phone("549"), "email": f"contact@{domain}"}
+            firms.append(self._party(name, **reached | facts))
+            for person, function, mobile, phone in known:
+                email = f"{fold(person)[0]}.{words(person)[-1]}@{domain}"
+                persons.append(self._party(person, kind="person", mobile=mobile, email=email))
+                contacts.append((at, {"function": function, "phone": phone}))
+        ids = self._ids = unit.insert_rows(Party, firms)
+        unit.insert_rows(Contact, [
+            {"organisation_id": ids[at], "person_id": person_id, **facts}
+            for (at, facts), person_id in zip(contacts, unit.insert_rows(Party, persons), strict=True)
+        ])  # fmt: skip
+        category = unit.session.scalar(select(Category.id)) or unit.add(Category(name="Entreprise")).id
+        unit.insert_rows(Membership, [
+            {"party_id": id_, "number": f"{number:04d}", "category_id": category, "joined_on": date(2007, 1, 1)}
+            for number, id_ in enumerate(ids, 1)
+        ])  # fmt: skip
+        unit.add(PartyName(party_id=ids[62], name="Imprimerie Bellanger", until=date(2024, 1, 1)))
+
+    def _sentences(self) -> str:
+        lot = self._lot
+        end = lot.choice(_ENDS).format(amount=lot.randrange(50, 999), firm=lot.choice(self._firms))
+        return f"{lot.choice(self._persons[:40])} {lot.choice(_VERBS)} {lot.choice(_MATTERS)}. {end}"
+
+    def add_meetings(self, years: int) -> None:
+        unit, lot = self._unit, self._lot
+        body = unit.add(Body(kind=BodyKind.COMMISSION, name="Commission des usages")).id
+        held = [
+            (date(year, month, 13 + shift), kind, title)
+            for year in range(LAST_DAY.year - years, LAST_DAY.year + 1)
+            for months, shift, kind, title in (
+                ((1, 2, 3, 4, 5, 7, 9, 10, 11, 12), 0, MeetingKind.BOARD, "Conseil d’administration"),
+                ((1, 3, 5, 9, 11), 9, MeetingKind.BUREAU, "Bureau"),
+                ((6,), 5, MeetingKind.ORDINARY, f"Assemblée générale ordinaire {year}"),
+            )
+            for month in months
+        ]
+        held = sorted(each for each in held if each[0] < LAST_DAY)[-16 * years :]
+        ids = unit.insert_rows(Meeting, [
+            {"reference": f"{day.year}-R-{at:03d}", "body_id": body, "kind": kind, "title": title, "held_on": day,
+             "starts": time(18), "state": "closed", "minutes_state": "signed"}
+            for at, (day, kind, title) in enumerate(held)
+        ])  # fmt: skip
+        minutes, items, decisions = [], [], []
+        for id_, said in zip(reversed(ids), (*[""] * 6, *_SAID, *[""] * len(ids)), strict=False):
+            parts = []
+            for position, point in enumerate(_POINTS, 1):
+                items.append({"meeting_id": id_, "position": position, "title": point})
+                parts += [f"## {position}. {point}", *(self._sentences() for _each in range(lot.randint(4, 9)))]
+            parts.insert(len(parts) // 2, said)
+            minutes.append({"meeting_id": id_, "body": "\n\n".join(filter(None, parts)), "saved_at": unit.now})
+            decisions += [{"meeting_id": id_, "text": f"Revoir {lot.choice(_MATTERS)}"} for _each in range(3)]
+        decisions[20]["text"] = "Appeler l’assureur au sujet du local"
+        unit.insert_rows(Minutes, minutes)
+        unit.insert_rows(AgendaItem, items)
+        unit.insert_rows(Decision, [
+            {"reference": f"D-{at}", "responsible": lot.choice(self._persons[:40]), **each}
+            for at, each in enumerate(decisions)
+        ])  # fmt: skip
+        for title, text in _DOCUMENTS.items():
+            digest = keep(unit.session, text.encode(), file_name=f"{title}.txt", media_type="text/plain")
+            unit.add(MeetingDocument(meeting_id=ids[0], title=title, file_name=f"{title}.txt", digest=digest))
+
+    def add_days(self, years: int) -> None:
+        """Events, two notes for each member, and a payment of each in the last three years."""
+        unit, lot, ids = self._unit, self._lot, self._ids
+
+        def at(within: int = years) -> datetime:
+            return datetime.combine(LAST_DAY, time(8), UTC) - timedelta(days=lot.randrange(365 * within))
+
+        titles = [f"{lot.choice(_OUTINGS)} {lot.choice(_THEMES)}" for _each in range(100 * years)]
+        titles += ["Petit-déjeuner cybersécurité", "Visite du port de commerce"]
+        unit.insert_rows(Event, [
+            {"uid": f"e{rank}", "title": title, "starts_at": (day := at()), "ends_at": day, "changed_at": day}
+            for rank, title in enumerate(titles)
+        ])  # fmt: skip
+        noted = [(id_, f"A appelé pour {lot.choice(_MATTERS)}.") for id_ in ids * 2]
+        noted += [(ids[30], "Veut un stand de 9 m² au salon."), (ids[46], "Ne plus relancer par courrier.")]
+        unit.insert_rows(Note, [{"party_id": id_, "text": text, "at": at(), "author": "Léa"} for id_, text in noted])
+        paid = [(id_, Decimal(150 * lot.randint(1, 9)), "") for id_ in ids * min(3, years)]
+        paid.append((ids[46], Decimal("1237.50"), "4417203"))
+        unit.insert_rows(Payment, [
+            {"party_id": id_, "number": f"P-{rank:06d}", "paid_on": at(min(3, years)).date(), "amount": amount,
+             "method": "cheque" if cheque else "transfer", "cheque_number": cheque}
+            for rank, (id_, amount, cheque) in enumerate(paid)
+        ])  # fmt: skip

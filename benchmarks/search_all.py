@@ -1,0 +1,63 @@
+"""« Rechercher partout » among 5 000 members and twenty years of minutes: from a key until its answers are painted."""
+
+from __future__ import annotations
+
+import time
+from statistics import median
+
+from benchmarks.archive import write_archive
+from benchmarks.measure import Bench, Result
+from benchmarks.questions import QUESTIONS
+
+
+def measure(bench: Bench) -> Result:
+    """Both sides in one process, in turns, on the last key of each of the sixty questions."""
+    members, years = bench.size(5_000, 200), bench.size(20, 2)
+    file = bench.folder / "archive.secretariat"
+    write_archive(file, members=members, years=years)
+    taken = bench.child("benchmarks.search_all:compare", str(file), bench.size(1, 6)).answer
+    ours, theirs = median(taken["ours"]), median(taken["theirs"])
+    return Result(
+        name="search_all",
+        value=ours * 1_000,
+        unit="ms",
+        baseline=theirs * 1_000,
+        ratio=theirs / ours,
+        target=20,
+        note=f"{members} members, {years} years; slowest key {max(taken['ours']) * 1_000:.0f} ms; after the first"
+        f" Ctrl+K, names are there in {taken['first'][0]:.1f} s and everything in {taken['first'][1]:.1f} s",
+    )
+
+
+def compare(file: str, step: int) -> dict[str, list[float]]:
+    """Seconds of each key on both sides; of the first opening, until a name and until everything is found."""
+    from PySide6.QtCore import QEvent, QEventLoop, Qt
+    from PySide6.QtGui import QKeyEvent
+    from PySide6.QtWidgets import QApplication
+
+    from benchmarks.baselines.like import PlainSearch
+    from benchmarks.ours.program import settle, show_window
+
+    theirs, window = PlainSearch(file), show_window()
+    window.open_target(file)
+    settle(window)
+    taken: dict[str, list[float]] = {"ours": [], "theirs": [], "first": []}
+    start = time.perf_counter()
+    window.find_everywhere("khelifi")
+    sheet = window.search_sheet
+    assert sheet is not None
+    for is_there in (lambda: sheet.lines.hits, lambda: not sheet.finder.is_reading):
+        while not is_there():
+            QApplication.processEvents(QEventLoop.ProcessEventsFlag.WaitForMoreEvents)
+        taken["first"].append(time.perf_counter() - start)
+    for text, _answer in QUESTIONS[::step]:
+        sheet.field.setText(text[:-1])
+        settle(window)
+        key = QKeyEvent(QEvent.Type.KeyPress, 0, Qt.KeyboardModifier.NoModifier, text[-1])
+        start = time.perf_counter()
+        QApplication.sendEvent(sheet.field, key)
+        QApplication.sendPostedEvents()  # lays out, and paints
+        taken["ours"].append(time.perf_counter() - start)
+        taken["theirs"].append(theirs.search(text))
+    window.context.runner.close()
+    return taken
