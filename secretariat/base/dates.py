@@ -11,7 +11,7 @@ from functools import lru_cache
 
 from secretariat.base.errors import Refusal
 from secretariat.base.geography import Territory
-from secretariat.base.i18n import N_, _
+from secretariat.base.i18n import N_, _, language
 from secretariat.base.text import fold
 
 # A year outside these is a slip of the finger; counting days and months from it could leave the calendar.
@@ -248,13 +248,15 @@ def holiday_name(date: date, territory: Territory = "metropole") -> str:
     """« Ascension » for a public holiday, in the user's language; empty for any other day."""
     if date not in holidays_of(territory, date.year):
         return ""
+    return _holiday_names(territory, date.year, language()).get(date, "")
+
+
+@lru_cache(maxsize=64)
+def _holiday_names(territory: Territory, year: int, code: str) -> dict[date, str]:
     import holidays
 
-    from secretariat.base.i18n import language
-
     subdivision = "NC" if territory == "caledonie" else None
-    known = holidays.France(years=date.year, subdiv=subdivision, language="fr" if language() == "fr" else "en_US")
-    return str(known.get(date, ""))
+    return dict(holidays.France(years=year, subdiv=subdivision, language="fr" if code == "fr" else "en_US"))
 
 
 def is_working_day(date: date, territory: Territory = "metropole") -> bool:

@@ -149,7 +149,7 @@ class GroupPage(QWidget):
             self.parts.set_counts({PEOPLE: sum(each.mandate_id is not None for each in group.people)})
             coming = next((each for each in group.dates if each.ends_at > group.now and not each.is_cancelled), None)
             when = _("next on {date}", date=short_date(coming.starts_at.date())) if coming else _("no date ahead")
-            self.about.setText(f"{_(JOINING_LABELS[body.is_by_admission])} · {when}")
+            self.about.setText(f"{when.capitalize()} · {_(JOINING_LABELS[body.is_by_admission])}")
         self._show_part()
 
     def _show_part(self, _key: str = "") -> None:

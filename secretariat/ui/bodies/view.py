@@ -213,6 +213,7 @@ class BodiesView(MeetingPart):
         """The page of a club or a commission."""
         self.group.choose(body_id)
         self.parts.choose(GROUP)
+        self.group.choice.setFocus()
 
     def _show(self, loaded: LoadedBodies) -> None:
         self._loaded = loaded

@@ -52,7 +52,7 @@ class EventActions(QObject):
             action.triggered.connect(lambda _checked=False: call())
 
         offer(_("Edit"), "edit", edit)
-        offer(_("Do again…"), "refresh", lambda: self.repeat_asked.emit([f"event:{event.id}"]))
+        offer(_("Do again…"), "copy", lambda: self.repeat_asked.emit([f"event:{event.id}"]))
         if event.body_id is not None:
             page = OneGroup(body_id=event.body_id)
             offer(_("Page of “{name}”", name=event.body), "people", lambda: self._context.go_to(page))
@@ -84,7 +84,7 @@ class EventActions(QObject):
         def offer(there: QMenu, text: str, call: Callable[[], None]) -> None:
             there.addAction(text, lambda: act(self._context, lambda _progress: call()))
 
-        menu.addAction(icon("refresh"), _("Do again…"), lambda: self.repeat_asked.emit([each.id for each in entries]))
+        menu.addAction(icon("copy"), _("Do again…"), lambda: self.repeat_asked.emit([each.id for each in entries]))
         if not ids:
             return
         offer(menu, _("Open registrations"), partial(events.open_events, ids))

@@ -61,7 +61,7 @@ class EventsBar(Toolbar):
         self.new = button(_("New event"), "primary", icon="plus", on=self.create_asked.emit)
         self.add_left(self.segment, 4, self.previous, self.month, self.next, 4, self.today, 10, self.chips, self.family)
         self.add_left(self.search)
-        self.repeat = icon_button("refresh", _("Do again…"), on=self.repeat_asked.emit, kind="secondary", key="Ctrl+D")
+        self.repeat = icon_button("copy", _("Do again…"), on=self.repeat_asked.emit, kind="secondary", key="Ctrl+D")
         self.add_right(self.year, self.repeat, self.new)
         self.family.hide()
         self.segment.chosen.connect(self.view_chosen)

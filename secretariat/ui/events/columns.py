@@ -34,6 +34,7 @@ _DATE = (
     Column(key="date", title=lambda: _("Date"), text=lambda row: "", value=lambda row: row.starts_at.date()),
     Column(key="hour", title=lambda: _("Hour")),
 )
+_KIND = (Column(key="group", title=lambda: pgettext("event", "Kind"), text=lambda row: row.kind),)
 _REGISTERED = (
     Column(key="registered", title=lambda: pgettext("events", "Registered"), text=lambda row: "", value=_registered),
     Column(key="places", title=lambda: _("Places"), text=lambda row: "", value=_places),
@@ -81,10 +82,11 @@ def event_columns() -> tuple[Column, ...]:
         Column(
             key="group",
             title=lambda: pgettext("event", "Kind"),
-            text=lambda row: row.kind,
+            text=lambda row: words.group_word(row.group),
+            written=_KIND,
             kind="pill",
             tone=lambda row: row.tone,
-            width=128,
+            width=112,
         ),
         Column(
             key="registered",

@@ -165,6 +165,8 @@ class EventEditor(Editor):
         kinds = button(_("Name the kinds"), "link", compact=True, on=lambda: context.go_to(EventSettings()))
         kinds.setFocusPolicy(Qt.FocusPolicy.ClickFocus)  # the settings lead there too
         self._form.fields["kind"].add_link(kinds)
+        for key in ("body_id", "mode"):  # they stand on one line
+            self._form.fields[key].title.setMinimumHeight(kinds.sizeHint().height())
         super().__init__(
             self._form, self._command, title=_("New event"), verb=_("Create the event"), drafts=context.drafts,
             draft_name="event:new", parent=parent,

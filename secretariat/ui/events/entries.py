@@ -44,6 +44,7 @@ class AgendaEntry:
     state: PillSpec
     search_key: str
     is_cancelled: bool = False
+    is_draft: bool = False
 
     @property
     def is_event(self) -> bool:
@@ -87,6 +88,7 @@ def event_entry(row: EventRow) -> AgendaEntry:
         state=words.status_pill(row.status),
         search_key=row.search_key,
         is_cancelled=row.status in (EventStatus.CANCELLED, EventStatus.POSTPONED),
+        is_draft=row.status is EventStatus.DRAFT,
     )
 
 

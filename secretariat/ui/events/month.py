@@ -276,8 +276,8 @@ class MonthView(QWidget):
         painter.setBrush(look.color("accent" if is_strong else f"{tone}_soft"))
         painter.drawRoundedRect(box, 4, 4)
         colour = look.color("on_accent" if is_strong else tone)
-        if entry.id == self._chosen:
-            painter.setPen(QPen(colour, 1))
+        if entry.id == self._chosen or entry.is_draft:
+            painter.setPen(QPen(colour, 1, Qt.PenStyle.DashLine if entry.id != self._chosen else Qt.PenStyle.SolidLine))
             painter.setBrush(Qt.BrushStyle.NoBrush)
             painter.drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4)
         painter.setPen(colour)

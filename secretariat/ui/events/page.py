@@ -64,6 +64,7 @@ class EventsPage(EventSides, TakesScans):
         self.month.create_asked.connect(self._create_on)
         self.month.menu_asked.connect(self._open_menu)
         self.views.create_asked.connect(self.new_record)
+        self.views.repeat_asked.connect(lambda: self._repeat(()))
         self.views.all_asked.connect(self._show_all)
         self.views.search_left.connect(self.step_back)
         self.views.near_chosen.connect(self.bar.search.setText)

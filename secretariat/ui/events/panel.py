@@ -82,7 +82,7 @@ class EventPanel(SidePanel):
         """Show an event."""
         self.sheet = sheet
         event = sheet.row
-        self._kind.set_state(words.group_word(event.group), words.GROUP_TONES[event.group])
+        self._kind.set_state(words.kind_word(event), words.GROUP_TONES[event.group])
         self._kind.setToolTip(event.kind_name)
         state = words.status_pill(event.status)
         self._state.set_state(state.text, state.tone, state.sign)

@@ -56,6 +56,7 @@ class RoomField(QObject):
             if self._field(key).text() in ("", self._brought.get(key)):
                 self._field(key).setText(text)
         self._brought = brought
+        self._form.validate("place")
         self._form.changed.emit("place")
 
 

@@ -37,10 +37,11 @@ class MonthSheet(Panel):
 
 
 class EventViews(QStackedWidget):
-    """Shows the month or the list; ``create_asked``, ``all_asked`` and ``search_left`` come from an empty list,
-    ``near_chosen`` gives the title to search instead."""
+    """Shows the month or the list; ``create_asked``, ``repeat_asked``, ``all_asked`` and ``search_left`` come from an
+    empty list, ``near_chosen`` gives the title to search instead."""
 
     create_asked = Signal()
+    repeat_asked = Signal()
     all_asked = Signal()
     search_left = Signal()
     near_chosen = Signal(str)
@@ -92,7 +93,8 @@ class EventViews(QStackedWidget):
             self._empty.set_texts(_("No event yet"), _("Create the first one: it appears in the month and here."))
         create = button(_("New event"), icon="plus", on=self.create_asked.emit)
         remove = button(_("Remove the filter"), icon="x", on=self.all_asked.emit)
-        self._empty.set_actions([remove, create] if family else [create])
+        repeat = [button(_("Do again…"), icon="copy", on=self.repeat_asked.emit)] if has_any and not family else []
+        self._empty.set_actions([remove, create] if family else [create, *repeat])
 
     def spare_columns(self, is_narrow: bool) -> None:
         """Beside the wide form the list keeps what tells its rows apart."""

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from secretariat.base import formats
 from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.base.text import is_found, search_key
 from secretariat.events.rows import EventRow, EventSheet, RegistrationRow
 from secretariat.events.rules import EventGroup, EventKind, EventMode, EventStatus, RegistrationState
 from secretariat.meetings.rules import MeetingState
@@ -15,6 +16,7 @@ from secretariat.ui.draw import PillSpec
 ASSEMBLY = "assembly"
 # From so many hours on, an event takes the day and its hour is not worth a column.
 WHOLE_DAY_HOURS = 7
+_PILL_LETTERS = 18
 
 MODES = {
     EventMode.ON_SITE: N_("On site"),
@@ -28,6 +30,11 @@ GROUP_TONES: dict[str, str] = {
     EventGroup.BODY: "plum",
     ASSEMBLY: "accent",
 }
+
+
+def kind_word(row: EventRow) -> str:
+    """The word of its pill: that of its family, or the association's own where it is short enough."""
+    return row.kind_name if row.kind_id is not None and len(row.kind_name) <= _PILL_LETTERS else group_word(row.group)
 
 
 def group_word(group: str) -> str:
@@ -159,7 +166,9 @@ def second_line(row: EventRow) -> str:
     free = row.free_count
     if free is not None and 0 < free <= max(1, (row.capacity or 0) // 4) and row.status is EventStatus.OPEN:
         return ngettext("{count} place left", "{count} places left", free)
-    return row.body or ("" if row.kind is EventKind.OTHER and row.kind_id is None else row.kind_name)
+    if row.body and not is_found(row.body, search_key(row.title)):
+        return row.body
+    return "" if row.kind is EventKind.OTHER and row.kind_id is None else row.kind_name
 
 
 def registered_text(row: EventRow) -> str:

@@ -63,7 +63,7 @@ class EventsSection(Section):
         calendar, kinds = found
         self.month.set_value(calendar.first_month)
         self.closings.show_rows(calendar.closings)
-        self.kinds.show_rows(kinds)
+        self.kinds.show_rows(sorted(kinds, key=lambda each: each.kind_id or 0))  # a new one stays where it was typed
 
     def _set_month(self) -> None:
         month = self.month.value()

@@ -1,0 +1,183 @@
+"""Ranks, holidays, habits and what stands in the way of a day."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+from typing import Any
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from secretariat.association.rules import Territory
+from secretariat.events.rows.kinds import RoomRow
+from secretariat.events.rules import EventGroup
+from secretariat.seasons.phrases import in_full, in_short
+from secretariat.seasons.rules import LAST, Calendar, ClosingRow, Rank, Season, plans, usual_rank
+from secretariat.seasons.rules.judging import Ground, Line, Trouble, judge, other_days
+from secretariat.seasons.rules.occasions import Occasion, habits
+from secretariat.seasons.rules.plans import Way
+from tests.helpers.seasons import MONTHS, THEMES, THURSDAY
+
+TODAY, NEXT, SECOND_THURSDAY = date(2027, 6, 1), Season(date(2027, 9, 1)), Rank(2, THURSDAY)
+DAYS = st.dates(date(1990, 1, 1), date(2100, 1, 1))
+
+
+def held(day: date, title: str, hour: int = 8, hours: int = 2, **more: Any) -> Occasion:
+    starts = datetime.combine(day, time(hour))
+    given = {"sort": title.split(maxsplit=1)[0], "kind_name": "Rencontre", "place": "Lavande", "city": "Niort", **more}
+    ends = starts + timedelta(hours=hours)
+    return Occasion(key=f"event:{day}{title}", title=title, starts=starts, ends=ends, **given)
+
+
+BREAKFASTS = [
+    held(SECOND_THURSDAY.in_month(month), f"Petit déjeuner {theme}", capacity=60)
+    for month, theme in zip(MONTHS, THEMES, strict=True)
+]
+
+
+def ground(*more: Occasion, rooms: tuple[RoomRow, ...] = (), **days: Any) -> Ground:
+    return Ground(calendar=Calendar(**{"today": TODAY, **days}), occasions=(*BREAKFASTS, *more), rooms=rooms)
+
+
+def series(on: Ground) -> dict[int, Line]:
+    lines = judge(plans.series(on, BREAKFASTS[8], NEXT, SECOND_THURSDAY, time(8)), on)
+    return {line.wish.asked.month: line for line in lines}
+
+
+def troubles(line: Line) -> list[Trouble]:
+    return [each.trouble for each in line.remarks]
+
+
+def room(name: str, places: int, city: str = "Niort", used_count: int = 2) -> RoomRow:
+    return RoomRow(name=name, address="", postcode="", city=city, places=places, used_count=used_count)
+
+
+@given(DAYS, DAYS)
+def test_a_rank_gives_its_own_day_back_and_in_any_month_its_weekday(day: date, month: date) -> None:
+    rank = Rank.of(day)
+    found = rank.in_month(month)
+    assert rank.in_month(day) == day
+    assert (found.year, found.month, found.weekday()) == (month.year, month.month, day.weekday())
+    assert Rank.of(found) == rank or (rank.number == LAST and (found + timedelta(days=7)).month != month.month)
+
+
+@given(DAYS, st.integers(1, 12))
+def test_a_day_is_in_one_season(day: date, first_month: int) -> None:
+    season = Season.of(day, first_month)
+    assert [day in season.after(by) for by in (-1, 0, 1)] == [False, True, False]
+    assert season.month(day.month) == day.replace(day=1)
+
+
+def test_what_is_always_the_last_friday_is_not_the_fourth() -> None:
+    assert usual_rank(Rank(LAST, 4).in_month(month) for month in MONTHS) == Rank(LAST, 4)
+    assert usual_rank(Rank(4, 4).in_month(month) for month in MONTHS) == Rank(4, 4)
+
+
+def test_three_on_one_rank_are_a_series_and_two_are_not() -> None:
+    for count, way in ((3, Way.SERIES), (2, Way.ONCE)):
+        few = Ground(calendar=Calendar(today=TODAY), occasions=tuple(BREAKFASTS[:count]))
+        assert plans.suggested_way(few, BREAKFASTS[0]) is way
+
+
+def test_two_clubs_of_one_kind_keep_their_names_and_their_days() -> None:
+    clubs = [held(rank.in_month(month), name) for month in MONTHS
+             for rank, name in ((Rank(1, 1), "Club RH"), (Rank(3, 4), "Club Cyber"))]  # fmt: skip
+    found = {(each.beginning, each.has_theme, each.rank) for each in habits(clubs).values()}
+    assert found == {("Club RH", False, Rank(1, 1)), ("Club Cyber", False, Rank(3, 4))}
+
+
+def test_what_was_moved_from_its_day_goes_back_to_it() -> None:
+    moved = held(date(2027, 5, 20), "Petit déjeuner Paie")
+    last = Ground(calendar=Calendar(today=TODAY), occasions=(*BREAKFASTS[:8], moved))
+    assert plans.whole_season(last, NEXT)[-1].asked == date(2028, 5, 11)
+
+
+def test_a_series_goes_on_in_this_season_while_much_of_it_is_left() -> None:
+    assert plans.season_of_series(ground(), BREAKFASTS[8], SECOND_THURSDAY) == NEXT
+    autumn = Ground(calendar=Calendar(today=date(2026, 11, 20)), occasions=tuple(BREAKFASTS[:3]))
+    assert plans.season_of_series(autumn, BREAKFASTS[2], SECOND_THURSDAY) == NEXT.after(-1)
+
+
+def test_a_holiday_moves_to_the_next_week_or_to_the_one_before_and_says_so() -> None:
+    line = series(ground())[11]
+    assert (line.day, in_short(line)) == (date(2027, 11, 18), "Le 11 est férié\u00a0: déplacé")
+    assert [day.day for day in other_days(line, ground().calendar)] == [10, 11, 12, 18]
+    assert series(ground(held(date(2027, 11, 18), "Jury")))[11].day == date(2027, 11, 4)
+
+
+def test_who_chooses_the_holiday_has_it_and_is_told() -> None:
+    (line,) = judge([replace(series(ground())[11].wish, chosen=date(2027, 11, 11))], ground())
+    assert (line.day.day, troubles(line), line.is_ticked) == (11, [Trouble.HOLIDAY], True)
+
+
+def test_what_was_held_on_a_holiday_is_on_it_again_and_its_year_goes_on() -> None:
+    ball = held(date(2027, 7, 14), "Bal 2027 des 20 ans de 2007")
+    (line,) = judge(plans.whole_season(ground(ball), NEXT, [ball]), ground(ball))
+    assert (line.day, line.remarks, line.wish.title) == (date(2028, 7, 14), (), "Bal 2028 des 20 ans de 2007")
+
+
+@pytest.mark.parametrize(
+    ("days", "day"),
+    [({"postcode": "67000"}, date(2028, 4, 14)), ({"territory": Territory.CALEDONIE}, date(2027, 9, 24))],
+)
+def test_holidays_are_those_of_the_place(days: dict[str, Any], day: date) -> None:
+    assert Calendar(today=TODAY, **days).holiday(day)
+    assert not Calendar(today=TODAY, postcode="79000").holiday(day)
+
+
+def test_a_bridge_is_told_and_not_moved() -> None:
+    (line,) = judge([plans.once(ground(), BREAKFASTS[0], time(8), date(2028, 5, 26))], ground())
+    assert (line.day.day, in_short(line), line.is_ticked) == (26, "Pont\u00a0: Ascension", True)
+
+
+def test_a_taken_room_gives_way_to_one_of_its_town_that_is_free_and_large_enough() -> None:
+    taken = [held(date(2027, 12, 9), "Jury", place=place, family=EventGroup.BODY) for place in ("LAVANDE", "Prise")]
+    unfit = (room("Prise", 90), room("Petite", 20), room("Loin", 90, "Paris"), room("Usine", 90, used_count=1))
+    line = series(ground(*taken, rooms=(*unfit, room("Tilleul", 60))))[12]
+    assert (line.occasion.place, troubles(line)) == ("Tilleul", [Trouble.OTHER_ROOM])
+    assert troubles(series(ground(*taken, rooms=unfit))[12]) == [Trouble.ROOM_TAKEN]
+
+
+@pytest.mark.parametrize(
+    ("more", "is_told"), [({"hour": 11}, True), ({"hour": 14}, False), ({"hour": 11, "body_id": 3}, False)]
+)
+def test_the_same_public_in_the_same_half_day_is_told(more: dict[str, Any], is_told: bool) -> None:
+    line = series(ground(held(date(2027, 10, 14), "Salon", place="Parc", **more)))[10]
+    assert troubles(line) == [Trouble.SAME_PUBLIC] * is_told
+
+
+def test_months_that_had_none_that_have_one_or_that_are_closed_are_not_ticked() -> None:
+    closing = ClosingRow(id=1, version=1, starts_on=date(2025, 12, 8), ends_on=date(2026, 1, 2))
+    lines = series(ground(held(date(2027, 10, 21), "Petit déjeuner Paie"), closings=(closing,)))
+    assert {month: troubles(line) for month, line in lines.items() if not line.is_ticked} == {
+        10: [Trouble.PLANNED], 12: [Trouble.CLOSED], 7: [Trouble.UNUSUAL_MONTH], 8: [Trouble.UNUSUAL_MONTH],
+    }  # fmt: skip
+
+
+def test_months_before_the_file_began_are_not_said_to_have_had_none() -> None:
+    young = Ground(calendar=Calendar(today=TODAY), occasions=tuple(BREAKFASTS[4:]))
+    assert series(young)[9].is_ticked
+
+
+def test_one_date_is_the_next_same_weekday_that_is_free() -> None:
+    wish = plans.once(ground(held(date(2027, 6, 3), "Jury")), BREAKFASTS[8], time(8))
+    assert (wish.asked, wish.title) == (date(2027, 6, 17), "Petit déjeuner RGPD")
+
+
+def test_an_assembly_is_never_ticked() -> None:
+    assembly = held(date(2027, 6, 17), "Assemblée", is_assembly=True)
+    (wish,) = plans.whole_season(ground(assembly), NEXT, [assembly])
+    assert not judge([replace(wish, is_ticked=True)], ground())[0].is_ticked
+
+
+@settings(max_examples=30)
+@given(st.lists(st.tuples(st.dates(MONTHS[0], date(2027, 8, 31)), st.sampled_from("ABC")), max_size=12, unique=True))
+def test_no_day_and_no_room_is_another_than_asked_without_a_word(past: list[tuple[date, str]]) -> None:
+    on = ground(*(held(day, title) for day, title in past), rooms=(room("Tilleul", 90),))
+    for line in judge(plans.whole_season(on, NEXT), on):
+        assert (line.day != line.wish.asked) == (Trouble.MOVED in troubles(line))
+        assert (line.room is not None) == (Trouble.OTHER_ROOM in troubles(line))
+        assert bool(in_short(line)) == bool(line.remarks)
+        assert in_full(line)
