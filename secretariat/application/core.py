@@ -174,6 +174,7 @@ class Application:
             _later("dues.entailed:dues_entailed"),
             _later("application.matches:lines_entailed"),
             _later("members.entailed:members_entailed"),
+            _later("notes.entailed:notes_entailed"),
             _later("mailing.entailed:mailings_entailed"),
         )
         store.sequels = (

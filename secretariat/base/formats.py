@@ -63,6 +63,13 @@ def number(value: int | Decimal) -> str:
     return (MINUS if is_negative and digits != "0" else "") + _grouped(digits)
 
 
+def file_size(size: int) -> str:
+    """« 12 ko », « 2,3 Mo » for so many bytes, counted as the folders of the system count them."""
+    if size < 1_000 * 1024:
+        return _("{size} kB", size=max(1, round(size / 1024)))
+    return _("{size} MB", size=number(Decimal(round(size * 10 / 1024**2)) / 10))
+
+
 def percent(fraction: Fraction | Decimal) -> str:
     """« 42,5 % » for 0.425: one decimal at most, a half going up."""
     hundred = fraction * 100

@@ -20,6 +20,7 @@ from secretariat.demo.figures import PROFILES, Profile
 from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
+from secretariat.demo.notes import save_notes
 from secretariat.demo.statutes import demo_statutes
 from secretariat.members.commands import SaveCategory, SaveCollege
 from secretariat.store.backup import forget_backups
@@ -116,6 +117,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     board = save_meetings(services, random, figures, place, today, [*alternating, *others], active=active)
     give_to_groups(services, board.bodies, today)
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
+    save_notes(services, people, today)
     save_tenders(services, today, {domain for each in made for domain in each.domains})
     if members is None:
         send_last_letter(services, today)

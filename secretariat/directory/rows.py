@@ -4,19 +4,22 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import date, datetime
+from dataclasses import KW_ONLY, dataclass
+from datetime import date, datetime, time
 from decimal import Decimal
 from typing import Any
 
+from secretariat.base.i18n import N_, Labelled
+from secretariat.directory.places import Place
 from secretariat.directory.rules import Status
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import Standing, StandingResult
 from secretariat.mailing.rows import MessageRow
 from secretariat.meetings.voting.rules.words import ResolutionState
-from secretariat.members.rows import MemberDetail
+from secretariat.members.rows import ContactRow, MemberDetail
 from secretariat.members.rules import ENDED, Channel, PartyKind, State
 from secretariat.members.rules.facts import PARTY_FACTS, RECORD, telling
+from secretariat.notes.rows import FileRow, NoteRow, TaskRow
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -107,6 +110,9 @@ class AttendedRow:
     held_on: date
     person: str
     presence: str
+    registered_at: datetime | None = None
+    arrived_at: datetime | None = None
+    has_minutes: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -133,6 +139,75 @@ class MemberSheet:
     attended: tuple[AttendedRow, ...]
     written: tuple[MessageRow, ...]
     history: tuple[HistoryLine, ...]
+
+
+class Topic(Labelled):
+    """What a line of a journal is about."""
+
+    EXCHANGES = "exchanges", N_("Exchanges")
+    MONEY = "money", N_("Money")
+    GATHERINGS = "gatherings", N_("Gatherings")
+    FILES = "files", N_("Files")
+
+
+NOTES_OF_RECORD = "record"
+"""The key of the line for the notes that stand in the record itself: lists bring them, and they have no date."""
+
+
+@dataclass(frozen=True, slots=True)
+class JournalLine:
+    """One thing that happened to a member; ``key`` stays the same from one reading to the next, ``hour`` is local.
+
+    A line without a topic is seen among all only. ``text`` is all that it says; what follows is what it opens. Of an
+    e-mail, the first of the ``files`` is the message itself.
+    """
+
+    key: str
+    topic: Topic | None
+    icon: str
+    tone: str
+    title: str
+    detail: str
+    on: date | None = None
+    hour: time | None = None
+    _: KW_ONLY
+    text: str = ""
+    place: Place | None = None
+    note: NoteRow | None = None
+    files: tuple[FileRow, ...] = ()
+    task: TaskRow | None = None
+    message: MessageRow | None = None
+    merge_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewPhone:
+    """A number (E.164) with which a contact signed an e-mail, and that the record does not have."""
+
+    contact: ContactRow
+    number: str
+    is_mobile: bool
+
+    @property
+    def replaced(self) -> str:
+        """The number whose place it would take, if any."""
+        return self.contact.mobile if self.is_mobile else self.contact.phone
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WholeRecord:
+    """A member with the tasks that are left and its journal, the latest line first."""
+
+    sheet: MemberSheet
+    tasks: tuple[TaskRow, ...]
+    journal: tuple[JournalLine, ...]
+    new_phone: NewPhone | None
+
+    @property
+    def pinned(self) -> JournalLine | None:
+        """What is seen at once: the latest note that is pinned, else the notes of the record itself."""
+        lines = (each for each in self.journal if each.key == NOTES_OF_RECORD or (each.note and each.note.is_pinned))
+        return next(lines, None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

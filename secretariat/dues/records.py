@@ -74,9 +74,8 @@ class Due(Record):
     """What one member owes for one campaign, with the basis it was computed from.
 
     ``amount`` is what was called; what changed it since are its lines. The first of them may be the reduction that a
-    rule of the scale gave, of ``reduction_percent``. ``exchanges`` are what was said with the member while it was the
-    oldest debt: the day, the words, and the day promised or nothing. ``debited_on`` is the day of a direct debit that
-    is planned. ``booked_to`` is the party under which locked accounts hold it, where a merge gave it to another since.
+    rule of the scale gave, of ``reduction_percent``. ``debited_on`` is the day of a direct debit that is planned.
+    ``booked_to`` is the party under which locked accounts hold it, where a merge gave it to another since.
     """
 
     __tablename__ = "due"
@@ -101,7 +100,6 @@ class Due(Record):
     is_disputed: Mapped[bool] = mapped_column(default=False)
     promised_on: Mapped[date | None] = mapped_column(default=None)
     debited_on: Mapped[date | None] = mapped_column(default=None)
-    exchanges: Mapped[list[list[str]] | None] = mapped_column(Json, default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
 
 

@@ -170,14 +170,16 @@ class MemberDetail(PartyFacts):
         return self.memberships[0] if self.memberships else None
 
     @property
+    def beside(self) -> dict[str, str]:
+        """By title, what is filled of the fields beside the columns (« Parrain »), then the former names."""
+        filled = {extra_title(name): extra_text(value) for name, value in self.extra.items() if value not in (None, "")}
+        return filled | ({_("Formerly called"): ", ".join(self.former_names)} if self.former_names else {})
+
+    @property
     def noted(self) -> str:
-        """The notes, what lists brought that no field holds (« Parrain : Awa N’Diaye »), then the former names."""
-        beside = (
-            _("{field}: {value}", field=extra_title(name), value=extra_text(value))
-            for name, value in self.extra.items()
-        )
-        former = _("{field}: {value}", field=_("Formerly called"), value=", ".join(self.former_names))
-        return "\n".join(filter(None, (self.notes.strip(), *beside, former if self.former_names else "")))
+        """The notes, then what stands :attr:`beside` the columns, a line for each."""
+        beside = (_("{field}: {value}", field=title, value=text) for title, text in self.beside.items())
+        return "\n".join(filter(None, (self.notes.strip(), *beside)))
 
     @property
     def seat(self) -> PostalAddress:

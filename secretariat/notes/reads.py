@@ -28,11 +28,6 @@ def notes_of(session: Session, party_id: int) -> tuple[NoteRow, ...]:
     return notes_where(session, Note.party_id == party_id)
 
 
-def pinned_note(session: Session, party_id: int) -> NoteRow | None:
-    """The note of a record that is seen at once."""
-    return next(iter(notes_where(session, Note.party_id == party_id, Note.is_pinned, limit=1)), None)
-
-
 def tasks(session: Session, party_id: int | None = None, *, done: bool = False) -> tuple[TaskRow, ...]:
     """What is left to do, or what is ``done``, of one record or of all: the earliest day first, those without last."""
     query = select(Task, Party.name).outerjoin(Party, Party.id == Task.party_id)

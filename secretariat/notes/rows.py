@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime
 
+from secretariat.base.text import fold
 from secretariat.notes.rules import NoteKind
 
 
@@ -39,6 +40,10 @@ class TaskRow:
     author: str
     assignee: str
     done_at: datetime | None
+
+    def is_for(self, name: str) -> bool:
+        """Whether it is that person's, or everybody's."""
+        return fold(self.assignee) in ("", fold(name))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,13 +1,18 @@
 """Files kept inside the association's file, addressed by the digest of their content."""
 
 import hashlib
+from contextlib import suppress
 from importlib import import_module
+from pathlib import Path
 
 from sqlalchemy import BigInteger, Column, ForeignKey, LargeBinary, String, Table, insert, literal, select
 from sqlalchemy.orm import Session
 
-from secretariat.base.errors import NotFound, Refusal
+from secretariat.base.databases import read_chosen
+from secretariat.base.errors import EnvironmentFault, NotFound, Refusal
+from secretariat.base.formats import file_size
 from secretariat.base.i18n import N_
+from secretariat.base.progress import Progress
 from secretariat.store.base import Base
 from secretariat.store.types import Json
 
@@ -47,6 +52,29 @@ def refuse_useless(content: bytes, file_name: str) -> None:
         raise AttachmentTooLarge(
             N_("“{name}” is larger than 25 MB. Reduce it, or keep it in a folder and quote its name."), name=file_name
         )
+
+
+def refuse_large(path: Path) -> None:
+    """Raise ``AttachmentTooLarge``, with its size, for a file that could not be kept; not a byte of it is read."""
+    with suppress(OSError):
+        if (size := path.stat().st_size) > LARGEST:
+            said = N_("“{name}” weighs {size}: 25 MB at most are kept. Reduce it, or note in which folder it is.")
+            raise AttachmentTooLarge(said, name=path.name, size=file_size(size))
+
+
+def read_attached(path: Path, progress: Progress | None = None) -> bytes:
+    """The content of a chosen file that may be kept. Raises ``Refusal``, ``EnvironmentFault``, ``Cancelled``."""
+    if path.is_dir():
+        raise Refusal(N_("“{name}” is a folder: open it, and take the files in it."), name=path.name)
+    refuse_large(path)
+    try:
+        content = read_chosen(path, LARGEST, progress)
+    except OSError as error:
+        raise EnvironmentFault(
+            N_("“{name}” cannot be read. Check that it is still there and not open elsewhere."), name=path.name
+        ) from error
+    refuse_useless(content, path.name)
+    return content
 
 
 def keep(session: Session, content: bytes, *, file_name: str, media_type: str) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from PySide6.QtCore import QObject
 from shiboken6 import isValid
@@ -19,11 +19,16 @@ from secretariat.ui.gestures import hold
 if TYPE_CHECKING:
     from secretariat.ui.context import UiContext
     from secretariat.ui.jobs import Job, Lane
-    from secretariat.ui.widgets.form import Form
     from secretariat.ui.widgets.sending import Sending
 
 T = TypeVar("T")
 C = TypeVar("C")
+
+
+class Sent(Protocol):
+    """A form, or whatever is typed in and sent like one."""
+
+    sending: Sending
 
 
 class _Action:
@@ -120,7 +125,7 @@ def act(
 
 def send(
     context: UiContext,
-    form: Form,
+    form: Sent,
     command: C,
     call: Callable[[C], T],
     *,

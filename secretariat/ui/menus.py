@@ -59,6 +59,7 @@ MENUS: tuple[tuple[str, tuple[Declared | str, ...]], ...] = (
         Declared(name="edit_record", text=N_("&Edit the record"), keys=("F2",)),
         Declared(name="repeat_record", text=N_("&Do events again…"), keys=("Ctrl+D",),
                  sought=N_("copy duplicate repeat series season programme year")),
+        Declared(name="note_call", text=N_("Note a &call"), keys=("Ctrl+J",), sought=N_("telephone note call back")),
         SEPARATOR,
         Declared(name="find_here", text=N_("&Find in this screen"), keys=("Ctrl+F", "F3")),
         Declared(name="find_everywhere", text=N_("Find &everywhere"), keys=("Ctrl+K",)),

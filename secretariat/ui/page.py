@@ -58,6 +58,10 @@ class Page(QWidget):
         if not self.has_own_frame:
             self.context.go_to(NextSeason())
 
+    def note_call(self) -> bool:
+        """Ctrl+J: put the cursor where a call is noted; false where no record is shown."""
+        return False
+
     def shown_list(self) -> ShownList | None:
         """What « Exporter » and « Imprimer » give: the table on the screen."""
         from secretariat.ui.shown_list import list_of

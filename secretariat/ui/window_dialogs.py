@@ -37,6 +37,7 @@ class WindowDialogs:
             History,
             Identity,
             MembersImport,
+            OwnFields,
             PageBefore,
             SameFile,
             SendingAccount,
@@ -58,6 +59,8 @@ class WindowDialogs:
                 open_kept_account(self, self.context)
             case EventSettings():
                 self._settings("events")
+            case OwnFields():
+                self._settings("own_fields")
             case Backups():
                 self.show_backups()
             case History():

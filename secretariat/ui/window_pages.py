@@ -136,6 +136,11 @@ class WindowPages:
     def repeat_record(self) -> None:
         self.current_page().repeat_record()
 
+    def note_call(self) -> None:
+        """Ctrl+J; away from a record, who calls is looked for first."""
+        if not self.current_page().note_call() and self.header.isVisible():
+            self.find_everywhere()
+
     def export_list(self) -> None:
         self.current_page().export_rows()
 

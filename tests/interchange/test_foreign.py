@@ -61,6 +61,7 @@ READING = re.compile(
     r"|message_from_|BytesParser|HTMLParser"
 )
 APART = {
+    "interchange/emails.py",
     "documents/pictures.py", "interchange/delimited.py", "interchange/sheet_marks.py", "interchange/statements/camt.py",
     "interchange/spreadsheetml.py", "interchange/tables.py", "interchange/vcards.py", "interchange/workbooks.py",
     "interchange/announcements.py", "interchange/reports.py", "interchange/votes.py", "interchange/paper_texts.py",

@@ -70,6 +70,12 @@ def _signed_minutes(window: MainWindow) -> None:
     window.go_to(OneMeeting(an_app(window).register.entries()[0].meeting_id, MeetingStep.MINUTES))
 
 
+def _record(window: MainWindow) -> None:
+    window.go_to(Members())
+    settle(window)
+    window.current_page().arrangement.enlarge()  # type: ignore[attr-defined]
+
+
 def _at(step: MeetingStep) -> Way:
     return lambda window: window.go_to(OneMeeting(assembly(an_app(window)), step))
 
@@ -99,6 +105,7 @@ SCREENS: dict[str, Way] = {
     "seals": lambda window: window.go_to(MinutesRegister()),
     "signed minutes": _signed_minutes,
     "club": lambda window: window.go_to(OneGroup()),
+    "record": _record,
     **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
 }  # fmt: skip
 

@@ -123,7 +123,7 @@ def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_bac
     hands.type(f"{day:%d/%m/%Y}")
     hands.press_twice("Ctrl+Return")
     hands.wait(200)
-    assert [each.text for each in an_app(opened).dues.exchanges_with(row.id)] == ["Le comptable revient lundi"]
+    assert [each.text for each in an_app(opened).notes.notes_of(row.id)] == ["Le comptable revient lundi"]
     assert view.list.table.current_row().held == Held(Hold.PROMISED, day)
     assert "Le comptable revient lundi, Promis le" in view.sheet.history._paint.accessibleName()
     assert view.list.table.hasFocus()

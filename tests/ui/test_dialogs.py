@@ -162,6 +162,8 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "BulkDialog": on_members(lambda acts, _rows: acts.change("category_id")),
     "FormDialog": on_members(lambda acts, _rows: acts.change_state()),
     "ConflictDialog": conflict,
+    "LineReader": on_members(lambda acts, rows: acts.page.noting.open(
+        next(line for row in rows for line in acts.page.app.directory.record(row.id).journal if line.note))),
     "CallYearDialog": lambda window: window.go_to(DuesCall()),
     "ComparedDialog": who_pays_what,
     "CallMissingDialog": lambda window: window.go_to(MissingCall()),

@@ -347,6 +347,8 @@ ELSEWHERE = {
     "meetings/meeting_actions.py": "steps, nothing typed",
     "meetings/minutes_facts.py": "one note, refused when it is no longer the same",
     "settings/events.py": "test_seasons.py: cards as those of the categories, of which a kind may have no row yet",
+    "members/noting.py": "one number, refused when the contact is no longer the same",
+    "notes/forms.py": "a note or a task, refused when it is no longer the same: test_notes.py",
     "sitting/proxies.py": "steps, nothing typed",
 }
 

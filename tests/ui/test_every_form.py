@@ -52,6 +52,8 @@ from secretariat.ui.members.bulk import BulkDialog
 from secretariat.ui.members.cards import CardsDialog
 from secretariat.ui.members.contact import open_contact
 from secretariat.ui.members.controls import MemberField
+from secretariat.ui.notes.forms import open_note
+from secretariat.ui.notes.tasks import ask_task
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
@@ -133,6 +135,12 @@ def instalments(window: MainWindow) -> None:
     assert isinstance(page, DuesPage)
     menu = page.debts.row_menu(page.debts.list.table.current_row())
     next(each for each in menu.actions() if each.text() == "Échéancier…").trigger()
+
+
+def a_note(window: MainWindow) -> None:
+    page = members(window)
+    note = page.app.notes.notes_of(next(each.party_id for each in page.app.notes.tasks() if each.party_id))[0]
+    open_note(page, page.app.members.member(note.party_id), note).form.set_values({"text": ""})
 
 
 def an_exchange(window: MainWindow) -> None:
@@ -289,6 +297,10 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("members/moves.py", lambda window: moves.open_headcount(members(window), company(window))),
         ("members/admission.py", admission),
         ("members/bulk.py", of_many),
+    ],
+    "members, notes": [
+        ("notes/forms.py", lambda window: ask_task(members(window), party=(company(window).id, ""))),
+        ("notes/forms.py", a_note),
     ],
     "dues": [
         ("dues/payment.py", lambda window: window.new_record()),

@@ -17,6 +17,7 @@ from secretariat.members.rules import PartyKind, State
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.moves import open_state
 from secretariat.ui.members.page import MembersPage
+from secretariat.ui.widgets.elided import ElidedLabel
 from tests.ui.hands import Hands
 from tests.ui.members_sample import app, page, settle  # noqa: F401
 
@@ -31,18 +32,20 @@ def edit(page: MembersPage, qtbot: Any, **changes: Any) -> None:
 
 def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
     """MEMBERS-05: what was noted, and what a list brought that has no field."""
+    page.view.selectRow(1)  # no note of it is pinned
+    box, fields = page.inspector.box, page.inspector.fields
     edit(page, qtbot, notes="Ne veut plus de courrier papier", extra={"Remarque du trésorier": "liquidation ?"})
-    assert page.inspector.notes.isVisible()
-    assert page.inspector.notes.text().splitlines() == [
-        "Ne veut plus de courrier papier", "Remarque du trésorier\u00a0: liquidation ?",
-    ]  # fmt: skip
-    assert not page.inspector.whole_notes.isVisible()
+    assert (box.note.isVisible(), box.note.first.text()) == (True, "Ne veut plus de courrier papier")
+    shown = [each.whole_text() for each in fields.findChildren(ElidedLabel) if each.isVisible()]
+    assert shown == ["Remarque du trésorier", "liquidation ?"]
+    assert not box.whole.isVisible()
     edit(page, qtbot, notes="\n".join(f"Appel du {day} mars" for day in range(1, 20)))
-    assert "19 mars" not in page.inspector.notes.text()
-    page.inspector.whole_notes.click()
-    assert "19 mars" in page.inspector.notes.text()
+    assert "19 mars" not in box.note.first.text()
+    box.whole.click()
+    assert "19 mars" in box.note.first.text()
     edit(page, qtbot, notes="", extra={})
-    assert not page.inspector.notes.isVisible()
+    assert not box.isVisible()
+    assert not fields.isVisible()
 
 
 def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: Any) -> None:
@@ -50,7 +53,7 @@ def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: A
     row = page.view.current_row()
     other = next(each for each in page.app.members.categories() if each.id != row.category_id)
     edit(page, qtbot, category_id=other.id)
-    assert other.name in page.inspector._pills.accessibleName()
+    assert other.name in page.inspector.identity.pills.accessibleName()
 
 
 def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: Any, hands: Hands) -> None:
@@ -98,7 +101,7 @@ def test_a_departure_to_come_is_shown_and_can_be_taken_back(page: MembersPage, q
         dialog.form.set_values({"state": state, "since": last_day})
         dialog.submit()
         settle(page, qtbot)
-        assert (short_date(last_day) in page.inspector._pills.accessibleName()) is says
+        assert (short_date(last_day) in page.inspector.identity.pills.accessibleName()) is says
         assert page.app.members.member(row.id).membership.state is State.ACTIVE
 
 

@@ -14,7 +14,6 @@ from sqlalchemy.orm import Session
 from secretariat.base.formats import NOTHING, short_date
 from secretariat.base.i18n import N_, _
 from secretariat.directory.rows import HistoryLine
-from secretariat.dues.records import Due, Invoice, Payment
 from secretariat.members.records import (
     CompetenceDomain,
     Consent,
@@ -33,7 +32,7 @@ from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.store.journal import journal_change, journal_entry, unpack
 from secretariat.store.types import Word
 
-_HISTORY = 50
+_HISTORY = 200
 _HIDDEN_VALUES = frozenset({"iban", "notes"})
 _COLUMNS = {column.name: column for kind in (Membership, Party) for column in kind.__table__.columns}
 _OWNED = {kind.__tablename__: kind for kind in (PartyAddress, PartyDomain, Headcount)}
@@ -41,7 +40,7 @@ _ADDRESS_TITLES = {AddressKind.POSTAL: N_("Postal address"), AddressKind.BILLING
 
 
 def history_of(session: Session, party_id: int) -> tuple[HistoryLine, ...]:
-    """What was done to a member and to all that hangs on it, latest first; what was undone is left out."""
+    """What was changed in the record of a member and in its parts, latest first; what was undone is left out."""
     entry, change = journal_entry.c, journal_change.c
     touching = [and_(change.table_name == Party.__tablename__, change.first_id <= party_id, change.last_id >= party_id)]
     owned = (
@@ -51,9 +50,6 @@ def history_of(session: Session, party_id: int) -> tuple[HistoryLine, ...]:
         (PartyDomain, PartyDomain.party_id),
         (Consent, Consent.party_id),
         (Contact, Contact.organisation_id),
-        (Due, Due.party_id),
-        (Invoice, Invoice.party_id),
-        (Payment, Payment.party_id),
     )
     for kind, owner in owned:
         ids = select(kind.id).where(owner == party_id)

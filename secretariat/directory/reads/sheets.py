@@ -17,9 +17,8 @@ from secretariat.dues.reads import dues_of, standings
 from secretariat.events.records import Event, Registration
 from secretariat.mailing.reads import to_party as written_to
 from secretariat.meetings.records import Attendance, Meeting
+from secretariat.meetings.rules import MinutesState
 from secretariat.members import reads as members
-
-_ATTENDED = 30
 
 
 def member_sheet(session: Session, party_id: int, on: date) -> MemberSheet:
@@ -42,14 +41,14 @@ def member_sheet(session: Session, party_id: int, on: date) -> MemberSheet:
 
 
 def attended(session: Session, party_id: int) -> tuple[AttendedRow, ...]:
-    """The latest events and meetings of a member or of a person, latest first."""
+    """The events and meetings of a member or of a person, latest first."""
     zone = ZoneInfo(time_zone(session))
     registrations = (
-        select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.state)
+        select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.state,
+               Registration.registered_at, Registration.arrived_at)
         .join(Event, Event.id == Registration.event_id)
         .where((Registration.organisation_id == party_id) | (Registration.person_id == party_id))
         .order_by(Event.starts_at.desc(), Registration.id)
-        .limit(_ATTENDED)
     )
     rows = [
         AttendedRow(
@@ -59,15 +58,16 @@ def attended(session: Session, party_id: int) -> tuple[AttendedRow, ...]:
             held_on=starts_at.astimezone(zone).date(),
             person=name,
             presence=_(REGISTRATION_LABELS[state]),
+            registered_at=registered_at,
+            arrived_at=arrived_at,
         )
-        for id_, title, starts_at, name, state in session.execute(registrations)
+        for id_, title, starts_at, name, state, registered_at, arrived_at in session.execute(registrations)
     ]
     attendances = (
-        select(Meeting.id, Meeting.title, Meeting.held_on, Attendance.name, Attendance.presence)
+        select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.minutes_state, Attendance.name, Attendance.presence)
         .join(Meeting, Meeting.id == Attendance.meeting_id)
-        .where(Attendance.party_id == party_id)
+        .where(Attendance.party_id.in_(members.with_absorbed(session, party_id)))
         .order_by(Meeting.held_on.desc(), Attendance.id)
-        .limit(_ATTENDED)
     )
     rows += [
         AttendedRow(
@@ -77,8 +77,9 @@ def attended(session: Session, party_id: int) -> tuple[AttendedRow, ...]:
             held_on=held_on,
             person=name,
             presence=_(presence.label),
+            has_minutes=minutes is not MinutesState.NONE,
         )
-        for id_, title, held_on, name, presence in session.execute(attendances)
+        for id_, title, held_on, minutes, name, presence in session.execute(attendances)
     ]
     rows.sort(key=lambda row: row.held_on, reverse=True)
-    return tuple(rows[:_ATTENDED])
+    return tuple(rows)

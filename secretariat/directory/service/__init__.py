@@ -13,7 +13,7 @@ from secretariat.directory import reads, transfer
 from secretariat.directory.reads import sheets
 from secretariat.directory.reads.history import changes_of
 from secretariat.directory.reads.votes import assembly_votes
-from secretariat.directory.rows import AssemblyVotes, DirectoryCounts, MemberRow, MemberSheet
+from secretariat.directory.rows import AssemblyVotes, DirectoryCounts, MemberRow, MemberSheet, WholeRecord
 from secretariat.directory.transfer import ExportColumn
 
 R = TypeVar("R")
@@ -31,6 +31,13 @@ class DirectoryService(Actions):
         """Everything of one member. Raises ``NotFound``."""
         with self._store.read() as unit:
             return sheets.member_sheet(unit.session, party_id, on or self._today(unit))
+
+    def record(self, party_id: int) -> WholeRecord:
+        """The same today, with its tasks and its journal. Raises ``NotFound``."""
+        from secretariat.directory.reads.whole_record import whole_record
+
+        with self._store.read() as unit:
+            return whole_record(unit.session, party_id, self._today(unit))
 
     def changes(self, entry_ids: Sequence[int]) -> dict[int, list[str]]:
         """What actions of the history changed of members and persons, by entry: « Ville : Niort → Poitiers »."""

@@ -20,7 +20,7 @@ from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rows.debtors import Debtor
-from secretariat.dues.rows.debts import DebtRow, DebtsSheet, Exchange
+from secretariat.dues.rows.debts import DebtRow, DebtsSheet
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import Held, Hold, Level, reminders_of
 from secretariat.mailing.reads import refused_addresses
@@ -45,17 +45,6 @@ def debts_sheet(session: Session, on: date, at_bank: AtBank | None = None) -> De
 def owing(session: Session, on: date) -> tuple[int, str]:
     """How many rows :func:`debts_sheet` has, and what the latest year is called; nothing before the first call."""
     return debtor_count(session, on), next((each.label for each in campaign_rows(session)), "")
-
-
-def exchanges_with(session: Session, party_id: int) -> tuple[Exchange, ...]:
-    """What was said with a member about its dues, paid since or not, the latest first."""
-    kept = session.scalars(select(Due.exchanges).where(Due.party_id == party_id).order_by(Due.due_on, Due.id))
-    found = [
-        Exchange(date.fromisoformat(day), text, date.fromisoformat(promised) if promised else None)
-        for lines in kept
-        for day, text, promised in lines or ()
-    ]
-    return tuple(sorted(found, key=lambda each: each.noted_on)[::-1])
 
 
 def payments_for(session: Session, party_id: int) -> tuple[PaymentRow, ...]:

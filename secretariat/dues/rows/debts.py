@@ -20,15 +20,6 @@ class Course(enum.StrEnum):
     TO_COME = "to_come"
 
 
-@dataclass(frozen=True, slots=True)
-class Exchange:
-    """What was said with a member about what it owes."""
-
-    noted_on: date
-    text: str
-    promised_on: date | None
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DebtRow:
     """A member who owes, under the id of its party; its ``dues`` are the oldest first.

@@ -8,14 +8,14 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.association.actions import Actions, reading
+from secretariat.association.actions import Actions
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.formats import money
 from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, check_amount
 from secretariat.dues import reads
 from secretariat.dues.commands import AddLines, AdjustDue, AgreeInstalments, CancelDue, FollowDue, NoteExchange
-from secretariat.dues.reads.collecting import debts_sheet, exchanges_with, owing, payments_for
+from secretariat.dues.reads.collecting import debts_sheet, owing, payments_for
 from secretariat.dues.reads.debtors import AtBank
 from secretariat.dues.reads.ledger import LATEST, Ledger
 from secretariat.dues.reads.scales import currency_of
@@ -25,6 +25,7 @@ from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.dues.rules import LineKind, StandingResult, vat_on
 from secretariat.dues.service.invoices import refuse_invoiced
 from secretariat.dues.service.payments import cover_rise, keep_as_credit
+from secretariat.notes.records import Note
 from secretariat.store.store import Store
 from secretariat.store.units import WriteUnit
 
@@ -69,8 +70,6 @@ class DueActions(Actions):
         """What a member paid, and what others paid for it, the latest first."""
         with self._store.read() as unit:
             return payments_for(unit.session, party_id)
-
-    exchanges_with = reading(exchanges_with)
 
     def standing(self, party_id: int, on: date | None = None) -> StandingResult:
         """Where one member stands on a day, and why."""
@@ -175,7 +174,7 @@ class DueActions(Actions):
             due.promised_on, due.debited_on = command.promised_on, command.debited_on
 
     def note_exchange(self, command: NoteExchange) -> None:
-        """Note what was said today with a member who owes. Raises ``DuePaid``, and ``Invalid`` for a past promise."""
+        """Note on its record what a member who owes said. Raises ``DuePaid``, and ``Invalid`` for a past promise."""
         with self._store.write(N_("Exchange noted")) as unit:
             today, promised_on = self._today(unit), command.promised_on
             if promised_on is not None and promised_on < today:
@@ -183,9 +182,7 @@ class DueActions(Actions):
             if not (owed := reads.debts(unit.session, today, Due.party_id == command.party_id)):
                 raise DuePaid(N_("This member owes nothing any more."))
             unit.label(N_("Exchange with {name} noted"), name=owed[0].name)
-            oldest = unit.load(Due, owed[0].id)
-            said = [today.isoformat(), command.text, promised_on.isoformat() if promised_on else ""]
-            oldest.exchanges = [*(oldest.exchanges or ()), said]
+            unit.save(Note, None, command, at=unit.now, author=unit.actor)
             for due in ([each for each in owed if each.overdue] or owed) if promised_on else ():
                 unit.load(Due, due.id).promised_on = promised_on
 

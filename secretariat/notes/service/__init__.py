@@ -4,29 +4,18 @@ from __future__ import annotations
 
 from sqlalchemy import select
 
-from secretariat.association.actions import Actions, reading
-from secretariat.base.errors import Refusal
+from secretariat.association.actions import reading
 from secretariat.base.i18n import N_
 from secretariat.members.records import Party
 from secretariat.notes import reads
+from secretariat.notes.changes import open_record
 from secretariat.notes.commands import AddNote, EditNote, SaveTask
 from secretariat.notes.records import Note, PartyFile, Task
-from secretariat.store.units import WriteUnit
+from secretariat.notes.rules import colleague_named
+from secretariat.notes.service.files import FileActions
 
 
-class Archived(Refusal):
-    """Nothing is added to a record that was put away."""
-
-
-def open_record(unit: WriteUnit, party_id: int) -> Party:
-    """The party that something is added to. Raises ``NotFound``, ``Archived``."""
-    party = unit.get(Party, party_id)
-    if party.is_archived:
-        raise Archived(N_("“{name}” is archived: bring the record back first."), name=party.name)
-    return party
-
-
-class NotesService(Actions):
+class NotesService(FileActions):
     """Keeps what was said with members, and what is left to do."""
 
     notes_of = reading(reads.notes_of)
@@ -41,7 +30,7 @@ class NotesService(Actions):
             unit.label(said, name=party.name)
             if command.person_id is not None:
                 unit.get(Party, command.person_id)
-            note = unit.save(Note, None, command, at=unit.now, author=unit.actor)
+            note = unit.save(Note, None, command, party_id=party.id, at=unit.now, author=unit.actor)
             for task in command.tasks:
                 unit.save(Task, None, task, party_id=party.id, note_id=note.id, author=unit.actor)
             return note.id
@@ -76,14 +65,14 @@ class NotesService(Actions):
 
     def save_task(self, command: SaveTask) -> int:
         """Add or change a task; its id. Raises ``NotFound``, ``Archived``, ``StaleRecord``."""
-        is_given = command.assignee not in ("", self._store.actor)
-        with self._store.write(N_("Task recorded for {name}") if is_given else N_("Task recorded"),
-                               name=command.assignee) as unit:  # fmt: skip
-            if command.id is not None:
-                return unit.save(Task, command.id, command).id
-            if command.party_id is not None:
-                open_record(unit, command.party_id)
-            return unit.save(Task, None, command, author=unit.actor).id
+        with self._store.write("") as unit:
+            name = colleague_named(command.assignee, reads.colleagues(unit.session)) or command.assignee
+            unit.label(N_("Task recorded") if name in ("", unit.actor) else N_("Task recorded for {name}"), name=name)
+            if command.id is not None:  # it stays with its record
+                party_id = unit.get(Task, command.id).party_id
+                return unit.save(Task, command.id, command, assignee=name, party_id=party_id).id
+            party_id = None if command.party_id is None else open_record(unit, command.party_id).id
+            return unit.save(Task, None, command, assignee=name, party_id=party_id, author=unit.actor).id
 
     def finish_task(self, task_id: int, *, done: bool = True) -> None:
         """Tick a task, or open it again; one that is so already stays as it is. Raises ``NotFound``."""

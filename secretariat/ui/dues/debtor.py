@@ -10,15 +10,17 @@ from PySide6.QtCore import Signal
 from secretariat.application import Application
 from secretariat.base.formats import date_text, day_month, money, phone, short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.base.text import squeeze
 from secretariat.directory.places import BankLines, Mail
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.rows import DueRow, PaymentRow
-from secretariat.dues.rows.debts import DebtRow, Exchange
+from secretariat.dues.rows.debts import DebtRow
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.instalments import overdue
 from secretariat.dues.rules.reminders import Hold, Level
 from secretariat.dues.rules.scales import bracket_text
 from secretariat.mailing.rows import MessageRow
+from secretariat.notes.rows import NoteRow
 from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -32,7 +34,8 @@ from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Inspector, Panel, Section
 from secretariat.ui.widgets.steps import Happening, Timeline
 
-_History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[Exchange]]
+_TOLD, _LETTERS = 10, 200  # of the notes, in a tooltip
+_History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[NoteRow]]
 _WAYS = {
     Hold.AT_BANK: (N_("See the lines of the bank"), BankLines()), Hold.UNSENT: (N_("Finish the mailing"), Mail()),
 }  # fmt: skip
@@ -121,7 +124,7 @@ class DebtorSheet(Inspector):
     def _show_history(self, found: _History) -> None:
         today, code, local = self._setting.today, self._setting.currency, self._context.local
         lines = [
-            (each.noted_on, each.text,
+            (local(each.at).date(), each.subject or squeeze(each.text),
              _("Promised for {day}", day=day_month(each.promised_on, today)) if each.promised_on else _("Exchange"),
              "warn")
             for each in found[2]
@@ -140,12 +143,13 @@ class DebtorSheet(Inspector):
             Happening(when=day_month(day, today), title=title, detail=detail, tone=tone)
             for day, title, detail, tone in sorted(lines, key=lambda line: line[0], reverse=True)
         ])  # fmt: skip
-        self.history.setToolTip("\n".join(f"{short_date(each.noted_on)} · {each.text}" for each in found[2]))
+        said = lines[: min(len(found[2]), _TOLD)]
+        self.history.setToolTip("\n".join(f"{short_date(day)} · {text[:_LETTERS]}" for day, text, *_rest in said))
 
 
 def _history(app: Application, party_id: int) -> _History:
     letters = [each for each in app.outbox.to_party(party_id) if each.is_about_money]
-    return app.dues.payments_for(party_id), letters, app.dues.exchanges_with(party_id)
+    return app.dues.payments_for(party_id), letters, app.notes.notes_of(party_id)
 
 
 def _due_detail(due: DueRow, code: str) -> str:

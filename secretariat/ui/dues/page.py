@@ -21,6 +21,7 @@ from secretariat.directory.places import (
     MissingCall,
     NewPayment,
     NewSlip,
+    OnePayment,
     Payments,
     Place,
     Scales,
@@ -231,6 +232,10 @@ class DuesPage(Page):
                 self.activate()
             case YearOfDues(year):
                 self.campaign.show_year(year)
+            case OnePayment(int(shown_id)):
+                self._leave_pile()
+                self.payments.list.clear_filters()
+                self.payments.live.when_shown(lambda: self.payments.list.table.select_id(shown_id))
             case Payments(payment_id):
                 self._leave_pile()
                 if payment_id is not None:

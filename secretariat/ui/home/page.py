@@ -18,16 +18,18 @@ from secretariat.base.settings import Settings
 from secretariat.directory.agenda import AssemblyFigures, Facts, TodaySheet
 from secretariat.directory.agenda.figures import member_figures, next_assembly
 from secretariat.directory.agenda.lines import today_sheet
-from secretariat.directory.places import Events, History, NewEvent, NewMember, NewPayment
+from secretariat.directory.places import Events, History, MyTasks, NewEvent, NewMember, NewPayment, NewTask, Place
 from secretariat.meetings.proxies.rules import ANNOUNCED_STANDINGS
 from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState, Presence, presence_counts
+from secretariat.notes.rows import TaskRow
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.home.cards import ChangesCard, DatesCard, Figures
 from secretariat.ui.home.safety import copies_text, last_copy
 from secretariat.ui.home.today import TodayCard
 from secretariat.ui.live import Live
+from secretariat.ui.notes.tasks import TasksCard, ask_task, edit_task_in_hand
 from secretariat.ui.page import Page
 from secretariat.ui.widgets.basics import boxed, button, column, fill, spaced
 from secretariat.ui.widgets.panels import PageHeader, ScrollColumn
@@ -161,6 +163,7 @@ class _Shown:
 
     sheet: TodaySheet
     changes: tuple[Any, ...]
+    tasks: tuple[TaskRow, ...]
     zone: ZoneInfo
     copies: CopiesStanding | None
 
@@ -179,7 +182,7 @@ class HomePage(Page):
         self._live.is_known = lambda changes: not changes.message and set(changes.tables) == {"message"}
         context.postman.changed.connect(self._live.refresh)
         self.header = PageHeader("", "", *self._actions())
-        self.today = TodayCard()
+        self.tasks, self.today = TasksCard(self), TodayCard()
         self.figures = Figures()
         self.dates = DatesCard()
         self.changes = ChangesCard()
@@ -187,7 +190,7 @@ class HomePage(Page):
         content = QWidget()
         self._sides = QBoxLayout(QBoxLayout.Direction.LeftToRight, content)
         spaced(self._sides, 24, 0, 24, 16, spacing=16)
-        fill(self._sides, (self.today, 1), self._right)
+        fill(self._sides, (column(self.tasks, (self.today, 1), spacing=16), 1), self._right)
         holder = column(self.header, margins=(24, 14, 24, 12))
         self._scroller = ScrollColumn(content)
         self._scroller.verticalScrollBar().rangeChanged.connect(self._align_right)
@@ -227,9 +230,20 @@ class HomePage(Page):
         """Ctrl+N: what the primary button creates."""
         self.context.go_to(NewMember())
 
+    def edit_record(self) -> None:
+        edit_task_in_hand(self.focusWidget())
+
+    def go_to(self, place: Place) -> None:
+        match place:
+            case MyTasks():
+                self.tasks.new.setFocus()
+                self._live.when_shown(lambda: self.tasks.list.show_all(first=0))
+            case NewTask(text):
+                ask_task(self, text=text)
+
     def areas(self) -> list[QWidget]:
         """The areas among which F6 goes."""
-        return [self.header, self.today, self._right]
+        return [self.header, self.tasks, self.today, self._right]
 
     # Inside
 
@@ -238,11 +252,13 @@ class HomePage(Page):
         settings.ui.setdefault("first_used", {}).setdefault(app.store.target, self.context.today().isoformat())
         gathering = Gathering(app, settings)
         sheet = gathering.sheet()
-        return _Shown(sheet=sheet, changes=tuple(app.history(limit=_CHANGES)), zone=app.zone, copies=gathering.copies)
+        changes = tuple(app.history(limit=_CHANGES))
+        return _Shown(sheet=sheet, changes=changes, tasks=app.notes.tasks(), zone=app.zone, copies=gathering.copies)
 
     def _show(self, shown: _Shown) -> None:
         sheet, self._copies = shown.sheet, shown.copies
         self._greet(sheet.today)
+        self.tasks.show_tasks(shown.tasks)
         self.today.show_lines(sheet.lines)
         self.figures.show_sheet(sheet)
         self.dates.show_dates(sheet.dates)

@@ -10,9 +10,8 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.base.databases import read_chosen
-from secretariat.base.errors import EnvironmentFault, Refusal
-from secretariat.base.i18n import N_, _
+from secretariat.base.errors import Refusal
+from secretariat.base.i18n import _
 from secretariat.base.leftovers import passing, passing_folder
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
@@ -26,7 +25,7 @@ from secretariat.meetings.rules import MeetingState, Part, awaits_closing
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.meetings.voting.rules.electorate import ways_in_advance
-from secretariat.store.attachments import LARGEST
+from secretariat.store.attachments import read_attached
 from secretariat.ui.act import act
 from secretariat.ui.handing import open_file
 from secretariat.ui.meetings.meeting_papers import MeetingPapers
@@ -108,21 +107,6 @@ class MeetingFiles:
             return copy
 
         act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
-
-
-def read_attached(path: Path, progress: Progress) -> bytes:
-    """A chosen file of 25 MB at most, or the sentence that says why it cannot be had."""
-    try:
-        content = read_chosen(path, LARGEST, progress)
-    except OSError as error:
-        raise EnvironmentFault(
-            N_("“{name}” cannot be read. Check that it is still there and not open elsewhere."), name=path.name
-        ) from error
-    if len(content) > LARGEST:
-        raise Refusal(
-            N_("“{name}” is larger than 25 MB. Reduce it, or keep it in a folder and quote its name."), name=path.name
-        )
-    return content
 
 
 class MeetingActions:

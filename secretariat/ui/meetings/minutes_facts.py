@@ -25,9 +25,9 @@ from secretariat.meetings.writing.commands import AddAnnex, CorrectMovement, Cor
 from secretariat.meetings.writing.rows import MinutesPage
 from secretariat.meetings.writing.rules.entries import Spot
 from secretariat.meetings.writing.rules.facts import AnnexFact
+from secretariat.store.attachments import read_attached
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.meetings.meeting_actions import read_attached
 from secretariat.ui.meetings.minutes_dialog import FactDialog
 from secretariat.ui.widgets.completion import completion
 from secretariat.ui.widgets.dates import TimeEdit

@@ -119,7 +119,7 @@ class Editing(QObject):
         page.arrangement.replace_panel(None)
         page.offer_unfinished()
         page.refresh_counts()
-        page.view.setFocus()
+        page.activate()
 
     def _remove_editor(self) -> None:
         editor, self.editor = self.editor, None

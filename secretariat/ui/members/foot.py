@@ -79,17 +79,19 @@ class Foot(QObject):
         """Count what is shown again; a long list is counted away from the window."""
         page = self.page
         rows, shown, found = page.model.rows, page.view.shown_rows(), page.model.found_rows(ignoring="state")
-        code, with_dues = page.setting.currency, not page.editing.is_open
+        code, with_dues, is_brief = page.setting.currency, not page.editing.is_open, page.inspector.is_large
+        saved_at = "" if is_brief else self.saved_at
         self._asked += 1
         asked = self._asked
 
         def count(_progress: Progress | None = None) -> tuple[dict[str, int], tuple[str, ...]]:
-            return count_states(found), (count_text(rows, shown), *totals(shown, code, with_dues=with_dues))
+            added_up = () if is_brief else totals(shown, code, with_dues=with_dues)
+            return count_states(found), (count_text(rows, shown), *added_up)
 
         def say(counted: tuple[dict[str, int], tuple[str, ...]]) -> None:
             if asked == self._asked:
                 page.toolbar.set_counts(counted[0])
-                page.footer.say(*counted[1], right=_("Saved at {time}", time=self.saved_at) if self.saved_at else "")
+                page.footer.say(*counted[1], right=_("Saved at {time}", time=saved_at) if saved_at else "")
 
         if len(rows) > LARGE:
             act(page.context, count, on_done=say, lane="files", owner=self)

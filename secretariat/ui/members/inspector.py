@@ -2,86 +2,57 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from functools import partial
+from collections.abc import Callable, Sequence
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
-from zoneinfo import ZoneInfo
 
-from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QSizePolicy, QWidget
+from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
+from PySide6.QtGui import QGuiApplication, QKeyEvent
+from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 
 from secretariat.base import formats
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.rows import AttendedRow, HistoryLine, MemberSheet, Occasion
-from secretariat.dues.rows import DueRow
-from secretariat.dues.rules import Standing
-from secretariat.mailing.rows import MessageRow
-from secretariat.mailing.rules import TO_REDO
+from secretariat.directory.places import OwnFields
+from secretariat.directory.rows import AttendedRow, JournalLine, MemberSheet, WholeRecord
 from secretariat.members.rows import ContactRow, MemberDetail
-from secretariat.members.rules import ROLE_LABELS, STATE_LABELS, PartyKind
+from secretariat.members.rules import PartyKind
+from secretariat.ui import theme
 from secretariat.ui.draw import PillSpec
-from secretariat.ui.mailing import words as mailing_words
 from secretariat.ui.members import words
+from secretariat.ui.members.entries import (
+    attended_entry,
+    contact_entry,
+    due_entry,
+    journal_entry,
+    latest,
+    told,
+    written_entry,
+)
+from secretariat.ui.members.identity import Identity
+from secretariat.ui.members.record_parts import FieldValues, PhoneOffer, Unfinished
 from secretariat.ui.members.setting import Setting, first_setting
-from secretariat.ui.widgets.basics import Avatar, Picture, boxed, button, clear, column, icon_button, label, row
-from secretariat.ui.widgets.elided import ElidedLabel
-from secretariat.ui.widgets.lines import Entry, EntryList, Fact, PillFlow
-from secretariat.ui.widgets.panels import Inspector, Panel, Section, SectionTitle
-from secretariat.ui.widgets.steps import Happening, Timeline
+from secretariat.ui.notes.composer import Composer
+from secretariat.ui.notes.journal_pane import JournalPane
+from secretariat.ui.notes.pinned import PinnedBox
+from secretariat.ui.notes.tasks import TaskList, ask_task
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basics import boxed, button, column, fill, icon_button, label, line, named, row
+from secretariat.ui.widgets.lines import EntryList, Fact, PillFlow
+from secretariat.ui.widgets.panels import Inspector, Section
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
 
-
-Offer = tuple[str, Callable[[], object]]
-
-
-def unfinished(page: MembersPage) -> list[Offer]:
-    """What waits for the member shown, in words, and what opens it again as it was left."""
-    if page.sheet is None:
-        return []
-    detail, asked, kept = page.sheet.detail, page.actions_, page.context.drafts.names()
-    offers: dict[str, Offer] = {
-        f"member:{detail.id}": (_("Draft: changes to the record"), page.edit_record),
-        f"contact:new:{detail.id}": (_("Draft: new contact"), asked.add_contact),
-        f"payment:{detail.id}": (_("Draft: payment"), asked.record_payment),
-        f"state:{detail.id}": (_("Draft: change of state"), asked.change_state),
-        f"readmission:{detail.id}": (_("Draft: readmission"), asked.readmit),
-        f"headcount:{detail.id}": (_("Draft: headcount"), asked.record_headcount),
-    }
-    for contact in detail.contacts:
-        offers[f"contact:{contact.id}"] = _("Draft: {name}", name=contact.name), partial(asked.edit_contact, contact)
-    return [offer for name, offer in offers.items() if name in kept]
-
-
-class Unfinished(QWidget):
-    """A line for each draft, with its button; hidden when there is none."""
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self._lines = column(spacing=2)
-        self.setLayout(self._lines)
-        self.hide()
-
-    def offer(self, offers: list[Offer]) -> None:
-        """Show other drafts."""
-        clear(self._lines)
-        for said, take_up in offers:
-            resume = button(_("Resume"), "link", compact=True, on=take_up, tip=_("Go on with what was typed"))
-            resume.setAccessibleDescription(said)
-            line = boxed(row(Picture("edit", "warn", 16), (ElidedLabel(said, "small"), 1), resume, spacing=6))
-            self._lines.addWidget(line)
-        self.setVisible(bool(offers))
-
-
-WIDTH, WIDE_WIDTH, LARGE_WIDTH = 376, 440, 744
-_NOTED_LINES, _NOTED_LETTERS = 5, 260
-_DUES_SHOWN, _ATTENDED_SHOWN, _DOMAINS_SHOWN, _WRITTEN_SHOWN = 3, 4, 3, 4
+WIDTH, WIDE_WIDTH, _ANY = 376, 440, 16_777_215
+_LEFT, _LOW = 332, 520  # of an enlarged record: its first column, and the height below which the strip gives way
+_DUES_SHOWN, _ATTENDED_SHOWN, _DOMAINS_SHOWN, _WRITTEN_SHOWN, _TASKS_SHOWN = 3, 4, 3, 4, 6
 
 
 class MemberInspector(Inspector):
-    """Built once; ``set_sheet`` changes its words. What it asks for is done by the page."""
+    """Built once; ``set_record`` changes its words. What it asks for is done by the page.
+
+    Enlarged, the same parts stand at the left, and the composer goes above the whole journal.
+    """
 
     edit_asked = Signal()
     email_asked = Signal()
@@ -92,44 +63,79 @@ class MemberInspector(Inspector):
     occasion_asked = Signal(object)
     message_asked = Signal(object)
     written_asked = Signal()
+    line_asked = Signal(object)
+    phone_asked = Signal()
+    back_asked = Signal()
+    journal_made = Signal(object)
     copied = Signal(str)
 
-    def __init__(self, parent: QWidget | None = None, *, can_pay: bool = True) -> None:
-        super().__init__(WIDTH, parent=parent)
-        self._can_pay = can_pay
+    def __init__(self, page: MembersPage) -> None:
+        super().__init__(WIDTH)
+        self._page, self._can_write, self.is_large = page, not page.app.store.is_read_only, False
         self.panel.head.setContentsMargins(12, 2, 12, 2)
-        self.sheet: MemberSheet | None = None
+        self.record: WholeRecord | None = None
         self.setting: Setting = first_setting()
         self._contacts: tuple[ContactRow, ...] = ()
         self._attended: tuple[AttendedRow, ...] = ()
+        self._latest: Sequence[JournalLine] = ()
+        self._narrow: list[QWidget] = []  # what the journal says once the record is enlarged
         self._build_identity()
         self._build_facts()
         self._build_people()
         self._build_past()
         self.panel.body.add(None)
+        self._build_sides()
 
     # Building
 
+    def _add(self, section: Section) -> QWidget:
+        """A part with its hairline, which are hidden together."""
+        part = boxed(column(line(), section, spacing=0))
+        self.panel.add_section(part, rule=False)
+        return part
+
     def _build_identity(self) -> None:
-        self._avatar = Avatar("", 48, square=True)
-        self.name = label("", "title", wrap=True)
-        self.name.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
-        self._facts_line = ElidedLabel("", "small")
-        self._pills = PillFlow()
         self.edit = button(_("Edit"), icon="edit", on=self.edit_asked.emit, compact=True, tip="F2")
         self.email = button(pgettext("mail", "Write"), icon="mail", on=self.email_asked.emit, compact=True)
         self.payment = button(_("Payment"), icon="euro", on=self.payment_asked.emit, compact=True)
-        self.payment.setEnabled(self._can_pay)
+        self.payment.setEnabled(self._can_write)
         self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)
-        self.unfinished = Unfinished()
-        self.notes = label("", wrap=True, name="notes")
-        self.whole_notes = button(_("See all"), "link", on=lambda: self._show_notes(whole=True), compact=True)
-        identity = Panel("surface", margins=(16, 0, 16, 10), spacing=10)
-        head = row((self._avatar, Qt.AlignmentFlag.AlignTop), (column(self.name, self._facts_line, spacing=2), 1),
-                   spacing=12)
-        identity.add(head, self._pills, row(self.edit, self.email, self.payment, self.more, None),
-                     self.unfinished, self.notes, row(self.whole_notes, None))
-        self.panel.add_section(identity, rule=False)
+        self.identity = Identity(self.edit, self.email, self.payment, self.more)
+        self.name, self.unfinished, self.box = self.identity.name, Unfinished(), PinnedBox(self._page)
+        self.phone = PhoneOffer(self.phone_asked.emit)
+        self._first = boxed(column(self.unfinished, self.box, self.phone, margins=(16, 0, 16, 10)))
+        self.tasks = TaskList(self._page, most=_TASKS_SHOWN)
+        self._to_do = Section(_("To do"), link=_("Add") if self._can_write else "", icon="plus", on_link=self._add_task)
+        self._to_do.add(self.tasks)
+        self._to_do.content.setContentsMargins(16, 0, 16, 10)
+        self.panel.body.add(self.identity, self._first, self._to_do)
+        self._to_do.hide()
+        self.box.hide()
+
+    def _build_sides(self) -> None:
+        self.composer, self._band = Composer(self._page.context), column(spacing=0)
+        self._around = row(self.composer)
+        self._rule, self._right = line(), column(self._around, spacing=8)
+        self._sides = QBoxLayout(QBoxLayout.Direction.TopToBottom)
+        whole = self.panel.layout()
+        assert isinstance(whole, QBoxLayout)
+        whole.removeWidget(self.panel.scroller)
+        whole.insertLayout(1, self._band)
+        whole.insertLayout(2, self._sides, 1)
+        fill(self._sides, (self.panel.scroller, 1), self._rule, self._right)
+        self._under_band = line()
+        self._band.addWidget(self._under_band)
+        self._under_band.hide()
+        named(self.panel, _("Record of the member")).setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self.panel.installEventFilter(self)
+
+    @cached_property
+    def journal(self) -> JournalPane:
+        """Built when the record is first enlarged."""
+        made = JournalPane()
+        self._right.addWidget(made, 1)
+        self.journal_made.emit(made)
+        return made
 
     def _build_facts(self) -> None:
         self._address, self._phone, self._website = Fact("pin"), Fact("phone"), Fact("globe")
@@ -140,28 +146,35 @@ class MemberInspector(Inspector):
         section = Section(_("Contact details"))
         self._nothing = label(_("No address, phone or e-mail yet."), "small")
         self._phone.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
-        both = row(self._phone, self._website, None, spacing=20)
+        self._both = row(self._phone, (self._website, 1), spacing=20)
         section.content.setSpacing(4)
-        section.add(self._address, both, self._mail, self._identifier, self._represents, self._nothing)
-        self.panel.add_section(section)
+        section.add(self._address, self._both, self._mail, self._identifier, self._represents, self._nothing)
+        self._add(section)
 
     def _build_people(self) -> None:
         self._people = EntryList()
         self._no_contact = label(_("Nobody yet."), "small")
-        self.contacts_section = Section(_("Contacts"), link=_("Add"), icon="plus", on_link=self.add_contact_asked.emit)
-        self.contacts_section.add(self._people, self._no_contact)
-        self.panel.add_section(self.contacts_section)
-        self._domains = PillFlow()
-        self._domains_section = Section(_("Domains of competence"))
-        self._domains_section.add(self._domains)
-        self.panel.add_section(self._domains_section)
+        contacts = Section(_("Contacts"), link=_("Add"), icon="plus", on_link=self.add_contact_asked.emit)
+        contacts.add(self._people, self._no_contact)
+        self.contacts_section = self._add(contacts)
+        self.history, self._no_history = EntryList(), label(_("Nothing yet."), "small")
+        history = Section(_("History"), link=_("See all"), on_link=self.enlarge_asked.emit)
+        history.add(self.history, self._no_history)
+        self._narrow.append(self._add(history))
+        self.fields = FieldValues()
+        fields = Section(_("Your fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(OwnFields()))
+        fields.add(self.fields)
+        self._fields_part = self._add(fields)
+        self._domains, domains = PillFlow(), Section(_("Domains of competence"))
+        domains.add(self._domains)
+        self._domains_section = self._add(domains)
 
     def _build_past(self) -> None:
         self._dues = EntryList(4)
         self._no_due = label(_("No dues called yet."), "small")
-        dues = Section(_("Dues"), link=_("Payment") if self._can_pay else "", on_link=self.payment_asked.emit)
+        dues = Section(_("Dues"), link=_("Payment") if self._can_write else "", on_link=self.payment_asked.emit)
         dues.add(self._dues, self._no_due)
-        self.panel.add_section(dues)
+        self._add(dues)
         self._occasions = EntryList()
         self._no_occasion = label(_("No event or meeting yet."), "small")
         self._written = EntryList()
@@ -169,80 +182,88 @@ class MemberInspector(Inspector):
         self.all_written = button(_("See all"), "link", on=self.written_asked.emit, compact=True)
         mail = Section(_("Mail"), link=_("Write…"), icon="edit", on_link=self.email_asked.emit)
         mail.add(self._written, self._nothing_written, row(self.all_written, None))
-        self.panel.add_section(mail)
+        self._narrow.append(self._add(mail))
         occasions = Section(_("Meetings and events"))
         occasions.add(self._occasions, self._no_occasion)
-        self.panel.add_section(occasions)
-        self.history = Timeline()
-        self._history_section = Section(_("History"), link=_("See all"), on_link=self._show_history)
-        self._history_section.add(self.history)
-        self.panel.add_section(self._history_section)
+        self._narrow.append(self._add(occasions))
 
     # Showing
 
-    def set_sheet(self, sheet: MemberSheet, setting: Setting) -> None:
+    def set_large(self, is_large: bool) -> None:
+        """Stand beside the list, or in two columns with the journal."""
+        self.is_large = is_large
+        (self._band if is_large else self.panel.body.content).insertWidget(0, self.identity)
+        self.identity.set_large(is_large)
+        self._sides.setDirection(QBoxLayout.Direction.LeftToRight if is_large else QBoxLayout.Direction.TopToBottom)
+        self._sides.setStretch(0, int(not is_large))
+        self._sides.setStretch(2, int(is_large))
+        set_prop(self._rule, line="v" if is_large else "h")
+        self._rule.setMaximumSize(*((1, _ANY) if is_large else (_ANY, 1)))
+        self.panel.scroller.setMinimumWidth(theme.current().px(_LEFT) if is_large else 0)
+        self.panel.scroller.setMaximumWidth(theme.current().px(_LEFT) if is_large else _ANY)
+        self.panel.body.content.setContentsMargins(0, 12 * is_large, 0, 0)
+        self._right.setContentsMargins(*(12 * is_large,) * 4)
+        self._around.setContentsMargins(6 * is_large, 0, 6 * is_large, 0)
+        self._both.setDirection(QBoxLayout.Direction.TopToBottom if is_large else QBoxLayout.Direction.LeftToRight)
+        self._both.setSpacing(4 if is_large else 20)
+        self.composer.set_large(is_large)
+        self.journal.set_low(self.height() < theme.current().px(_LOW))
+        for part in (self._under_band, self._to_do, self.journal):
+            part.setVisible(is_large)
+        for told_there in self._narrow:
+            told_there.setVisible(not is_large)
+        if self.record is not None:
+            self.set_record(self.record, self.setting)
+
+    def set_record(self, record: WholeRecord, setting: Setting) -> None:
         """Show a member; the place of the scroll stays."""
-        self.sheet, self.setting = sheet, setting
-        detail = sheet.detail
-        self._show_identity(sheet)
-        self._show_notes()
+        sheet, detail, today = record.sheet, record.sheet.detail, setting.today
+        if self.record is None or self.record.sheet.detail.id != detail.id:
+            self.tasks.begin_again()
+            self.box.tasks.begin_again()
+        self.record, self.setting = record, setting
+        self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(today))
+        self.composer.set_party(detail.id, detail.name, is_archived=detail.is_archived)
+        self.composer.set_contacts(self._contacts)
+        self.identity.set_sheet(sheet, is_large=self.is_large)
+        self.box.set_record(record, today, is_large=self.is_large)
+        self.phone.offer(record.new_phone if self.composer.is_open else None)
         self._show_facts(sheet)
         self.contacts_section.setVisible(detail.kind is PartyKind.ORGANISATION)
-        self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(setting.today))
-        self._people.set_entries([self._contact_entry(contact) for contact in self._contacts])
-        for at, line in enumerate(self._people.lines()):
-            _answer(line, self._contact_call(at))
+        self._people.set_entries([contact_entry(contact, today) for contact in self._contacts])
+        for at, each in enumerate(self._people.lines()):
+            _answer(each, self._contact_call(at))
         self._no_contact.setVisible(not self._contacts)
+        self.fields.set_values(detail.beside)
+        self._fields_part.setVisible(self.is_large or bool(detail.beside))
         self._show_domains(detail)
-        self._dues.set_entries([self._due_entry(due) for due in sheet.dues[:_DUES_SHOWN]])
-        for line in self._dues.lines():
-            _answer(line, self.payment_asked.emit)
+        self._dues.set_entries([due_entry(due, setting) for due in sheet.dues[:_DUES_SHOWN]])
+        for each in self._dues.lines():
+            _answer(each, self.payment_asked.emit)
         self._no_due.setVisible(not sheet.dues)
-        self._show_written(sheet)
+        if self.is_large:
+            self.tasks.set_tasks(record.tasks)
+            self.journal.set_journal(detail.id, told(record.journal, setting), today, is_open=self.composer.is_open)
+        else:
+            self._show_past(record)
+
+    def _show_past(self, record: WholeRecord) -> None:
+        sheet, today = record.sheet, self.setting.today
+        self._latest = told(latest(record), self.setting)
+        self.history.set_entries([journal_entry(each, today) for each in self._latest])
+        for at, each in enumerate(self.history.lines()):
+            _answer(each, partial(self._ask_line, at))
+        self._no_history.setVisible(not self._latest)
+        self._written.set_entries([written_entry(each, self.setting) for each in sheet.written[:_WRITTEN_SHOWN]])
+        for at, each in enumerate(self._written.lines()):
+            _answer(each, partial(self._ask_message, at))
+        self._nothing_written.setVisible(not sheet.written)
+        self.all_written.setVisible(len(sheet.written) > _WRITTEN_SHOWN)
         self._attended = sheet.attended[:_ATTENDED_SHOWN]
-        self._occasions.set_entries([self._attended_entry(each) for each in self._attended])
-        for at, line in enumerate(self._occasions.lines()):
-            _answer(line, self._occasion_call(at))
+        self._occasions.set_entries([attended_entry(each, sheet.detail.name, today) for each in self._attended])
+        for at, each in enumerate(self._occasions.lines()):
+            _answer(each, self._occasion_call(at))
         self._no_occasion.setVisible(not self._attended)
-        self.history.set_items([self._happening(each) for each in sheet.history])
-        self.history.more.hide()
-        self._link().setVisible(len(sheet.history) > 4)
-
-    def _show_identity(self, sheet: MemberSheet) -> None:
-        detail, membership = sheet.detail, sheet.detail.membership
-        self._avatar.set_name(detail.name)
-        self.name.setText(detail.name)
-        since = membership.joined_on if membership is not None else None
-        parts = (
-            _("No. {number}", number=membership.number) if membership is not None and membership.number else "",
-            detail.legal_form or detail.short_name,
-            _("since {year}", year=since.year) if since is not None else "",
-        )
-        said = " · ".join(part for part in parts if part)
-        self._facts_line.setText(said[:1].upper() + said[1:])
-        pills = []
-        if sheet.status is not None:
-            tone, sign = words.STATUS_LOOKS[sheet.status]
-            pills.append(PillSpec(text=words.status_word(sheet.status), tone=tone, sign=sign))
-        if membership is not None and membership.coming is not None:
-            coming = membership.coming
-            text = _("{state} on {date}", state=_(STATE_LABELS[coming.state]), date=formats.short_date(coming.since))
-            pills.append(PillSpec(text=text, tone="warn", sign="wait"))
-        if membership is not None:
-            pills += [PillSpec(text=each) for each in dict.fromkeys((membership.category, membership.college))]
-        if detail.extra.get("charter_signed_on"):
-            pills.append(PillSpec(text=_("Charter signed"), tone="info", sign="wait"))
-        if detail.is_archived:
-            pills.append(PillSpec(text=_("Archived"), sign="none"))
-        self._pills.set_pills(pills)
-
-    def _show_notes(self, *, whole: bool = False) -> None:
-        noted = self.sheet.detail.noted if self.sheet is not None else ""
-        start = "\n".join(noted.splitlines()[:_NOTED_LINES])[:_NOTED_LETTERS].rstrip()
-        is_cut = start != noted and not whole
-        self.notes.setText(f"{start}…" if is_cut else noted)
-        self.notes.setVisible(bool(noted))
-        self.whole_notes.setVisible(is_cut)
 
     def _show_facts(self, sheet: MemberSheet) -> None:
         detail = sheet.detail
@@ -261,20 +282,11 @@ class MemberInspector(Inspector):
             identifier = f"SIRET{formats.NO_BREAK}{formats.siret(detail.siret)}"
         elif detail.ridet:
             identifier = f"RIDET{formats.NO_BREAK}{formats.ridet(detail.ridet)}"
-        jobs = words.employees_text(sheet.headcount) if sheet.headcount is not None else ""
+        jobs = words.employees_text(sheet.headcount) if sheet.headcount is not None and not self.is_large else ""
         self._identifier.set_fact("  ·  ".join(part for part in (identifier, jobs) if part), hint=copy)
         represented = ", ".join(contact.name for contact in detail.represents if contact.is_present(self.setting.today))
         self._represents.set_fact(represented, hint=copy)
         self._nothing.setVisible(not (street or second or phone or detail.website or detail.email or identifier))
-
-    def _show_written(self, sheet: MemberSheet) -> None:
-        """The latest papers and e-mails; what did not arrive first tells so by its colour."""
-        shown = sheet.written[:_WRITTEN_SHOWN]
-        self._written.set_entries([self._written_entry(each) for each in shown])
-        for at, line in enumerate(self._written.lines()):
-            _answer(line, self._written_call(at))
-        self._nothing_written.setVisible(not shown)
-        self.all_written.setVisible(len(sheet.written) > len(shown))
 
     def _show_domains(self, detail: MemberDetail) -> None:
         pills = [PillSpec(text=name) for name in detail.domains[:_DOMAINS_SHOWN]]
@@ -284,53 +296,6 @@ class MemberInspector(Inspector):
         self._domains.set_pills(pills)
         self._domains.setToolTip(", ".join(detail.domains))
         self._domains_section.setVisible(bool(pills))
-
-    def _contact_entry(self, contact: ContactRow) -> Entry:
-        pills = tuple(PillSpec(text=_(ROLE_LABELS[role]), tone=words.ROLE_TONES[role]) for role in contact.roles)
-        detail = contact.function or contact.email or (formats.phone(contact.phone) if contact.phone else "")
-        return Entry(title=contact.name, detail=detail, pills=pills, avatar=True, tip=_("Open the contact"))
-
-    def _due_entry(self, due: DueRow) -> Entry:
-        looks = {
-            Standing.UP_TO_DATE: ("checkcircle", "ok_fill"), Standing.EXEMPT: ("checkcircle", "text2"),
-            Standing.LATE: ("alert", "bad"), Standing.PARTLY: ("clock", "warn"),
-        }
-        icon, tone = looks.get(due.standing, ("clock", "info"))
-        money = self.setting.currency
-        if due.is_cancelled:
-            detail = _("cancelled")
-        elif due.balance <= 0:
-            detail = _("paid on {date}", date=formats.short_date(due.last_paid_on)) if due.last_paid_on else ""
-        else:
-            detail = _("{paid} paid of {called}", paid=formats.money(due.paid, money),
-                       called=formats.money(due.called, money))
-        amount = due.called if due.balance <= 0 or due.is_cancelled else due.balance
-        right = formats.money(amount, money)
-        if due.balance > 0 and not due.is_cancelled:
-            right = _("{amount} left", amount=right)
-        return Entry(title=f"{due.year} · {due.reference}", detail=detail, right=right, icon=icon, icon_tone=tone,
-                     tip=_("See the dues"))
-
-    def _attended_entry(self, each: AttendedRow) -> Entry:
-        when = formats.day_month(each.held_on, self.setting.today)
-        name = self.sheet.detail.name if self.sheet is not None else ""
-        person = each.person if each.person != name else ""
-        detail = " · ".join(part for part in (when, each.presence, person) if part)
-        icon = "calendar" if each.occasion is Occasion.EVENT else "meeting"
-        return Entry(title=each.title, detail=detail, icon=icon, tip=_("Open"))
-
-    def _written_entry(self, message: MessageRow) -> Entry:
-        zone, today = ZoneInfo(self.setting.time_zone), self.setting.today
-        at = message.state_at.astimezone(zone)
-        detail = mailing_words.what_became(message, lambda at: at.astimezone(zone), at.date())
-        return Entry(title=message.title, detail=detail, right=mailing_words.day_short(at.date(), today),
-                     icon=mailing_words.icon(message), icon_tone="bad" if message.state in TO_REDO else "text2",
-                     tip=_("See what was sent"))
-
-    def _happening(self, each: HistoryLine) -> Happening:
-        detail = "; ".join(each.details) or each.actor
-        when = formats.day_month(each.at.astimezone(ZoneInfo(self.setting.time_zone)).date(), self.setting.today)
-        return Happening(when=when, title=each.label, detail=detail, tone="neutral")
 
     # Asking
 
@@ -348,19 +313,31 @@ class MemberInspector(Inspector):
     def _occasion_call(self, at: int) -> Callable[[], None]:
         return lambda: self.occasion_asked.emit(self._attended[at]) if at < len(self._attended) else None
 
-    def _written_call(self, at: int) -> Callable[[], None]:
-        return lambda: self.message_asked.emit(self.sheet.written[at]) if self.sheet is not None else None
+    def _ask_message(self, at: int) -> None:
+        if self.record is not None:
+            self.message_asked.emit(self.record.sheet.written[at])
 
-    def _link(self) -> QWidget:
-        title = self._history_section.findChild(SectionTitle)
-        assert title is not None
-        assert title.link is not None
-        return title.link
+    def _ask_line(self, at: int) -> None:
+        self.line_asked.emit(self._latest[at])
 
-    def _show_history(self) -> None:
-        self.history.show_all()
-        self.history.more.hide()
-        self._link().hide()
+    def _add_task(self) -> None:
+        if self.record is not None:
+            ask_task(self._page, party=(self.record.sheet.detail.id, self.record.sheet.detail.name))
+
+    def eventFilter(self, _panel: QObject, event: QEvent) -> bool:
+        """Keys that no part of the record took: Échap comes back one step, the arrows go to another member."""
+        if event.type() == QEvent.Type.Resize and self.is_large:
+            self.journal.set_low(self.panel.height() < theme.current().px(_LOW))
+        if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
+            return False
+        is_typing = self.composer.isAncestorOf(self.window().focusWidget() or self)
+        if event.key() == Qt.Key.Key_Escape and (self.is_large or is_typing):
+            self.back_asked.emit()
+        elif event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and self.panel.hasFocus():
+            (self.previous_asked if event.key() == Qt.Key.Key_Up else self.next_asked).emit()
+        else:
+            return False
+        return True
 
     def _open_menu(self) -> None:
         self.menu_asked.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))

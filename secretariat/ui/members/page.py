@@ -26,7 +26,7 @@ from secretariat.directory.places import (
     UndatedMembers,
     UnreachableMembers,
 )
-from secretariat.directory.rows import AttendedRow, MemberRow, MemberSheet, Occasion
+from secretariat.directory.rows import AttendedRow, MemberRow, MemberSheet, Occasion, WholeRecord
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.mailing.message import open_message
@@ -35,13 +35,14 @@ from secretariat.ui.members.arrangement import Arrangement
 from secretariat.ui.members.columns import member_columns
 from secretariat.ui.members.filters import ALL, CANDIDATES, FORMER, Filtering, field_filters, keeps_state
 from secretariat.ui.members.foot import Foot, counted, say_empty
-from secretariat.ui.members.inspector import MemberInspector, unfinished
+from secretariat.ui.members.inspector import MemberInspector
+from secretariat.ui.members.noting import Noting
+from secretariat.ui.members.record_parts import unfinished
 from secretariat.ui.members.setting import PageData, Setting, first_setting, read_page
 from secretariat.ui.members.toolbar import MembersToolbar
-from secretariat.ui.page import Page
+from secretariat.ui.page import Page, Searched
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import button, column, line, stacked
-from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.notices import BulkBar, ListFoot, StatusFooter
 from secretariat.ui.widgets.panels import EmptyState, centred
 from secretariat.ui.widgets.rows_model import RowsModel
@@ -64,7 +65,7 @@ class MembersPage(Page):
         self._build_list()
         self._build_panel()
         self.setLayout(column(self.toolbar, (self.split, 1), spacing=0))
-        self._follow = pause(self, _FOLLOW_MS, self._read_sheet)
+        self._follow = pause(self, _FOLLOW_MS, self.read_record)
         self._count = pause(self, _COUNT_MS, self.footing.say_counts)
         self.live, self._live_sheet = Live(self, context), Live(self.right, context)
         self.arrangement.restore()
@@ -102,11 +103,11 @@ class MembersPage(Page):
     def _build_panel(self) -> None:
         from secretariat.ui.members.editing import Editing
 
-        self.inspector = MemberInspector(can_pay=not self.context.opened.store.is_read_only)
+        self.inspector = MemberInspector(self)
         self.right = QWidget()
         self.split = PanelSplit(self.left, self.right)
         self.arrangement = Arrangement(self)
-        self.editing = Editing(self)
+        self.editing, self.noting = Editing(self), Noting(self)
 
     def _connect(self) -> None:
         toolbar, view, inspector, acts = self.toolbar, self.view, self.inspector, self.actions_
@@ -122,7 +123,7 @@ class MembersPage(Page):
         self.model.shown_changed.connect(self._shown)
         view.current_changed.connect(self._current)
         view.selection_count.connect(self.footing.select)
-        view.activated_row.connect(lambda _row: self.arrangement.open_panel(focus=True))
+        view.activated_row.connect(lambda _row: self.arrangement.go_further())
         view.clicked.connect(lambda _index: self.arrangement.bring_back())
         view.edit_asked.connect(lambda _row: self.edit_record())
         view.remove_asked.connect(acts.archive)
@@ -136,6 +137,7 @@ class MembersPage(Page):
         inspector.previous_asked.connect(lambda: view.step(-1))
         inspector.next_asked.connect(lambda: view.step(1))
         inspector.enlarge_asked.connect(self.arrangement.enlarge)
+        inspector.back_asked.connect(self._come_back)
         inspector.closed.connect(self.arrangement.close_panel)
         inspector.edit_asked.connect(self.edit_record)
         inspector.email_asked.connect(lambda: acts.write_to(self.current_rows()))
@@ -155,10 +157,15 @@ class MembersPage(Page):
     def activate(self) -> None:
         """The cursor goes to the list, or stays in what is typed."""
         if not self.editing.is_open:
-            self.view.setFocus()
+            (self.inspector.panel if self.left.isHidden() else self.view).setFocus()
 
-    def search_field(self) -> SearchField:
-        return self.toolbar.search
+    def search_field(self) -> Searched:
+        """Within an enlarged record, that of its journal."""
+        is_within = self.left.isHidden() or self.inspector.isAncestorOf(self.focusWidget() or self)
+        return self.inspector.journal if self.inspector.is_large and is_within else self.toolbar.search
+
+    def note_call(self) -> bool:
+        return self.noting.begin()
 
     def areas(self) -> list[QWidget]:
         """The stations of F6."""
@@ -172,16 +179,19 @@ class MembersPage(Page):
 
     def edit_record(self) -> None:
         row = self.view.current_row()
-        if row is not None:
+        if row is not None and not self.noting.edit_in_hand():
             self.editing.open_edit(row.id)
 
     def export_records(self) -> None:
         self.actions_.export_records(self.view.shown_rows())
 
     def go_to(self, place: Place) -> None:
+        if not isinstance(place, OneMember):
+            self.arrangement.set_large(False)
         match place:
             case OneMember(party_id):
                 self.show_record(party_id)
+                self.noting.go_to(place)
             case NewMember():
                 self.new_record()
             case Candidates():
@@ -224,15 +234,23 @@ class MembersPage(Page):
         self.arrangement.open_panel()
 
     def step_back(self) -> None:
-        """Échap: leave the editor, empty the search, leave the selection, put the panel aside."""
+        """Échap: leave the editor, the enlarged record, the search, the selection; put the panel aside."""
         if self.editing.is_open:
             self.editing.close_keeping()
+        elif self.inspector.is_large:
+            self._come_back()
         elif self.toolbar.search.text():
             self.toolbar.search.clear()
         elif len(self.view.selected_rows()) > 1:
             self.footing.deselect()
         elif self.split.is_panel_shown:
             self.arrangement.put_aside()
+
+    def _come_back(self) -> None:
+        if self.inspector.is_large:
+            self.arrangement.enlarge()
+        else:
+            self.view.setFocus()
 
     def save_state(self) -> None:
         """Keep columns and panel in the seat's settings."""
@@ -255,7 +273,7 @@ class MembersPage(Page):
         for removed in self.toolbar.values.keys() - filters.keys():  # an own field that is no more, or has a new name
             self.filtering.set_field(removed, "")
         self.toolbar.set_filters(filters)
-        self.arrangement.arrange()
+        self.arrangement.arrange(keeps_panel=not first)
         wanted, self._wanted_id = self._wanted_id, None
         if wanted is not None and (self.filtering.is_archived or any(row.id == wanted for row in data.rows)):
             self.show_record(wanted)  # which leaves the records put away
@@ -280,25 +298,31 @@ class MembersPage(Page):
     def _current(self, row: MemberRow | None) -> None:
         self._say_position()
         if row is None:
+            self.inspector.composer.set_party(None)
             self._follow.stop()
         else:
+            self.inspector.composer.set_party(row.id, row.name, is_archived=self.filtering.is_archived)
+            self.noting.arrive()
             self._follow.start()
 
-    def _read_sheet(self) -> None:
+    def read_record(self) -> None:
+        """Read the member that the cursor is on; while it moves, this waits for it to rest."""
+        self._follow.stop()
         row = self.view.current_row()
         if row is None:
             return
         wanted = row.id
-        self._live_sheet.ask(lambda app: app.directory.sheet(wanted), self._sheet_read, on_refused=_say_nothing)
+        self._live_sheet.ask(lambda app: app.directory.record(wanted), self._sheet_read, on_refused=_say_nothing)
 
-    def _sheet_read(self, sheet: MemberSheet) -> None:
-        row = self.view.current_row()
+    def _sheet_read(self, record: WholeRecord) -> None:
+        row, sheet = self.view.current_row(), record.sheet
         if row is None or row.id != sheet.detail.id:
             return
         self.sheet = sheet
-        self.inspector.set_sheet(sheet, self.setting)
+        self.inspector.set_record(record, self.setting)
         self.offer_unfinished()
         self._say_position()
+        self.noting.arrive(record)
 
     def current_rows(self) -> tuple[MemberRow, ...]:
         """The row that the inspector shows, as a tuple."""
@@ -317,7 +341,7 @@ class MembersPage(Page):
 
     def _say_position(self) -> None:
         at = self.view.currentIndex().row()
-        has_sheet = self.sheet is not None and at >= 0 and self.model.rowCount() > 0
+        has_sheet = at >= 0 and self.model.rowCount() > 0
         self.inspector.set_position(at + 1 if has_sheet else 0, self.model.shown_count() if has_sheet else 0)
 
     # What its rooms ask

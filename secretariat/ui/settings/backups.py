@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from decimal import Decimal
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -39,11 +38,6 @@ class BackupLine:
     backup: Backup
 
 
-def size_text(size: int) -> str:
-    """« 2,3 Mo »."""
-    return _("{size} MB", size=formats.number(Decimal(max(1, round(size / 100_000))) / 10))
-
-
 def _when(backup: Backup) -> str:
     when = moment_text(backup.made_at)
     if backup.is_damaged:
@@ -72,7 +66,7 @@ COLUMNS = (
     Column(
         key="size",
         title=lambda: _("Size"),
-        text=lambda each: size_text(each.backup.size),
+        text=lambda each: formats.file_size(each.backup.size),
         sort=lambda each: each.backup.size,
         kind="number",
         width=110,

@@ -59,10 +59,10 @@ class Fact(QAbstractButton):
         painter.drawPixmap(0, (first - 16) // 2 + 1, icon_pixmap(self._icon, "text2", 16, self.devicePixelRatioF()))
         token = "accent_text" if self.underMouse() else "text"
         room = self.width() - _TEXT_AT - inset
-        _write(painter, look.font("body"), token, self.text(), QRect(_TEXT_AT, 0, room, first))
+        write_line(painter, look.font("body"), token, self.text(), QRect(_TEXT_AT, 0, room, first))
         if self._second:
             below = QRect(_TEXT_AT, first - 2, room, self.height() - first + 2)
-            _write(painter, look.font("small"), "text2", self._second, below)
+            write_line(painter, look.font("small"), "text2", self._second, below)
         painter.end()
 
 
@@ -121,10 +121,12 @@ class EntryLine(QAbstractButton):
             top = (look.px(19) - 16) // 2 + 1
             painter.drawPixmap(0, top, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
             left = _TEXT_AT
-        for pill in reversed(entry.pills):
+        pills = list(entry.pills)  # the last ones give way to the name; the tooltip has them all
+        name = QFontMetrics(look.font("bodym")).horizontalAdvance(entry.title) + 8
+        while pills and right - left - _wide(pills) < (name if len(pills) > 1 else 90):
+            pills.pop()
+        for pill in reversed(pills):
             size = draw.pill_size(pill, small=True)
-            if right - size.width() < left + 90:
-                break
             right -= size.width()
             top = (height - size.height()) // 2
             painter.drawPixmap(QPoint(right, top), draw.pill_pixmap(pill, ratio, small=True))
@@ -133,16 +135,16 @@ class EntryLine(QAbstractButton):
             font = look.font("bodym")
             width = QFontMetrics(font).horizontalAdvance(entry.right)
             right -= width
-            _write(painter, font, "text", entry.right, QRect(right, 0, width + 2, height))
+            write_line(painter, font, "text", entry.right, QRect(right, 0, width + 2, height))
             right -= 8
         first = look.px(19)
         token = "accent_text" if self.underMouse() else "text"
         half = first if entry.detail else height
-        _write(painter, look.font("bodym" if entry.avatar or entry.detail else "body"), token, entry.title,
-               QRect(left, 0, right - left - 4, half))
+        write_line(painter, look.font("bodym" if entry.avatar or entry.detail else "body"), token, entry.title,
+                   QRect(left, 0, right - left - 4, half))
         if entry.detail:
             below = QRect(left, first - 2, right - left - 4, height - first + 2)
-            _write(painter, look.font("small"), "text2", entry.detail, below)
+            write_line(painter, look.font("small"), "text2", entry.detail, below)
         painter.end()
 
 
@@ -222,7 +224,12 @@ class PillFlow(QWidget):
         return places
 
 
-def _write(painter: QPainter, font: QFont, token: str, text: str, rect: QRect) -> None:
+def _wide(pills: Sequence[draw.PillSpec]) -> int:
+    return sum(draw.pill_size(pill, small=True).width() + 4 for pill in pills) - 4
+
+
+def write_line(painter: QPainter, font: QFont, token: str, text: str, rect: QRect) -> None:
+    """Paint one line of text in a colour of the theme, shortened where it is too long."""
     shown = QFontMetrics(font).elidedText(text, Qt.TextElideMode.ElideRight, rect.width())
     painter.setFont(font)
     painter.setPen(theme.current().color(token))

@@ -27,6 +27,7 @@ class PanelSplit(QWidget):
         super().__init__(parent)
         self._left, self._right, self._below = left, right, below
         self._asked = self._width = 0
+        self.list_width = self._least = 0  # while the panel takes all the rest
         self._is_narrow = False
         self._layout_name = ""
         self._splitter = QSplitter(Qt.Orientation.Horizontal)
@@ -60,13 +61,23 @@ class PanelSplit(QWidget):
 
     def show_panel(self, width: int) -> None:
         """Show the panel, ``width`` pixels wide when there is room."""
-        is_new = self._asked != width or self._right.isHidden()
+        is_new = self._asked != width or self._right.isHidden() or self.list_width
+        self.list_width = 0
         if self._asked != width:
             self._asked = self._width = width
         self._right.show()
         if self._is_narrow:
             self._cover()
         elif is_new:
+            self._share()
+
+    def widen_panel(self, list_width: int, least: int) -> None:
+        """Leave the list so many pixels, fewer for the panel to have its ``least``, none on a narrow window."""
+        self.list_width, self._least = list_width, least
+        self._right.show()
+        if self._is_narrow:
+            self._cover()
+        else:
             self._share()
 
     def hide_panel(self) -> None:
@@ -97,14 +108,18 @@ class PanelSplit(QWidget):
             self.layout_changed.emit()
 
     def _keep_width(self) -> None:
-        self._width = self._splitter.sizes()[1]
+        if self.list_width:
+            self.list_width = self._splitter.sizes()[0]
+        else:
+            self._width = self._splitter.sizes()[1]
 
     def _share(self) -> None:
-        if self._width and self.is_panel_shown:
-            self._splitter.setSizes([max(self.width() - self._width - 1, 1), self._width])
+        width = max(self.width() - self.list_width - 1, self._least) if self.list_width else self._width
+        if width and self.is_panel_shown:
+            self._splitter.setSizes([max(self.width() - width - 1, 1), width])
 
     def _cover(self) -> None:
-        width = min(self._asked, self.width())
+        width = self.width() if self.list_width else min(self._asked, self.width())
         top = self._below.height() if self._below is not None else 0
         self._right.setGeometry(self.width() - width, top, width, self.height() - top)
         self._edge.setGeometry(self.width() - width - 1, top, 1, self.height() - top)

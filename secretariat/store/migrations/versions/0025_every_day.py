@@ -1,9 +1,13 @@
 """Every day: what is searched, notes and tasks, the lives of members, seasons, tickets, the door, personal data."""
 
 import json
+from datetime import UTC, date, datetime
+from zoneinfo import ZoneInfo
 
 import sqlalchemy as sa
 from alembic import op
+
+from secretariat.store.journal import pack, plain, unpack
 
 revision = "0025"
 down_revision = "0024"
@@ -15,6 +19,7 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 
 def upgrade() -> None:
     _notes()
+    _exchanges()
     _lives()
     _seasons()
     _tickets()
@@ -59,6 +64,45 @@ def _notes() -> None:
         sa.Column("added_at", sa.DateTime(timezone=True), nullable=False),
         sqlite_autoincrement=True,
     )
+
+
+def _exchanges() -> None:
+    """What was said with who owes stood on a due. It becomes notes, which the actions that wrote them still undo."""
+    connection, instant = op.get_bind(), sa.DateTime(timezone=True)
+    actions = sa.text(
+        "SELECT entry.id, entry.at, entry.actor, change.after FROM journal_entry AS entry"
+        " JOIN journal_change AS change ON change.entry_id = entry.id WHERE change.table_name = 'due'"
+        " AND change.first_id = :due AND entry.message = :message AND entry.kind = 'do' AND entry.undone_by IS NULL"
+    ).columns(at=instant)
+    adding = sa.text(
+        "INSERT INTO note (version, party_id, kind, at, author, subject, text, promised_on, is_pinned)"
+        " VALUES (:version, :party_id, :kind, :at, :author, :subject, :text, :promised_on, :is_pinned) RETURNING id"
+    ).bindparams(sa.bindparam("at", type_=instant), sa.bindparam("promised_on", type_=sa.Date()))
+    journaling = sa.text(
+        "INSERT INTO journal_change (entry_id, table_name, first_id, last_id, operation, after)"
+        " VALUES (:entry, 'note', :id, :id, 'insert', :after)"
+    )
+    message = "Exchange with {name} noted"
+    zone = ZoneInfo(connection.scalar(sa.text("SELECT time_zone FROM association")) or "UTC")
+    dues = connection.execute(sa.text("SELECT id, party_id, exchanges FROM due WHERE exchanges LIKE '[[%' ORDER BY id"))
+    for due_id, party_id, kept in dues.all():
+        found = connection.execute(actions, {"due": due_id, "message": message}).all()
+        by_count = {len(unpack(each.after).get("exchanges") or ()): each for each in found}
+        for count, (day, text, promised) in enumerate(json.loads(kept), 1):
+            action = by_count.get(count)
+            at = action.at if action else datetime.fromisoformat(f"{day}T00:00").replace(tzinfo=zone)
+            row = {
+                "version": 1, "party_id": party_id, "kind": "note", "author": action.actor if action else "",
+                "at": at.replace(tzinfo=at.tzinfo or UTC).astimezone(UTC), "subject": "", "text": text,
+                "promised_on": date.fromisoformat(promised) if promised else None, "is_pinned": False,
+            }  # fmt: skip
+            row["id"] = connection.scalar(adding, row)
+            if action:
+                connection.execute(journaling, {"entry": action.id, "id": row["id"], "after": pack(plain(row))})
+    # One that was undone has no note to bring back.
+    ended = "UPDATE journal_entry SET is_undoable = :no WHERE message = :message AND undone_by IS NOT NULL"
+    connection.execute(sa.text(ended), {"no": False, "message": message})
+    op.execute("ALTER TABLE due DROP COLUMN exchanges")
 
 
 def _lives() -> None:

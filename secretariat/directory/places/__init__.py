@@ -6,6 +6,9 @@ import enum
 from dataclasses import dataclass
 from pathlib import Path
 
+from secretariat.directory.places.place import Place as Place
+from secretariat.directory.places.writing import *  # noqa: F403  (all places are asked for here)
+
 
 class MeetingStep(enum.StrEnum):
     """What is done for one meeting, from its preparation to what follows from it."""
@@ -24,13 +27,19 @@ class MeetingStep(enum.StrEnum):
     FOLLOW = "follow"
 
 
-@dataclass(frozen=True)
-class Place:
-    """Somewhere in the program. The classes right below it are the pages; such a page itself is a place too."""
-
-
 class Home(Place):
     """What is to be done today."""
+
+
+class MyTasks(Home):
+    """All the tasks of who works here."""
+
+
+@dataclass(frozen=True)
+class NewTask(Home):
+    """A task of no member to type, which may be begun."""
+
+    text: str = ""
 
 
 class Members(Place):
@@ -146,6 +155,10 @@ class Payments(Dues):
     """Every payment; one that is named is to be cancelled from today on."""
 
     payment_id: int | None = None
+
+
+class OnePayment(Payments):
+    """The same at a payment, only to be read."""
 
 
 class Accountant(Dues):
@@ -271,103 +284,6 @@ class Sitting(Place):
     meeting_id: int
 
 
-class Writing(Place):
-    """A text for many, each in his own name; this one is a letter whose readers are still to be chosen."""
-
-
-@dataclass(frozen=True)
-class WritingToMembers(Writing):
-    """A letter to members; ``kind`` is the name of its wording, ``draft`` tells those apart that name nobody."""
-
-    party_ids: tuple[int, ...] = ()
-    kind: str = "letter"
-    draft: str = ""
-
-
-@dataclass(frozen=True)
-class Rewording(Writing):
-    """The model of a kind of letter, changed beside the page of a reader; nothing is sent from there.
-
-    A new model of the association's own may begin as a copy of it.
-    """
-
-    name: str = "letter"
-    is_copy: bool = False
-
-
-@dataclass(frozen=True)
-class Convening(Writing):
-    """The convocation to a meeting; an erratum takes the place of the one before. Without any named, to all."""
-
-    meeting_id: int
-    is_erratum: bool = False
-    party_ids: tuple[int, ...] = ()
-
-
-@dataclass(frozen=True)
-class SendingMinutes(Writing):
-    """The signed minutes of a meeting, to those who were convened."""
-
-    meeting_id: int
-
-
-@dataclass(frozen=True)
-class CallingDues(Writing):
-    """The call of a year's dues."""
-
-    year: int
-
-
-class AskingHeadcounts(Writing):
-    """The request to those who did not give their headcount."""
-
-
-class TellingCorrections(Writing):
-    """The letter to those whose call another headcount changed."""
-
-
-@dataclass(frozen=True)
-class Reminding(Writing):
-    """A reminder to members who are late; without any named, to all of them."""
-
-    party_ids: tuple[int, ...] = ()
-
-
-@dataclass(frozen=True)
-class GivingNotice(Reminding):
-    """The formal notice to those who had the reminders."""
-
-
-@dataclass(frozen=True)
-class Acknowledging(Writing):
-    """The receipts of payments."""
-
-    payment_ids: tuple[int, ...]
-
-
-@dataclass(frozen=True)
-class Invoicing(Writing):
-    """Invoices or credit notes that were issued."""
-
-    invoice_ids: tuple[int, ...]
-
-
-@dataclass(frozen=True)
-class Certifying(Writing):
-    """What says that the dues of a year are paid; without any members named, of all who paid them."""
-
-    year: int
-    party_ids: tuple[int, ...] = ()
-
-
-@dataclass(frozen=True)
-class WritingToGuests(Writing):
-    """A letter to those who are registered for an event; without a kind, the one that is due."""
-
-    event_id: int
-    kind: str = ""
-
-
 class Program(Place):
     """What the window itself opens."""
 
@@ -402,6 +318,10 @@ class YourStatutes(Program):
 
 class EventSettings(Program):
     """The kinds of event, the first month of a season, the days on which the office is closed."""
+
+
+class OwnFields(Program):
+    """The fields that the association adds to those of its members."""
 
 
 class SendingAccount(Program):

@@ -1,0 +1,97 @@
+"""The tasks that a note speaks of, and the numbers of a signature. Today is Tuesday 1 June 2027."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from secretariat.notes.commands import SaveTask
+from secretariat.notes.phrases import due_text, task_sentence
+from secretariat.notes.rules import SaidTask, colleague_named
+from secretariat.notes.rules.sentences import tasks_in, without_day
+from secretariat.notes.rules.signatures import signed_phones
+
+TODAY = date(2027, 6, 1)
+
+
+@pytest.mark.parametrize(("said", "day"), [
+    ("aujourd’hui", "06-01"), ("cet après-midi", "06-01"), ("demain", "06-02"), ("après-demain", "06-03"),
+    ("jeudi", "06-03"), ("Jeudi prochain", "06-03"), ("mardi", "06-08"), ("jeudi 10", "06-10"), ("le 12", "06-12"),
+    ("le 1er", "06-01"), ("le 31", "07-31"), ("le 3 juillet", "07-03"), ("avant le 15/06", "06-15"),
+    ("dans deux semaines", "06-15"), ("d’ici quinze jours", "06-15"), ("dans 3 mois", "09-01"),
+    ("la semaine prochaine", "06-07"), ("jeudi de la semaine prochaine", "06-10"), ("en fin de semaine", "06-04"),
+    ("fin juin", "06-30"), ("en septembre", "09-01"), ("mi-août", "08-15"), ("le mois prochain", "07-01"),
+    ("sous 10 jours", "06-11"),
+])  # fmt: skip
+def test_a_day_is_read_as_people_say_it(said: str, day: str) -> None:
+    assert without_day(f"Rappeler {said}", TODAY) == ("Rappeler", date.fromisoformat(f"2027-{day}"))
+
+
+@pytest.mark.parametrize("said", [
+    "jeudi 4 juin", "le 31 juin", "le 25 mai", "jeudi dernier", "le 12 m²", "le plan du 25 juin", "le PV de jeudi",
+])  # fmt: skip
+def test_what_is_no_day_to_come_or_the_day_of_something_else_is_not_guessed(said: str) -> None:
+    assert without_day(f"Réserver {said}", TODAY) == (f"Réserver {said}", None)
+
+
+@pytest.mark.parametrize(("note", "tasks"), [
+    ("Veut un stand de 9 m². Rappeler jeudi avec le plan", [("Rappeler Julien avec le plan", 3)]),
+    ("veut un stand rappeler jeudi", [("Rappeler Julien", 3)]),
+    ("Absent, à rappeler demain matin", [("Rappeler Julien le matin", 2)]),
+    ("Jeudi, rappeler Céline", [("Rappeler Céline", 3)]),
+    ("Rappeler, jeudi", [("Rappeler Julien", 3)]),
+    ("je le rappelle vendredi, il est en congé", [("Rappeler Julien", 4)]),
+    ("Demande à être rappelé le 12", [("Rappeler Julien", 12)]),
+    ("Lui envoyer le plan du 25 juin avant vendredi", [("Envoyer le plan du 25 juin à Julien", 4)]),
+    ("envoyer demain", [("Envoyer à Julien", 2)]),
+    ("Devis à envoyer pour le 15/06", [("Devis à envoyer", 15)]),
+    ("Envoyer le plan et le tarif demain et relancer M. Roy le 12", [("Envoyer le plan et le tarif", 2),
+                                                                     ("Relancer M. Roy", 12)]),
+    ("Ne pas oublier de réserver la salle", [("Réserver la salle", None)]),
+])  # fmt: skip
+def test_a_verb_of_doing_makes_a_task(note: str, tasks: list[tuple[str, int | None]]) -> None:
+    assert tasks_in(note, TODAY, "Julien") == tuple(SaidTask(text, day and date(2027, 6, day)) for text, day in tasks)
+
+
+@pytest.mark.parametrize("note", [
+    "Paiera jeudi", "Dans deux semaines", "Va envoyer son chèque demain", "Va signer et envoyer le bulletin demain",
+    "S’engage à envoyer le chèque lundi", "A promis d’envoyer le chèque", "Doit nous rappeler vendredi",
+    "Va sûrement rappeler demain", "Il rappelle jeudi", "Je rappelle que la cotisation est due", "Rien à faire",
+    "Ne pas rappeler avant septembre", "Inutile de relancer demain", "N’a rien à envoyer", "",
+])  # fmt: skip
+def test_what_the_other_will_do_or_nobody_is_to_do_makes_none(note: str) -> None:
+    assert tasks_in(note, TODAY, "Julien") == ()
+
+
+_WORDS = "rappeler lui envoyer à le 31 0 99 29/02 février jeudi dans ans fin mai et , . : l’ œ İ ﬁ 2099"
+
+
+@settings(max_examples=150)
+@given(st.lists(st.sampled_from(_WORDS.split()), max_size=9), st.dates(date(2026, 1, 1), date(2030, 1, 1)))
+def test_whatever_is_typed_gives_tasks_that_can_be_recorded_and_none_that_is_late(words: list[str], on: date) -> None:
+    for task in tasks_in(" ".join(["rappeler", *words]), on, "Julien " * 40):
+        assert (SaveTask(text=task.text, due_on=task.due_on).due_on or on) >= on
+
+
+def test_a_task_is_said_with_its_day() -> None:
+    said = task_sentence(SaidTask("Rappeler Julien Marchand", date(2027, 6, 3)), TODAY)
+    assert said == "À faire jeudi 3 juin\u00a0: rappeler Julien Marchand"
+    days = (date(2027, 5, 31), TODAY, date(2027, 6, 3), date(2027, 6, 8), None)
+    assert [due_text(day, TODAY) for day in days] == ["hier", "aujourd’hui", "jeudi", "8\u00a0juin", ""]
+
+
+def test_a_colleague_is_known_by_a_first_name_that_only_one_has() -> None:
+    names = ("Léa Roy", "Léa Nasri", "Baptiste Fournier")
+    found = [colleague_named(typed, names) for typed in ("baptiste", "roy lea", "Léa", "Marc", "")]
+    assert found == ["Baptiste Fournier", "Léa Roy", "", "", ""]
+
+
+def test_a_signature_gives_its_numbers_but_not_its_fax_nor_those_of_what_it_quotes() -> None:
+    text = (
+        "Merci.\nJulien\nTél. 04.73.00.00.47 – Fax : 04 73 00 00 48\n+33 (0)6 39 98 12 34\nSIRET 812 045 678 00011\n\n"
+        "Le 3 mai 2027, Camille a écrit :\n> 05 36 49 00 00"
+    )
+    assert signed_phones(text, "metropole") == ("+33473000047", "+33639981234")
