@@ -159,6 +159,7 @@ function takeBack(name, seen) {
 
 function touch(person) {
   if (!isAnotherTouch()) return;
+  part("search").blur(); // the keyboard would hide what is said
   if (!person.here) return act({ act: "in", person: person.id, name: person.name });
   followed = null;
   const detail = [words.isHere, person.hour].filter(Boolean).join(" · ");
@@ -231,7 +232,7 @@ function showGuest(isShown) {
 part("search").addEventListener("input", (event) => {
   choices = null;
   if (event.inputType === "insertFromPaste" && isCode(event.target.value)) return scan(event.target.value);
-  part("result").hidden = true; // over a keyboard it would hide the names that are found
+  part("result").hidden = true; // it speaks of the last person
   followed = null;
   show();
   scrollTo(0, Math.min(scrollY, part("tools").parentNode.offsetTop));

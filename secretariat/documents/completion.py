@@ -69,6 +69,7 @@ def _blocks(paper: Paper, document: Certificates, certificate: Certificate) -> t
     )
     return (
         Block((*heading_strips(document.title, wide=TEXT_WIDTH), *paragraph(document.opening), gap(4.0), *facts)),
+        Block((gap(2.0),)),
         Block(tuple(strip for cells in certificate.half_days for strip in shape.row(cells)), header=header),
         Block(ending),
     )

@@ -78,7 +78,7 @@ def _labels() -> dict[str, str]:
     """What stands in the page, by its name there."""
     return {
         "heading": _("Check-in at the door"),
-        "search": _("Name or organisation"),
+        "search": pgettext("door", "Look for a name"),
         "scan": _("Scan"),
         "scan_how": _("Take a picture of the code of a badge or a card"),
         "shown": _("Who is shown"),
@@ -116,7 +116,7 @@ def _words() -> dict[str, Any]:
         "checkedIn": _("{name} checked in", name="#"),
         "takenBack": _("Check-in of {name} withdrawn", name="#"),
         "isHere": _("Checked in already"),
-        "kept": _("Kept on this telephone: it leaves as soon as the computer answers."),
+        "kept": _("Kept on this telephone"),
         "reading": _("Reading the code…"),
         "scanned": _("Scanned code"),
         "toVerify": _("Not verified yet: only the computer can tell whether it is genuine."),
@@ -124,11 +124,11 @@ def _words() -> dict[str, Any]:
         "unreadHow": _("Take it again, flat and sharp, at a hand’s length; or look for the name."),
         "nobody": _("Nobody of this name is registered."),
         "empty": _("Nobody is in this list."),
-        "away": _("The computer does not answer: no network, or the door was closed. Go on, and leave this page open."),
+        "away": _("No network, or the door was closed. Go on, and leave this page open."),
         "closed": _("This link is no longer valid. If the door is open, scan the code that the computer shows."),
         "crowded": _("Too many telephones have opened this link: close the door on the computer, and open it again."),
         "waiting": waiting,
-        "missed": _("Not recorded"),
+        "missed": pgettext("door", "Not recorded"),
     }
 
 

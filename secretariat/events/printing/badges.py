@@ -37,12 +37,13 @@ def _badge(key: str, row: RegistrationRow) -> Badge:
     name = split_full_name(row.name)
     is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
     is_split = bool(name.first_name) and not is_organisation
+    member = pgettext("she", "Member") if row.is_feminine else _("Member")
     guest = pgettext("she", "Guest") if row.is_feminine else _("Guest")
     return Badge(
         first_name=name.first_name if is_split else row.name,
         last_name=name.last_name if is_split else "",
         organisation=row.organisation_name,
-        role=_("Member") if row.member_number else guest,
+        role=member if row.member_number else guest,
         is_member=bool(row.member_number),
         token=badge_code(key, row.event_id, str(row.id)),
     )
