@@ -25,6 +25,9 @@ class Queue {
       const keys = Object.keys(store).filter((key) => key.startsWith(this.prefix));
       this.gestures = keys.map((key) => JSON.parse(store.getItem(key))).sort((one, other) => one.at - other.at);
     });
+    // What waits for an answer that another page received would wait for ever, and all behind it.
+    const ids = this.gestures.map((each) => each.id);
+    for (const each of this.gestures) if (each.after && !ids.includes(each.after)) this.remove(each);
   }
 
   add(what) {

@@ -83,6 +83,7 @@ def test_the_door_listens_as_long_as_its_window_is_open(
         looked_at(window)
     hands.press("Esc")
     assert (door.is_open, panel.door.phones.button.text()) == (True, "La porte est ouverte")
+    assert panel.door.field.hasFocus()
     assert open_door(screen, hands) is window
     hands.click(window.shut)
     assert_nothing_listens(door)

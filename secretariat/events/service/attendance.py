@@ -111,9 +111,11 @@ class AttendanceService(Actions):
                 elif person.state is RegistrationState.PRESENT and not is_left and not was_seen:
                     person.state, person.arrived_at = RegistrationState.REGISTERED, None
             if len(registration_ids) == 1:
-                unit.label(N_("Attendance of {name} noted"), name=person.name)
+                said = N_("Attendance of {name} noted") if is_present else N_("Attendance of {name} withdrawn")
+                unit.label(said, name=person.name)
             else:
-                unit.label(N_("Attendance at “{title}” noted"), title=sheet.event.title)
+                said = N_("Attendance at “{title}” noted") if is_present else N_("Attendance at “{title}” withdrawn")
+                unit.label(said, title=sheet.event.title)
 
     def write_certificates(
         self, event_id: int, target: Path, *, only: int | None = None, progress: Progress | None = None

@@ -72,6 +72,8 @@ class Door(QWidget):
         self._offers.arrived.connect(self._check_in)
         self._offers.person_chosen.connect(self._add_person)
         self._offers.guest_named.connect(self._add_guest)
+        self.phones.returned.connect(self.field.setFocus)
+        self.phones.scanned.connect(self.desk.identify)
         self.desk.done.connect(self.field.setFocus)
         self.desk.refused.connect(self._keep_typed)
         self.desk.identified.connect(self._identified)

@@ -20,7 +20,8 @@ from secretariat.ui import draw, theme
 from secretariat.ui.events import words
 
 Index = QModelIndex | QPersistentModelIndex
-_ROLE = Qt.ItemDataRole
+_ROLE, _CUT = Qt.ItemDataRole, Qt.TextElideMode.ElideRight
+_LEAST_BESIDE = 60  # pixels that an organisation needs beside a name
 _NAME_WIDTH, _TOTAL_WIDTH, _HALF_DAY_WIDTH, _ROW_HEIGHT = 190, 72, 112, 34
 
 
@@ -121,9 +122,15 @@ class _Cells(QStyledItemDelegate):
         room = cell.adjusted(4 if index.column() else 36, 0, -4, 0)
         painter.setFont(look.font("body" if index.row() else "bodyb"))
         painter.setPen(look.color("text2" if index.column() else "text"))
-        text = painter.fontMetrics().elidedText(index.data() or "", Qt.TextElideMode.ElideRight, room.width())
+        text = painter.fontMetrics().elidedText(index.data() or "", _CUT, room.width())
         side = Qt.AlignmentFlag.AlignHCenter if index.column() else Qt.AlignmentFlag.AlignLeft
         painter.drawText(room, side | Qt.AlignmentFlag.AlignVCenter, text)
+        if not index.column() and (person := model.person(index)):
+            room.setLeft(room.left() + painter.fontMetrics().horizontalAdvance(text) + 10)
+            if room.width() > _LEAST_BESIDE:
+                painter.setPen(look.color("text2"))
+                text = painter.fontMetrics().elidedText(person.organisation_name, _CUT, room.width())
+                painter.drawText(room, Qt.AlignmentFlag.AlignVCenter, text)
         if index == current:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             painter.setPen(QPen(look.color("focus" if grid.hasFocus() else "border_strong"), 2))

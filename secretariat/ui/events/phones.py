@@ -20,13 +20,14 @@ from secretariat.interchange.web import is_local
 from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.scans import TakesScans
 from secretariat.ui.widgets.basics import boxed, button, column, label, line, named, row
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
 
 LOOK_MS = 2_000
 _SILENT_AFTER = timedelta(seconds=30)
-_SIDE, _WIDTH, _HEIGHT = 264, 760, 430
+_SIDE, _WIDTH, _HEIGHT = 264, 760, 410
 
 
 def networks() -> list[tuple[str, str]]:
@@ -95,14 +96,17 @@ class _Opening:
             self.door.close()
 
 
-class PhonesWindow(QWidget):
+class PhonesWindow(QWidget, TakesScans):
     """A window of its own, which goes behind the main one while people are checked in there.
 
-    ``closed`` gives the id of its event; ``left`` asks for the main window.
+    ``closed`` gives the id of its event; ``left`` asks for the main window, ``scanned`` gives it the code of a card;
+    ``changed``: the door may have opened or closed.
     """
 
     closed = Signal(int)
     left = Signal()
+    scanned = Signal(int, str)
+    changed = Signal()
 
     def __init__(self, context: UiContext, event: EventRow, over: QWidget) -> None:
         super().__init__()
@@ -172,6 +176,11 @@ class PhonesWindow(QWidget):
         self.raise_()
         self.activateWindow()
 
+    def take_scan(self, code: str) -> bool:
+        self.left.emit()
+        self.scanned.emit(self._event.id, code)
+        return True
+
     def look(self) -> None:
         """Follow the networks and the telephones; the door opens by itself on the first network that there is."""
         found = networks()
@@ -224,6 +233,7 @@ class PhonesWindow(QWidget):
             part.setVisible(bool(is_shown))
         if door is not None:
             self._show_phones(door)
+        self.changed.emit()
 
     def _trouble(self, is_reached: bool) -> str:
         if self._opening.door is not None and self.door is None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.base.i18n import _
@@ -24,7 +25,13 @@ def can_open(context: UiContext, event: EventRow) -> bool:
 
 
 class PhonesButton(QWidget):
-    """Stands at the door on the days of its event, and as long as that door is open; no door outlives it."""
+    """Stands at the door on the days of its event, and as long as that door is open; no door outlives it.
+
+    ``returned`` when the window of a door is left for the list; ``scanned`` gives a code that was scanned over it.
+    """
+
+    returned = Signal()
+    scanned = Signal(str)
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
@@ -40,10 +47,10 @@ class PhonesButton(QWidget):
     def set_event(self, event: EventRow) -> None:
         """Follow the event that the panel shows."""
         self._event = event
-        is_open = event.id in self.windows
-        self.button.setText(_("The door is open") if is_open else _("Open the door"))
+        window = self.windows.get(event.id)
+        self.button.setText(_("The door is open") if window and window.door else _("Open the door"))
         is_today = event.starts_on <= self._context.today() <= event.ends_on
-        set_shown(self, is_open or (is_today and can_open(self._context, event)))
+        set_shown(self, window is not None or (is_today and can_open(self._context, event)))
 
     def open_door(self) -> None:
         """Open the door of the event to telephones, or show the code of the one that is open."""
@@ -55,7 +62,8 @@ class PhonesButton(QWidget):
             made = self.windows[self._event.id] = PhonesWindow(self._context, self._event, self.window())
             made.closed.connect(self._forget)
             made.left.connect(self._come_back)
-            self.set_event(self._event)
+            made.changed.connect(self._follow)
+            made.scanned.connect(self._hand_on)
         self.windows[self._event.id].come_forward()
 
     def close_keeping(self) -> None:
@@ -64,12 +72,20 @@ class PhonesButton(QWidget):
 
     def _forget(self, event_id: int) -> None:
         self.windows.pop(event_id, None)
+        self._follow()
+
+    def _follow(self) -> None:
         if self._event is not None:
             self.set_event(self._event)
+
+    def _hand_on(self, event_id: int, code: str) -> None:
+        if self._event is not None and self._event.id == event_id:
+            self.scanned.emit(code)
 
     def _come_back(self) -> None:
         self.window().raise_()
         self.window().activateWindow()
+        self.returned.emit()
 
 
 def _close_all(windows: dict[int, PhonesWindow], *_gone: object) -> None:
