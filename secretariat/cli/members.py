@@ -12,6 +12,7 @@ from secretariat.base.near import near_names
 from secretariat.base.text import is_found
 from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_rows, say_table
 from secretariat.cli.context import CommandContext, calendar_year, command, document, group, whole_number
+from secretariat.cli.lists import asked, list_lists
 from secretariat.directory.rules import STATUS_LABELS, Status
 from secretariat.members.rules.refusals import NothingToRead
 
@@ -26,6 +27,11 @@ def add_commands(commands: Any) -> None:
     listing = command(members, "list", list_members, _("the members, as the screen shows them"), has_json=True)
     listing.add_argument("--search", default="", metavar="TEXT")
     listing.add_argument("--former", action="store_true", help=_("the former members instead"))
+    listing.add_argument("--list", default="", metavar=_("NAME"), dest="saved", help=_("those of a saved list"))
+    criterion = _("those who answer a criterion: “departement is 42”, “headcount at_least 50”")
+    listing.add_argument("--where", action="append", default=[], metavar=_("CRITERION"), help=criterion)
+    listing.add_argument("--save", metavar=_("NAME"), help=_("save these criteria as a list"))
+    command(members, "lists", list_lists, _("the saved lists, and how many answer each"), has_json=True)
 
     importing = command(members, "import", import_members, _("read a list: CSV, XLSX, ODS, XLS, vCard"), has_json=True)
     importing.add_argument("source", metavar="SOURCE")
@@ -50,7 +56,8 @@ def add_commands(commands: Any) -> None:
 
 def list_members(context: CommandContext, arguments: Any) -> None:
     """``members list``."""
-    listed = [row for row in context.app.directory.rows() if row.has_left is arguments.former]
+    keeps = asked(context.app, arguments) or (lambda row: row.has_left is arguments.former)
+    listed = [row for row in context.app.directory.rows() if keeps(row)]
     rows = [row for row in listed if is_found(arguments.search, row.search_key)]
     if arguments.json:
         say_rows(

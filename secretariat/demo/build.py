@@ -22,7 +22,9 @@ from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
 from secretariat.demo.notes import save_notes
 from secretariat.demo.statutes import demo_statutes
-from secretariat.members.commands import SaveCategory, SaveCollege
+from secretariat.directory.criteria import GROUP, LATE
+from secretariat.members.commands import SaveCategory, SaveCollege, SaveList
+from secretariat.members.rules.criteria import Criterion, Relation
 from secretariat.store.backup import forget_backups
 from secretariat.store.engine import check_file, refuse_open_file
 from secretariat.store.plain import raw_connection
@@ -90,6 +92,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     active = members or figures.members
     made = make_members(random, figures, today=today, active=active, categories=categories, colleges=colleges)
     services.members.add_members_in_bulk(made)
+    _save_list(services, figures)
     _report(progress, 1)
     call_and_pay(services, random, save_scale(services, figures, categories, today), today, progress)
     _report(progress, 2)
@@ -122,6 +125,16 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     if members is None:
         send_last_letter(services, today)
     _report(progress, 4)
+
+
+def _save_list(services: Any, figures: Profile) -> None:
+    """One that people keep coming back to."""
+    late = Criterion(GROUP, Relation.IS, LATE)
+    if figures.territory is Territory.METROPOLE:
+        name, other = "Retardataires du 79", Criterion("departement", Relation.IS, "79")
+    else:
+        name, other = "Retardataires, 10 salariés et plus", Criterion("headcount", Relation.AT_LEAST, "10")
+    services.members.save_list(SaveList(name=name, criteria=(late, other)))
 
 
 def _report(progress: Progress, step: int) -> None:

@@ -177,7 +177,6 @@ class JournalLine:
     files: tuple[FileRow, ...] = ()
     task: TaskRow | None = None
     message: MessageRow | None = None
-    merge_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

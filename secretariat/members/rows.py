@@ -11,6 +11,7 @@ from secretariat.base.addresses import PostalAddress
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import Reason, _
 from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, State
+from secretariat.members.rules.criteria import Criterion
 from secretariat.members.rules.extra import ExtraField, extra_text, extra_title
 from secretariat.members.rules.facts import AddressFacts, PartyFacts, PersonFacts
 
@@ -184,6 +185,16 @@ class MemberDetail(PartyFacts):
     @property
     def seat(self) -> PostalAddress:
         return made_from(PostalAddress, self)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SavedListRow:
+    """A question about the members that has a name."""
+
+    id: int
+    version: int
+    name: str
+    criteria: tuple[Criterion, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

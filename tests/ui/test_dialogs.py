@@ -21,6 +21,7 @@ from secretariat.directory.places import (
     Scales,
     WeeklyLetter,
 )
+from secretariat.lives.commands import Merge
 from secretariat.meetings.preparing.rows import SecondCall
 from secretariat.meetings.register.rows import Pack
 from secretariat.members.rules import Channel
@@ -38,6 +39,8 @@ from secretariat.ui.meetings.minutes_dialogs import ApproveDialog, ErratumDialog
 from secretariat.ui.meetings.minutes_pack import PackDialog
 from secretariat.ui.meetings.second_call import SecondCallDialog
 from secretariat.ui.members.conflict import ConflictDialog
+from secretariat.ui.members.merging import open_merge
+from secretariat.ui.members.separating import open_separation
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.test_mail_page import write_to
@@ -133,6 +136,15 @@ def second_call(page: Any, sheet: Any) -> None:
     SecondCallDialog(page.context, page, sheet, call, print).open()
 
 
+def firms_of(rows: Any) -> list[Any]:
+    return [each for each in rows if each.kind == "organisation"]
+
+
+def separation(acts: Any, rows: Any) -> None:
+    kept, absorbed = firms_of(rows)[-2:]
+    open_separation(acts.page, acts.page.app.lives.merge(Merge(kept_id=kept.id, absorbed_id=absorbed.id)))
+
+
 def conflict(window: MainWindow) -> None:
     window.show_tab("members")
     settle(window)
@@ -164,6 +176,9 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "ConflictDialog": conflict,
     "LineReader": on_members(lambda acts, rows: acts.page.noting.open(
         next(line for row in rows for line in acts.page.app.directory.record(row.id).journal if line.note))),
+    "MergeDialog": on_members(lambda acts, rows: open_merge(acts.page, *(each.id for each in firms_of(rows)[:2]))),
+    "TwinPicker": on_members(lambda acts, rows: acts.merge_with(rows[0])),
+    "SeparationDialog": on_members(separation),
     "CallYearDialog": lambda window: window.go_to(DuesCall()),
     "ComparedDialog": who_pays_what,
     "CallMissingDialog": lambda window: window.go_to(MissingCall()),

@@ -349,6 +349,7 @@ ELSEWHERE = {
     "settings/events.py": "test_seasons.py: cards as those of the categories, of which a kind may have no row yet",
     "members/noting.py": "one number, refused when the contact is no longer the same",
     "notes/forms.py": "a note or a task, refused when it is no longer the same: test_notes.py",
+    "members/firms.py": "read again while it is open: refused when the contact is no longer the same",
     "sitting/proxies.py": "steps, nothing typed",
 }
 

@@ -52,6 +52,8 @@ from secretariat.ui.members.bulk import BulkDialog
 from secretariat.ui.members.cards import CardsDialog
 from secretariat.ui.members.contact import open_contact
 from secretariat.ui.members.controls import MemberField
+from secretariat.ui.members.firms import open_change
+from secretariat.ui.members.lists import open_list
 from secretariat.ui.notes.forms import open_note
 from secretariat.ui.notes.tasks import ask_task
 from secretariat.ui.settings.dialog import open_settings
@@ -186,6 +188,17 @@ def of_many(window: MainWindow) -> None:
     dialog.describe()
 
 
+def a_change_of_firm(window: MainWindow) -> None:
+    page = members(window)
+    left, joined = [row for row in page.view.shown_rows() if row.kind == "organisation" and row.representative][:2]
+    open_change(page, page.app.members.member(left.id).contacts[0].id, {"organisation_id": joined.id})
+
+
+def a_list(window: MainWindow) -> None:
+    members(window).toolbar.chips.choose("late")
+    open_list(members(window))
+
+
 def an_election(window: MainWindow) -> None:
     on_agenda(window, lambda page, item: page.actions_of.edit_election(item))
 
@@ -302,6 +315,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("notes/forms.py", lambda window: ask_task(members(window), party=(company(window).id, ""))),
         ("notes/forms.py", a_note),
     ],
+    "members, lives": [("members/firms.py", a_change_of_firm), ("members/lists.py", a_list)],
     "dues": [
         ("dues/payment.py", lambda window: window.new_record()),
     ],

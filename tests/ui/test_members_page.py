@@ -23,6 +23,7 @@ from secretariat.association.rules import MeetingKind, Territory
 from secretariat.base.i18n import _
 from secretariat.base.settings import Settings
 from secretariat.base.text import fold
+from secretariat.directory.criteria import FORMER, LATE, UP_TO_DATE
 from secretariat.directory.places import Members
 from secretariat.directory.rules import STATUS_LABELS, Status
 from secretariat.meetings.commands import SaveMeeting
@@ -32,7 +33,7 @@ from secretariat.members.commands import EditMember
 from secretariat.members.rules import ENDED, Channel, State
 from secretariat.ui.members.admission import AdmissionDialog
 from secretariat.ui.members.bulk import BulkDialog
-from secretariat.ui.members.filters import FORMER, LATE, UP_TO_DATE, count_states, state_word
+from secretariat.ui.members.filters import count_states, state_word
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.members.toolbar import MembersToolbar
 from secretariat.ui.theme import Theme

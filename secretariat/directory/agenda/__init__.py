@@ -18,6 +18,7 @@ from secretariat.mailing.rows import MailingRow
 from secretariat.meetings.decisions.rows import DecisionRow
 from secretariat.meetings.preparing.rows import MeetingPlan
 from secretariat.meetings.rows import MeetingRow, MeetingSheet
+from secretariat.members.rows import TwinsRow
 from secretariat.newsletter.rows import IssueSheet
 
 GONE = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
@@ -121,6 +122,7 @@ class Facts:
     now: datetime
     period: Period
     members: MemberFigures
+    twins: tuple[TwinsRow, ...] = ()
     meetings: tuple[MeetingRow, ...] = ()
     drafts: tuple[MeetingSheet, ...] = ()
     plans: tuple[MeetingPlan, ...] = ()

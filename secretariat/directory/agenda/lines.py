@@ -29,6 +29,7 @@ from secretariat.directory.places import (
     OneEvent,
     OneMeeting,
     Sitting,
+    Twins,
     UnreachableMembers,
 )
 from secretariat.dues.phrases import kept_text
@@ -313,6 +314,12 @@ def _member_lines(facts: Facts) -> Iterable[TodayLine]:
             verb=_("Complete"),
             place=UnreachableMembers(),
         )
+    if facts.twins:
+        title = ngettext("{count} record seems to be there twice", "{count} records seem to be there twice",
+                         len(facts.twins))  # fmt: skip
+        names = ", ".join(each.name for each in facts.twins[:2]) + ("…" if len(facts.twins) > 2 else "")
+        yield TodayLine(key="twins", urgency=Urgency.WEEK, icon="people", tone="info", title=title, detail=names,
+                        verb=_("Compare"), place=Twins())  # fmt: skip
     if not members.count and not members.candidates:
         yield TodayLine(
             key="import",

@@ -82,6 +82,28 @@ class UndatedMembers(Members):
     """The organisations whose founding day is not known."""
 
 
+class Twins(Members):
+    """The records that look alike, pair by pair, to be merged."""
+
+
+@dataclass(frozen=True)
+class Separating(Members):
+    """What separating the records of a merge would do."""
+
+    merge_id: int = 0
+
+
+@dataclass(frozen=True)
+class OneList(Members):
+    """Those who answer a saved list."""
+
+    list_id: int = 0
+
+
+class NewList(Members):
+    """Criteria to combine, and to save as a list."""
+
+
 class CardsToPrint(Members):
     """The cards of the members that are ticked, else of all those of the list."""
 

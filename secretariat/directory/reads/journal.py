@@ -15,7 +15,16 @@ from secretariat.base.i18n import _
 from secretariat.base.text import squeeze
 from secretariat.bodies.records import Body, Mandate
 from secretariat.bodies.rules.titles import printed_title
-from secretariat.directory.places import Bodies, DuesOf, Invoicing, MeetingStep, OneEvent, OneMeeting, OnePayment
+from secretariat.directory.places import (
+    Bodies,
+    DuesOf,
+    Invoicing,
+    MeetingStep,
+    OneEvent,
+    OneMeeting,
+    OnePayment,
+    Separating,
+)
 from secretariat.directory.rows import NOTES_OF_RECORD, JournalLine, MemberSheet, Occasion, Topic
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.reads.collecting import payments_for
@@ -207,7 +216,7 @@ def _merges(session: Session, party_id: int) -> Iterator[JournalLine]:
     query = select(PartyMerge, Party.name).join(Party, Party.id == PartyMerge.absorbed_id)
     for each, name in session.execute(query.where(PartyMerge.kept_id == party_id, PartyMerge.within_id.is_(None))):
         yield JournalLine(f"merge:{each.id}", None, "link", "neutral", _("Merged with “{name}”", name=name),
-                          _("The two records can be separated again"), each.merged_on, merge_id=each.id)  # fmt: skip
+                          _("Separate…"), each.merged_on, place=Separating(each.id))  # fmt: skip
 
 
 def _changes(sheet: MemberSheet, zone: ZoneInfo) -> Iterator[JournalLine]:

@@ -46,7 +46,7 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date, add_item: Add
     """Raises ``Invalid``, ``CannotMove``, ``StaleRecord``."""
     contact = unit.load(Contact, command.contact_id, command.version)
     person, since = unit.get(Party, contact.person_id), command.since
-    if contact.until is not None and contact.until < since - timedelta(days=1):
+    if contact.until is not None and contact.until < since:
         raise CannotMove(N_("{person} left on {date} already."), person=person.name, date=short_date(contact.until))
     if contact.since is not None and since < contact.since:
         raise _wrong("since", N_("{person} is known there since {date} only: choose a later day."), person=person.name,

@@ -17,6 +17,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.text import bare
 from secretariat.bodies.records import Body, Mandate
 from secretariat.bodies.rules import GROUPS, JOINING_LABELS
+from secretariat.bodies.rules.titles import printed_title
 from secretariat.dues.reads.scales import currency_of
 from secretariat.events.records import Event, Registration, RegistrationPayment
 from secretariat.events.rules import EXPECTED, EventState, RegistrationState, instant
@@ -125,7 +126,9 @@ def _club(mandate: Mandate, body: Body, *, is_member: bool) -> Belonging:
 
 
 def _seat(session: Session, mandate: Mandate, body: Body, firm: str, today: date) -> Belonging:
-    what, board = f"{mandate.title or _(mandate.function.label)} · {body.name}", next_board(session, today)
+    civility = session.get_one(Party, mandate.person_id).civility
+    title = printed_title(mandate.function, mandate.title, civility, body.kind)
+    what, board = f"{title} · {body.name}", next_board(session, today)
     if (end := mandate.ended_on or mandate.planned_end_on) is not None:
         what = _("{mandate}, until {year}", mandate=what, year=end.year)
     if board is None:

@@ -9,11 +9,11 @@ from typing import Any
 from sqlalchemy.orm import Session
 
 from secretariat.base.formats import date_text, number
-from secretariat.base.i18n import N_, _
+from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.text import bare
 from secretariat.lives.rows import Point
 from secretariat.lives.rules import Value, is_better
-from secretariat.members.records import Party
+from secretariat.members.records import Category, College, Headcount, Party
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import AddressKind, PartyKind
 from secretariat.members.rules.extra import extra_text, extra_title
@@ -22,7 +22,8 @@ from secretariat.members.transfer.current import shown
 from secretariat.members.transfer.fields import BILLING, BY_KEY, POSTAL
 from secretariat.store.journal import history
 
-NAME, ADDRESS, HEADCOUNT, CATEGORY, COLLEGE, EXTRA = "name", "address", "headcount", "category", "college", "extra."
+NAME, ADDRESS, EXTRA = Party.name.key, "address", "extra."
+HEADCOUNT, CATEGORY, COLLEGE = (kind.__tablename__ for kind in (Headcount, Category, College))
 
 _TOGETHER = {
     NAME: tuple(each.key for each in (Party.name, Party.first_name, Party.last_name)),
@@ -41,7 +42,7 @@ _CHANGES = 500
 
 
 def points(session: Session, kept: MemberDetail, absorbed: MemberDetail) -> tuple[tuple[Point, ...], tuple[Point, ...]]:
-    """The points on which two records differ, and those that they both hold alike."""
+    """The points on which two records differ, those where both say something first, and those that they hold alike."""
     ours, theirs = (dict(_values(session, *both)) for both in ((kept, absorbed), (absorbed, kept)))
     differing, same = [], []
     for key in ours | theirs:
@@ -52,7 +53,7 @@ def points(session: Session, kept: MemberDetail, absorbed: MemberDetail) -> tupl
             differing.append(point)
         elif one.text:
             same.append(point)
-    return tuple(differing), tuple(same)
+    return tuple(sorted(differing, key=lambda each: not (each.kept.text and each.absorbed.text))), tuple(same)
 
 
 def _compared(key: str, value: Value) -> str:
@@ -110,7 +111,8 @@ def _headcount(detail: MemberDetail) -> Value:
         return Value(text="")
     latest = detail.headcounts[0]
     note = _("counted on {date}", date=date_text(latest.counted_on))
-    return Value(text=number(latest.count), note=note, age=latest.counted_on.toordinal())
+    text = ngettext("{count} employee", "{count} employees", latest.count, shown=number(latest.count))
+    return Value(text=text, note=note, age=latest.counted_on.toordinal())
 
 
 def _address(held: Any, *before: str) -> Value:

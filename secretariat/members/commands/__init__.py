@@ -6,6 +6,7 @@ from secretariat.members.commands.contacts import (
     EditContact,
     SaveCategory,
     SaveCollege,
+    SaveList,
     SaveOwnField,
 )
 from secretariat.members.commands.moves import AdmitMembers, BulkChange, ChangeState, Readmit

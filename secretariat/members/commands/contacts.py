@@ -1,4 +1,4 @@
-"""Change contacts, consents, categories and colleges."""
+"""Change contacts, consents, categories, colleges and saved lists."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from secretariat.base.identifiers import check_email, check_phone
 from secretariat.base.text import fold, squeeze
 from secretariat.members.commands.parts import NewContact, checked_contact
 from secretariat.members.rules import exact_share
+from secretariat.members.rules.criteria import Criterion
 from secretariat.members.rules.extra import ExtraKind
 
 
@@ -111,6 +112,24 @@ class SaveOwnField:
         object.__setattr__(self, "choices", choices if self.kind is ExtraKind.CHOICE else ())
         if self.kind is ExtraKind.CHOICE and len(choices) < 2:
             check.refuse("choices", N_("Type at least two choices, each followed by Enter."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveList:
+    """Save criteria under a name, or change the list of ``id``."""
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    criteria: tuple[Criterion, ...]
+
+    def __post_init__(self) -> None:
+        check = FieldCheck(self)
+        check.squeeze("name")
+        check.require("name")
+        if not self.criteria:
+            check.refuse("criteria", N_("Add at least one criterion."))
         check.finish()
 
 

@@ -32,6 +32,7 @@ from secretariat.members.rules.refusals import NotAdmitted, WrongState
 from secretariat.members.service import admission, bulk
 from secretariat.members.service.contacts import ContactActions
 from secretariat.members.service.groups import GroupActions
+from secretariat.members.service.lists import ListActions
 from secretariat.members.service.own_fields import OwnFieldActions
 from secretariat.members.service.removal import remove_parties
 from secretariat.store.journal import counter
@@ -44,7 +45,7 @@ _PERSON, _ORGANISATION = N_("“{name}” is now a person"), N_("“{name}” is
 _DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
 
 
-class MembersService(ContactActions, GroupActions, OwnFieldActions):
+class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions):
     """Adds, edits and ends members, their contacts, categories, colleges and tags.
 
     ``cancel_dues`` lets go of what a party owes, for a reason, on a day.

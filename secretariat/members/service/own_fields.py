@@ -12,7 +12,7 @@ from secretariat.base.i18n import N_
 from secretariat.base.text import fold
 from secretariat.members.commands import SaveOwnField
 from secretariat.members.reads import own_fields as reads
-from secretariat.members.records import OwnField, Party
+from secretariat.members.records import OwnField, Party, SavedList
 from secretariat.members.rules.extra import PROGRAM_FIELDS, ExtraField, extra_text
 from secretariat.members.rules.refusals import NameTaken
 from secretariat.members.transfer.fields import BY_KEY
@@ -33,6 +33,9 @@ class OwnFieldActions(Actions):
             row = unit.save(OwnField, command.id, command, choices=list(command.choices))
             field = made_from(ExtraField, command)
             _read_again(unit, before, field, self._today(unit))
+            for saved in unit.session.query(SavedList):
+                saved.criteria = [[f"extra.{field.name}" if key == f"extra.{before}" else key, *rest]
+                                  for key, *rest in saved.criteria]  # fmt: skip
             return row.id
 
     def remove_own_field(self, field_id: int) -> None:

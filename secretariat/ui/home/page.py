@@ -94,6 +94,7 @@ class Gathering:
 
     def _read_members(self) -> None:
         self._facts["members"] = member_figures(self._app.directory.rows(self._today), self._today)
+        self._facts["twins"] = self._app.members.twins()
 
     def _read_dues(self) -> None:
         self._facts["campaign"] = self._app.dues.campaign_sheet(None, self._today)

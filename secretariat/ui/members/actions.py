@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QMenu
 
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.paths import safe_file_name
-from secretariat.directory.places import NewPayment, Reminding, WritingToMembers
+from secretariat.directory.places import NewPayment, OneList, Place, Reminding, Separating, Twins, WritingToMembers
 from secretariat.directory.rows import MemberRow
 from secretariat.dues.rules import Standing
 from secretariat.members.rows import ContactRow
@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
 
 Call = Callable[[], Any]
+_MOST_MERGED = 10
 
 
 class MemberActions(QObject):
@@ -56,6 +57,7 @@ class MemberActions(QObject):
             (_("Add or remove domains…"), "tag", lambda: self.change("domains")),
             (_("Admit…"), "usercheck", lambda: self.admit(self._selected())),
             (_("Change state…"), "edit", lambda: self.change("state")),
+            *([] if self.page.app.store.is_read_only else [(_("Merge…"), "link", self.merge)]),
             (_("Archive"), "folder", lambda: self.archive(self._selected())),
             (_("Delete"), "trash", lambda: self.delete(self._selected())),
         ]
@@ -103,6 +105,10 @@ class MemberActions(QObject):
         is_person = row.kind is PartyKind.PERSON
         offer(_("It is an organisation") if is_person else _("It is a person"), "building" if is_person else "user",
               lambda: self.turn(row))
+        if not self.page.app.store.is_read_only:
+            if is_person:
+                offer(_("Becomes the contact of an organisation…"), "building", lambda: self.attach(row))
+            offer(_("Merge with…"), "link", lambda: self.merge_with(row))
         menu.addSeparator()
         offer(_("Make a card…"), "card", lambda: self.make_cards((row,)))
         offer(_("Label…"), "tag", lambda: self.make_labels((row,)))
@@ -170,6 +176,40 @@ class MemberActions(QObject):
         from secretariat.ui.members.contact import open_contact
 
         self._with_row(lambda row: open_contact(self.page, row.id, row.name, contact))
+
+    def merge(self) -> None:
+        """Merge the selected records, one after the other."""
+        from secretariat.ui.members.merging import merge_all
+
+        if len(rows := self._selected()) > _MOST_MERGED:
+            said = _("{count} records are ticked: tick only those of one and the same member.", count=len(rows))
+            self.page.context.notify(said, kind="refused")
+        else:
+            merge_all(self.page, [row.id for row in rows])
+
+    def merge_with(self, row: MemberRow) -> None:
+        from secretariat.ui.members.merging_with import open_picker
+
+        open_picker(self.page, row)
+
+    def attach(self, row: MemberRow) -> None:
+        from secretariat.ui.members.firms import open_becoming
+
+        open_becoming(self.page, row)
+
+    def go_to(self, place: Place) -> None:
+        """Answer the places of twins, merges and saved lists."""
+        from secretariat.ui.members import lists, merging, separating
+
+        match place:
+            case Twins():
+                merging.merge_twins(self.page)
+            case Separating(merge_id):
+                separating.open_separation(self.page, merge_id)
+            case OneList(list_id):
+                self.page.filtering.show_list(list_id)
+            case _:
+                lists.open_list(self.page)
 
     def record_payment(self) -> None:
         """Go to the dues and enter a payment of this member."""

@@ -20,13 +20,17 @@ from secretariat.ui.act import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.controls import CodeEdit, UsualWordField
 from secretariat.ui.members.editor_form import CIVILITIES
+from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.tags import FlowLayout
 
 if TYPE_CHECKING:
+    from secretariat.lives.rows import Namesake
     from secretariat.ui.members.page import MembersPage
+
+_NAMESAKE_MS = 350
 
 
 class RolesEdit(QWidget):
@@ -89,7 +93,7 @@ def open_contact(page: MembersPage, organisation_id: int, organisation: str, con
             raise Invalid({key.removeprefix("contact."): error for key, error in invalid.errors.items()}) from None
 
     dialog = FormDialog(
-        page, form, subtitle=organisation, size=QSize(680, 600),
+        page, form, subtitle=organisation, size=QSize(720, 600),
         title=_("New contact") if contact is None else contact.name,
         verb=_("Add the contact") if contact is None else _("Save"),
         make=make, send=app.members.add_contact if contact is None else app.members.edit_contact, then=then,
@@ -103,5 +107,53 @@ def open_contact(page: MembersPage, organisation_id: int, organisation: str, con
                 on_done=dialog.finish, on_refused=dialog.show_refusal, owner=dialog)
 
         dialog.footer.insertWidget(0, button(_("Remove the contact"), "quiet", icon="trash", on=remove))
+        if contact.until is None and not app.store.is_read_only:
+            moves = button(_("Changes organisation…"), "quiet", on=lambda: _change(page, dialog, contact_id, {}, then))
+            dialog.footer.insertWidget(1, moves)
+    else:
+        _watch_namesakes(page, dialog, organisation_id, then)
     dialog.begin({key: getattr(contact, key) for key in form.fields} if contact is not None else {})
     return dialog
+
+
+def _change(page: MembersPage, dialog: FormDialog, contact_id: int, given: dict[str, Any],
+            then: Callable[[], Any] | None) -> None:
+    """Leave the form of a contact for its change of firm; what was typed for a new one is not kept beside it."""
+    from secretariat.ui.members.firms import open_change
+
+    if given:
+        dialog.accept()
+    else:
+        dialog.reject()
+    open_change(page, contact_id, given, then)
+
+
+def _watch_namesakes(page: MembersPage, dialog: FormDialog, firm_id: int, then: Callable[[], Any] | None) -> None:
+    """Who is typed as a new contact may be known elsewhere, and have changed firm."""
+    form, known = dialog.form, list["Namesake"]()
+
+    def change() -> None:
+        given = {"organisation_id": firm_id, "function": form.value("function"), "email": form.value("email")}
+        _change(page, dialog, known[0].contact_id, given, then)
+
+    def said(_value: object = None) -> tuple[str, str] | None:
+        if not known:
+            return None
+        return "warning", _("{name} is at {firm}.", name=known[0].name, firm=known[0].organisation)
+
+    def show(found: Sequence[Namesake]) -> None:
+        known[:] = found
+        link.setVisible(bool(found))
+        if field.state != "error":
+            field.set_state(*(said() or ("", "")))
+
+    def look() -> None:
+        name, app = f"{form.value('first_name')} {form.value('last_name')}", page.app
+        act(page.context, lambda _progress: app.lives.namesakes(name, firm_id), on_done=show, owner=dialog)
+
+    field, link = form.fields["last_name"], button(_("Changes organisation?"), "link", compact=True, on=change)
+    link.hide()
+    field.add_action(link)
+    form.set_check("last_name", said)
+    waiting = pause(dialog, _NAMESAKE_MS, look)
+    form.changed.connect(lambda key: waiting.start() if key.endswith("_name") else None)

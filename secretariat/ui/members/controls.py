@@ -21,6 +21,7 @@ from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.values import CountEdit
 
 Reader = Callable[[str], Any]
+_UNKNOWN = N_("No member has this name: choose one from the list, or leave the field empty.")
 
 
 class CodeEdit(QLineEdit):
@@ -89,9 +90,11 @@ class MemberField(QLineEdit):
 
     value_changed = Signal(object)
 
-    def __init__(self, names: Mapping[int, str], *, hint: str = "", parent: QWidget | None = None) -> None:
+    def __init__(self, names: Mapping[int, str], *, hint: str = "", unknown: str = _UNKNOWN,
+                 parent: QWidget | None = None) -> None:
+        """``unknown`` is the ``N_`` message that refuses a name which nobody has."""
         super().__init__(parent)
-        self._names = dict(names)
+        self._names, self._unknown = dict(names), unknown
         self._ids = {bare(name): id_ for id_, name in self._names.items()}
         self._kept: tuple[int, str] | None = None
         self.setPlaceholderText(hint)
@@ -117,7 +120,7 @@ class MemberField(QLineEdit):
             return self._kept[0]
         found = self._ids.get(typed)
         if found is None:
-            raise Refusal(N_("No member has this name: choose one from the list, or leave the field empty."))
+            raise Refusal(self._unknown)
         return found
 
     def set_value(self, id_: int | None) -> None:

@@ -81,6 +81,7 @@ class Editing(QObject):
         editor.recorded.connect(self._record)
         editor.closed.connect(self._closed)
         editor.twin_asked.connect(self._open_twin)
+        editor.merge_asked.connect(self._merge_with)
         page.arrangement.replace_panel(editor)
         page.split.show_panel(EDITOR_WIDTH)
         editor.start(self._name, self._typed)
@@ -106,6 +107,13 @@ class Editing(QObject):
     def _open_twin(self, party_id: int) -> None:
         self.close_keeping()
         self.page.show_record(party_id)
+
+    def _merge_with(self, party_id: int) -> None:
+        from secretariat.ui.members.merging import open_merge
+
+        if self.editor is not None and (detail := self.editor.data.detail) is not None:
+            self.close_keeping()
+            open_merge(self.page, detail.id, party_id)
 
     def _closed(self) -> None:
         self._remove_editor()

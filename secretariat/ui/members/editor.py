@@ -30,9 +30,10 @@ _TWIN_MS = 350
 
 class MemberEditor(Editor):
     """``recorded`` gives an ``AddMember`` or an ``EditMember``; ``twin_asked`` the id of the record that looks the
-    same."""
+    same, and ``merge_asked`` too where the one that is edited is to be merged with it."""
 
     twin_asked = Signal(int)
+    merge_asked = Signal(int)
 
     def __init__(self, context: UiContext, data: EditorData, names: Mapping[int, str], *,
                  extras: Mapping[str, QWidget] | None = None, parent: QWidget | None = None) -> None:
@@ -52,7 +53,7 @@ class MemberEditor(Editor):
         if data.kind is PartyKind.ORGANISATION:
             self._set_up_dues()
         self._name_field = self.form.fields["name" if data.kind is PartyKind.ORGANISATION else "last_name"]
-        self._open_twin = button(_("Open"), "link", compact=True, on=self._ask_twin)
+        self._open_twin = button(_("Open") if data.is_new else _("Compare"), "link", compact=True, on=self._ask_twin)
         self._open_twin.hide()
         self._name_field.add_action(self._open_twin)
         self.member_form.set_check(self._name_key, self._twin_check)
@@ -163,7 +164,7 @@ class MemberEditor(Editor):
 
     def _ask_twin(self) -> None:
         if self._twin is not None:
-            self.twin_asked.emit(self._twin.party_id)
+            (self.twin_asked if self.data.is_new else self.merge_asked).emit(self._twin.party_id)
 
     # Recording
 

@@ -5,17 +5,36 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cached_property
-from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QMenu
 
+from secretariat.base.formats import number
 from secretariat.base.geography import departement_label
-from secretariat.base.i18n import _, pgettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.text import fold
+from secretariat.directory.criteria import (
+    ALL,
+    CANDIDATES,
+    FORMER,
+    GROUP,
+    LATE,
+    SEARCH,
+    UP_TO_DATE,
+    Subject,
+    keeping,
+    listing,
+    plain,
+    state_of,
+    subjects,
+)
 from secretariat.directory.rows import MemberRow
-from secretariat.directory.rules import STATUS_LABELS, Status
-from secretariat.members.rules import CHANNEL_LABELS, Channel
+from secretariat.directory.rules import STATUS_LABELS
+from secretariat.members.rows import SavedListRow
+from secretariat.members.rules import CHANNEL_LABELS, PARTY_KIND_LABELS
+from secretariat.members.rules.criteria import Criterion, Relation
+from secretariat.members.rules.extra import extra_text
 from secretariat.ui.members.columns import other_columns
 from secretariat.ui.members.setting import Setting
 from secretariat.ui.widgets.columns import Column
@@ -24,22 +43,20 @@ if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
 
 
-ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER = "all", "up_to_date", "late", "candidates", "former"
-
 STATES = (ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER)
 
 _HEADCOUNTS = ((0, 9), (10, 25), (26, 50), (51, 250), (251, None))
 _MOST_VALUES = 20
-_WAITING = frozenset({Status.CANDIDATE, Status.PROSPECT})
+_HEADCOUNT, _LIST = "headcount", "list"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choice:
-    """One value of a filter: what it is called, and which rows it keeps."""
+    """One value of a filter: what it is called, and what the rows that it keeps answer."""
 
     value: str
     text: str
-    keeps: Callable[[MemberRow], bool]
+    criteria: tuple[Criterion, ...]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -70,17 +87,6 @@ def state_word(state: str) -> str:
     }[state]
 
 
-def state_of(row: MemberRow) -> str:
-    """The state chip, beside « Tous », that a row belongs to; "" for none."""
-    if row.has_left:
-        return FORMER
-    if row.is_up_to_date:
-        return UP_TO_DATE
-    if row.status is Status.LATE:
-        return LATE
-    return CANDIDATES if row.status in _WAITING else ""
-
-
 def keeps_state(state: str) -> Callable[[MemberRow], bool]:
     """What a state chip keeps; « Tous » leaves out only those who left."""
     if state == ALL:
@@ -101,82 +107,88 @@ def count_states(rows: Iterable[MemberRow]) -> dict[str, int]:
 
 def field_filters(rows: Iterable[MemberRow], setting: Setting) -> dict[str, FieldFilter]:
     """Every field filter, with the choices that the rows call for."""
-    known = tuple(rows)
+    known, asked = tuple(rows), subjects(setting.extra_fields)
 
-    def used(name: str) -> set[Any]:
-        return set(map(attrgetter(name), known))
+    def used(key: str) -> set[Any]:
+        return set(map(asked[key].held, known))
+
+    def among(key: str, words: Callable[[], Iterable[tuple[Any, str]]]) -> FieldFilter:
+        return FieldFilter(key=key, title=asked[key].title, find=lambda: (_equal(key, *each) for each in words()))
+
+    def groups(key: str, of: Iterable[Any]) -> list[tuple[int, str]]:
+        held = used(key)
+        return [(each.id, each.name) for each in of if each.id in held]
 
     filters = (
-        FieldFilter(key="departement", title=_("Département"), find=lambda: (
-            _equal("departement", code, departement_label(code)) for code in sorted(used("departement") - {""})
-        )),
-        FieldFilter(key="college", title=_("College"), find=lambda: _of_groups("college_id", setting.colleges, used)),
-        FieldFilter(key="category", title=_("Category"), find=lambda: _of_groups(
-            "category_id", setting.categories, used
-        )),
-        FieldFilter(key="status", title=_("Status"), find=lambda: (
-            _equal("status", status, _(label)) for status, label in STATUS_LABELS.items()
+        among("departement", lambda: ((code, departement_label(code)) for code in sorted(used("departement") - {""}))),
+        among("college", lambda: groups("college", setting.colleges)),
+        among("category", lambda: groups("category", setting.categories)),
+        among("status", lambda: (
+            (status, _(label)) for status, label in STATUS_LABELS.items()
             if any(row.status is status and not row.has_left for row in known)
         )),
-        FieldFilter(key="channel", title=_("Written to by"), find=lambda: (
-            _equal("channel", channel, _(CHANNEL_LABELS[channel])) for channel in Channel
+        among("channel", lambda: ((channel, _(label)) for channel, label in CHANNEL_LABELS.items())),
+        among("domain", lambda: (
+            (each, each) for each in sorted({domain for row in known for domain in row.domains}, key=str.casefold)
         )),
-        FieldFilter(key="domain", title=_("Domain"), find=lambda: map(
-            _holds, sorted({domain for row in known for domain in row.domains}, key=str.casefold)
-        )),
-        FieldFilter(key="headcount", title=_("Headcount"), find=lambda: (
+        FieldFilter(key=_HEADCOUNT, title=_("Headcount"), find=lambda: (
             *(_between(low, high) for low, high in _HEADCOUNTS),
-            Choice(value="none", text=_("Not known"), keeps=lambda row: row.headcount is None),
+            Choice(value="none", text=_("Not known"), criteria=(Criterion(_HEADCOUNT, Relation.EMPTY),)),
         )),
-        FieldFilter(key="missing", title=_("To complete"), find=lambda: (
-            Choice(value="email", text=_("Without e-mail"), keeps=lambda row: not row.email),
-            Choice(value="address", text=_("Without address"), keeps=lambda row: not (row.postcode and row.city)),
-            Choice(value="phone", text=_("Without phone"), keeps=lambda row: not row.phone),
-            Choice(value="representative", text=_("Without representative"), keeps=lambda row: not row.representative),
-            Choice(value="founded_on", text=_("Without founding day"), keeps=lambda row: row.is_undated),
+        among("missing", lambda: (
+            ("email", _("Without e-mail")), ("address", _("Without address")), ("phone", _("Without phone")),
+            ("representative", _("Without representative")), ("founded_on", _("Without founding day")),
         )),
-        *(_of_values(each, known) for each in other_columns(setting.extra_fields)),
+        *(_of_values(each, asked[each.key], known) for each in other_columns(setting.extra_fields)),
     )
     return {each.key: each for each in filters}
 
 
-def _of_groups(field: str, groups: Iterable[Any], used: Callable[[str], set[Any]]) -> Iterable[Choice]:
-    held = used(field)
-    return (_equal(field, each.id, each.name) for each in groups if each.id in held)
+def words_of(subject: Subject, page: MembersPage) -> dict[str, str]:
+    """What a field that holds one of several words may be, by the value of its criterion."""
+    setting = page.setting
+    own = {
+        GROUP: {state: state_word(state) for state in STATES if state != ALL},
+        "status": {status.value: _(label) for status, label in STATUS_LABELS.items()},
+        "kind": {kind.value: _(label) for kind, label in PARTY_KIND_LABELS.items()},
+        "category": {str(each.id): each.name for each in setting.categories},
+        "college": {str(each.id): each.name for each in setting.colleges},
+    }
+    for field in setting.extra_fields:
+        own[f"extra.{field.name}"] = {plain(each): extra_text(each) for each in field.choices or (True, False)}
+    if subject.key in own:
+        return own[subject.key]
+    return {each.value: each.text for each in page.toolbar.filters[subject.key].choices}
 
 
-def _of_values(column: Column, rows: Iterable[MemberRow]) -> FieldFilter:
+def _of_values(column: Column, subject: Subject, rows: Iterable[MemberRow]) -> FieldFilter:
     """The texts of a column, unless they are too many to choose from."""
 
-    def choice(text: str) -> Choice:
-        return Choice(value=text, text=text or _("Not filled in"), keeps=lambda row: column.text(row) == text)
+    def choice(text: str, value: str) -> Choice:
+        criterion = Criterion(subject.key, Relation.IS if text else Relation.EMPTY, value)
+        return Choice(value=text, text=text or _("Not filled in"), criteria=(criterion,))
 
     def find() -> Iterable[Choice]:
-        held: set[str] = set()
+        held: dict[str, str] = {}
         for row in rows:
-            held.add(column.text(row))
+            held[column.text(row)] = plain(subject.held(row))
             if len(held) > _MOST_VALUES:
                 return ()
-        return map(choice, sorted(held, key=lambda text: (not text, fold(text)))) if len(held) > 1 else ()
+        texts = sorted(held, key=lambda text: (not text, fold(text))) if len(held) > 1 else ()
+        return (choice(text, held[text]) for text in texts)
 
     return FieldFilter(key=column.key, title=column.title(), find=find)
 
 
-def _equal(field: str, value: Any, text: str) -> Choice:
-    wanted = attrgetter(field)
-    return Choice(value=str(value), text=text, keeps=lambda row: bool(wanted(row) == value))
-
-
-def _holds(domain: str) -> Choice:
-    return Choice(value=domain, text=domain, keeps=lambda row: domain in row.domains)
+def _equal(key: str, value: Any, text: str) -> Choice:
+    return Choice(value=str(value), text=text, criteria=(Criterion(key, Relation.IS, str(value)),))
 
 
 def _between(low: int, high: int | None) -> Choice:
-    def keeps(row: MemberRow) -> bool:
-        return row.headcount is not None and low <= row.headcount and (high is None or row.headcount <= high)
-
+    bounds = ((Relation.AT_LEAST, low), (Relation.AT_MOST, high))
+    criteria = tuple(Criterion(_HEADCOUNT, test, str(bound)) for test, bound in bounds if bound is not None)
     text = _("{low} and more", low=low) if high is None else _("{low} to {high}", low=low, high=high)
-    return Choice(value=f"{low}-{high or ''}", text=text, keeps=keeps)
+    return Choice(value=f"{low}-{high or ''}", text=text, criteria=criteria)
 
 
 class Filtering(QObject):
@@ -186,14 +198,83 @@ class Filtering(QObject):
         super().__init__(page)
         self.page = page
         self.is_archived = False
+        self.subjects = subjects(page.setting.extra_fields)
+        self.criteria: tuple[Criterion, ...] = ()
+        self.saved: SavedListRow | None = None
+        self._wanted_id: int | None = None
+
+    def follow(self, rows: Iterable[MemberRow]) -> None:
+        """The members were read again: offer what they call for, and ask a list in force as it now is, today."""
+        page = self.page
+        self.subjects, filters = subjects(page.setting.extra_fields), field_filters(rows, page.setting)
+        for removed in page.toolbar.values.keys() - filters.keys():  # an own field that is no more, or has a new name
+            self.set_field(removed, "")
+        page.toolbar.set_filters(filters)
+        wanted, self._wanted_id = self._wanted_id, None
+        if wanted is not None:
+            self.show_list(wanted)
+        elif self.saved is not None:
+            saved = self._saved(self.saved.id)
+            self._set_criteria(saved.criteria if saved else (), saved)
+
+    def show_list(self, list_id: int) -> None:
+        """Show those who answer a saved list, and nothing else filters."""
+        if (saved := self._saved(list_id)) is None:
+            self.page.context.notify(_("This list no longer exists."), kind="refused")
+        else:
+            self.show_criteria(saved.criteria, saved)
+
+    def follow_list(self, list_id: int) -> None:
+        """The same for one that was just saved, once it is read."""
+        self._wanted_id = list_id
+        self.page.live.again()
+
+    def show_criteria(self, criteria: tuple[Criterion, ...], saved: SavedListRow | None = None) -> None:
+        """Show those who answer these criteria, and nothing else filters."""
+        self.clear()
+        self._set_criteria(criteria, saved)
+
+    def drop_criteria(self) -> None:
+        """Leave the list or the criteria; the other filters stay."""
+        self._set_criteria((), None)
+
+    def asked(self) -> tuple[Criterion, ...]:
+        """All that is in force, as criteria."""
+        toolbar = self.page.toolbar
+        state, typed = toolbar.chips.current(), toolbar.search.text().strip()
+        return (
+            *([Criterion(GROUP, Relation.IS, state)] if state != ALL else []), *self.criteria,
+            *(criterion for choice in self._chosen() for criterion in choice.criteria),
+            *([Criterion(SEARCH, Relation.CONTAINS, typed)] if typed else []),
+        )  # fmt: skip
+
+    def count_of(self, saved: SavedListRow) -> int:
+        """How many answer a saved list today."""
+        return sum(map(listing(saved.criteria, self.subjects, self.page.setting.today), self.page.model.rows))
+
+    def _saved(self, list_id: int) -> SavedListRow | None:
+        return next((each for each in self.page.setting.lists if each.id == list_id), None)
+
+    def _set_criteria(self, criteria: tuple[Criterion, ...], saved: SavedListRow | None) -> None:
+        page, had_some = self.page, bool(self.criteria)
+        self.criteria, self.saved = criteria, saved
+        said = ngettext("{count} criterion", "{count} criteria", len(criteria)) if criteria else ""
+        page.toolbar.set_listed(saved.name if saved else said)
+        page.model.set_filter(_LIST, listing(criteria, self.subjects, page.setting.today) if criteria else None)
+        if had_some != bool(criteria):
+            self.choose_state(page.toolbar.chips.current())
+
+    def _chosen(self) -> list[Choice]:
+        toolbar = self.page.toolbar
+        return [*filter(None, (toolbar.filters[key].choice(value) for key, value in toolbar.values.items()))]
 
     def search(self, text: str) -> None:
         """Keep the members that hold every word."""
         self.page.model.set_search(text)
 
     def choose_state(self, state: str) -> None:
-        """Keep the members of a chip."""
-        self.page.model.set_filter("state", keeps_state(state))
+        """Keep the members of a chip; a list says by itself whether it holds those who left."""
+        self.page.model.set_filter("state", None if self.criteria and state == ALL else keeps_state(state))
 
     def set_field(self, key: str, value: str) -> None:
         """Put a field filter in force, or take it away with an empty value."""
@@ -206,15 +287,15 @@ class Filtering(QObject):
         else:
             values[key] = value
         toolbar.set_values(values)
-        self.page.model.set_filter(key, choice.keeps if choice is not None else None)
+        keeps = None if choice is None else keeping(choice.criteria, self.subjects, self.page.setting.today)
+        self.page.model.set_filter(key, keeps)
 
     def in_force(self, *typed: str) -> str:
         """« Filtres en vigueur : En retard, Niort. », with what was ``typed`` if need be; nothing without filters."""
         toolbar = self.page.toolbar
         state = toolbar.chips.current()
-        chosen = (toolbar.filters[key].choice(value) for key, value in toolbar.values.items())
         words = (
-            "" if state == ALL else state_word(state), *(each.text for each in chosen if each),
+            toolbar.listed, "" if state == ALL else state_word(state), *(each.text for each in self._chosen()),
             _("Archived records") if self.is_archived else "", *typed,
         )  # fmt: skip
         found = ", ".join(filter(None, words))
@@ -225,6 +306,7 @@ class Filtering(QObject):
         toolbar = self.page.toolbar
         for key in tuple(toolbar.values):
             self.set_field(key, "")
+        self.drop_criteria()
         if self.is_archived:
             self.show_archived(False)
         toolbar.search.clear()
@@ -237,3 +319,23 @@ class Filtering(QObject):
             self.is_archived = self.page.toolbar.is_archived = is_archived
             self.page.toolbar.fit()
             self.page.read()
+
+    def offer_lists(self, menu: QMenu) -> None:
+        """At the head of « Filtres »: the saved lists with their numbers, and how to make one."""
+        def open_list(saved: SavedListRow | None) -> None:
+            from secretariat.ui.members import lists
+
+            lists.open_list(self.page, saved)
+
+        if self.is_archived:
+            return
+        for each in self.page.setting.lists:
+            action = menu.addAction(f"{each.name} ({number(self.count_of(each))})")
+            action.setCheckable(True)
+            action.setChecked(self.saved is not None and self.saved.id == each.id)
+            action.triggered.connect(lambda on, id_=each.id: self.show_list(id_) if on else self.drop_criteria())
+        if self.saved is not None and not self.page.app.store.is_read_only:
+            menu.addAction(_("Change this list…")).triggered.connect(lambda: open_list(self.saved))
+        said = _("Save as a list, or add criteria…") if self.asked() else _("New list, on any field…")
+        menu.addAction(said).triggered.connect(lambda: open_list(None))
+        menu.addSeparator()

@@ -11,11 +11,12 @@ from PySide6.QtCore import QObject
 from secretariat.base import formats
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.progress import Progress
+from secretariat.directory.criteria import ALL, CANDIDATES, FORMER, state_of
 from secretariat.directory.rows import MemberRow
 from secretariat.members.rules import State
 from secretariat.ui.act import act
 from secretariat.ui.members import words
-from secretariat.ui.members.filters import ALL, CANDIDATES, FORMER, count_states, keeps_state, state_of
+from secretariat.ui.members.filters import count_states, keeps_state
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.rows_search import LARGE
 

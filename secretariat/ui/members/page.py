@@ -12,17 +12,22 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 from secretariat.application import Application
 from secretariat.base import formats
 from secretariat.base.i18n import _
+from secretariat.directory.criteria import ALL, CANDIDATES, FORMER
 from secretariat.directory.places import (
     Candidates,
     CardsToPrint,
     LabelsToPrint,
     Members,
     MessageToMembers,
+    NewList,
     NewMember,
     OneEvent,
+    OneList,
     OneMeeting,
     OneMember,
     Place,
+    Separating,
+    Twins,
     UndatedMembers,
     UnreachableMembers,
 )
@@ -33,7 +38,7 @@ from secretariat.ui.mailing.message import open_message
 from secretariat.ui.mailing.messages import open_written
 from secretariat.ui.members.arrangement import Arrangement
 from secretariat.ui.members.columns import member_columns
-from secretariat.ui.members.filters import ALL, CANDIDATES, FORMER, Filtering, field_filters, keeps_state
+from secretariat.ui.members.filters import Filtering, keeps_state
 from secretariat.ui.members.foot import Foot, counted, say_empty
 from secretariat.ui.members.inspector import MemberInspector
 from secretariat.ui.members.noting import Noting
@@ -117,6 +122,8 @@ class MembersPage(Page):
         toolbar.state_chosen.connect(filtering.choose_state)
         toolbar.field_chosen.connect(filtering.set_field)
         toolbar.cleared.connect(filtering.clear)
+        toolbar.list_dropped.connect(filtering.drop_criteria)
+        toolbar.lists_asked.connect(filtering.offer_lists)
         toolbar.archived_asked.connect(filtering.show_archived)
         toolbar.columns_asked.connect(view.show_columns_menu)
         toolbar.new_asked.connect(self.new_record)
@@ -206,6 +213,8 @@ class MembersPage(Page):
                 self.live.when_shown(lambda: self.actions_.make_labels(self._in_hand()))
             case MessageToMembers():
                 self.live.when_shown(lambda: self.actions_.write_to(self._in_hand()))
+            case Twins() | Separating() | OneList() | NewList():
+                self.live.when_shown(lambda: self.actions_.go_to(place))
             case Members():
                 self.live.when_shown(self.filtering.clear)
 
@@ -269,10 +278,7 @@ class MembersPage(Page):
         self.arrangement.follow_fields()
         self.model.replace(data.rows)
         self.toolbar.set_territory(data.setting.territory)
-        filters = field_filters(data.rows, data.setting)
-        for removed in self.toolbar.values.keys() - filters.keys():  # an own field that is no more, or has a new name
-            self.filtering.set_field(removed, "")
-        self.toolbar.set_filters(filters)
+        self.filtering.follow(data.rows)
         self.arrangement.arrange(keeps_panel=not first)
         wanted, self._wanted_id = self._wanted_id, None
         if wanted is not None and (self.filtering.is_archived or any(row.id == wanted for row in data.rows)):

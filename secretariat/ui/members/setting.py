@@ -14,7 +14,7 @@ from secretariat.base.i18n import _
 from secretariat.directory.rows import MemberRow
 from secretariat.dues.rows import ScaleRow
 from secretariat.dues.rules.scales import bracket_text, line_for
-from secretariat.members.rows import CategoryRow, CollegeRow, DomainRow, MemberDetail
+from secretariat.members.rows import CategoryRow, CollegeRow, DomainRow, MemberDetail, SavedListRow
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.extra import PROGRAM_FIELDS, ExtraField
 
@@ -33,6 +33,7 @@ class Setting:
     colleges: tuple[CollegeRow, ...] = ()
     domains: tuple[DomainRow, ...] = ()
     extra_fields: tuple[ExtraField, ...] = PROGRAM_FIELDS
+    lists: tuple[SavedListRow, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +72,7 @@ def read_setting(app: Application, sheet: AssociationSheet) -> Setting:
         colleges=app.members.colleges(),
         domains=app.members.domains(),
         extra_fields=app.members.extra_fields(),
+        lists=app.members.saved_lists(),
     )
 
 

@@ -10,8 +10,9 @@ from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.association.rules import Territory
 from secretariat.base.i18n import _, ngettext
+from secretariat.directory.criteria import ALL, CANDIDATES, FORMER
 from secretariat.ui import theme
-from secretariat.ui.members.filters import ALL, CANDIDATES, FORMER, STATES, FieldFilter, state_word
+from secretariat.ui.members.filters import STATES, FieldFilter, state_word
 from secretariat.ui.widgets.basics import button, icon_button, line
 from secretariat.ui.widgets.chips import Chip, ChipBar
 from secretariat.ui.widgets.fields import SearchField
@@ -30,6 +31,8 @@ class MembersToolbar(Toolbar):
     state_chosen = Signal(str)
     field_chosen = Signal(str, str)
     cleared = Signal()
+    list_dropped = Signal()
+    lists_asked = Signal(QMenu)
     archived_asked = Signal(bool)
     columns_asked = Signal(QWidget)
     new_asked = Signal()
@@ -39,6 +42,7 @@ class MembersToolbar(Toolbar):
         self.filters: dict[str, FieldFilter] = {}
         self.values: dict[str, str] = {}
         self.is_archived = False
+        self.listed = ""
         self._others: list[str] = []
         self.search = SearchField(_("Name, SIRET, town…"), key="Ctrl+F")
         self.chips = ChipBar()
@@ -83,6 +87,12 @@ class MembersToolbar(Toolbar):
         """Show which filters are in force."""
         self.values = dict(values)
         self.fit()
+
+    def set_listed(self, name: str) -> None:
+        """Show which list, or how many criteria, are in force."""
+        if name != self.listed:
+            self.listed = name
+            self.fit()
 
     def set_counts(self, counts: dict[str, int]) -> None:
         """Change the numbers of the state chips."""
@@ -130,6 +140,7 @@ class MembersToolbar(Toolbar):
             self.fields[key].set_value(_short(self._text_of(key)))
         others = [key for key in self.values if key not in _OWN_CHIPS or key in hidden]
         texts = [self._text_of(key) for key in others] + ([_("Archived records")] if self.is_archived else [])
+        texts = [self.listed, *texts] if self.listed else texts
         if len(texts) > 1:
             self.fields[""].set_value(ngettext("{count} filter", "{count} filters", len(texts)))
         else:
@@ -153,6 +164,7 @@ class MembersToolbar(Toolbar):
         if key:
             self._offer(menu, self.filters.get(key))
             return menu
+        self.lists_asked.emit(menu)
         for state in (CANDIDATES, FORMER):
             if not self.chips.chip(state).isVisibleTo(self):
                 action = menu.addAction(state_word(state))
@@ -165,7 +177,7 @@ class MembersToolbar(Toolbar):
         archived.setCheckable(True)
         archived.setChecked(self.is_archived)
         archived.toggled.connect(self.archived_asked)
-        if self.values or self.is_archived:
+        if self.values or self.is_archived or self.listed:
             menu.addAction(_("Remove the filters")).triggered.connect(lambda _checked=False: self.cleared.emit())
         return menu
 
@@ -196,6 +208,7 @@ class MembersToolbar(Toolbar):
             return
         if self.is_archived:
             self.archived_asked.emit(False)
+        self.list_dropped.emit()
         for name in self._others:
             self.field_chosen.emit(name, "")
 

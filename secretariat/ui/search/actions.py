@@ -16,6 +16,7 @@ from secretariat.directory.places import (
     LateDues,
     Meetings,
     MeetingStep,
+    OneList,
     OneMeeting,
     Place,
     Program,
@@ -82,6 +83,7 @@ class Today:
 
     details: Mapping[Place, str] = field(default_factory=dict)
     offers: tuple[Offer, ...] = ()
+    lists: tuple[Offer, ...] = ()
 
 
 def read_today(app: Application) -> Today:
@@ -108,7 +110,9 @@ def read_today(app: Application) -> Today:
               place=WritingToGuests(each.id, REMINDER.name))
         for each in coming if each.counts.registered
     ][:1]  # fmt: skip
-    return Today(details, tuple(offers))
+    lists = (Offer(title=each.name, detail=_("Saved list"), icon="filter", place=OneList(each.id))
+             for each in app.members.saved_lists())  # fmt: skip
+    return Today(details, tuple(offers), tuple(lists))
 
 
 def all_offers(menus: Menus, today: Today) -> list[Offer]:
@@ -119,7 +123,7 @@ def all_offers(menus: Menus, today: Today) -> list[Offer]:
               about=_("meeting assembly board") if isinstance(each.place, Meetings) else _where(each.place))
         for each in KNOWN
     ]  # fmt: skip
-    return [*today.offers, *known, *_of_menus(menus)]
+    return [*today.offers, *known, *today.lists, *_of_menus(menus)]
 
 
 def _where(place: Place) -> str:

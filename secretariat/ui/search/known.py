@@ -26,6 +26,7 @@ from secretariat.directory.places import (
     Models,
     MyTasks,
     NewEvent,
+    NewList,
     NewMeeting,
     NewMember,
     NewPayment,
@@ -37,6 +38,7 @@ from secretariat.directory.places import (
     Place,
     Reminding,
     Scales,
+    Twins,
     WeeklyLetter,
 )
 
@@ -66,6 +68,9 @@ KNOWN = (
           place=OwnFields()),
     Known(title=N_("Candidates"), words=N_("admission applications applicants"), icon="usercheck",
           place=Candidates()),
+    Known(title=N_("Merge two records"), words=N_("merging duplicates twins twice"), icon="link", place=Twins()),
+    Known(title=N_("New list of members"), words=N_("lists saved criteria filters selection"), icon="filter",
+          place=NewList()),
     Known(title=N_("Record a payment"), words=N_("payments cheques transfers cash receipts paid"), icon="euro",
           place=NewPayment()),
     Known(title=N_("Payments"), words=N_("list received cancel refund receipts"), icon="list", place=Payments()),

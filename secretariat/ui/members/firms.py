@@ -1,0 +1,118 @@
+"""A person changes firm, or one who is a member by himself becomes the contact of one."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QLineEdit
+
+from secretariat.base.dates import Tense
+from secretariat.base.errors import Refusal
+from secretariat.base.i18n import N_, _, pgettext
+from secretariat.base.identifiers import check_email
+from secretariat.base.text import bare
+from secretariat.directory.rows import MemberRow
+from secretariat.lives.commands import BecomeContact, ChangeFirm
+from secretariat.lives.rows import Departure
+from secretariat.members.rules import PartyKind
+from secretariat.ui.act import act
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.live import Live
+from secretariat.ui.members.controls import CodeEdit, MemberField
+from secretariat.ui.members.firms_belongings import Belongings
+from secretariat.ui.widgets.basics import Avatar, Picture, column, label, row
+from secretariat.ui.widgets.dates import DateEdit
+from secretariat.ui.widgets.elided import ElidedLabel
+from secretariat.ui.widgets.form import Form
+from secretariat.ui.widgets.panels import Panel
+
+if TYPE_CHECKING:
+    from secretariat.ui.members.page import MembersPage
+
+_SETTLED = "settled"
+
+
+def open_change(
+    page: MembersPage, contact_id: int, given: Mapping[str, Any] | None = None, then: Callable[[], Any] | None = None
+) -> None:
+    """Let the person of a contact change firm; ``given`` are values of the form that are known already."""
+    lives = page.app.lives
+    act(page.context, lambda _progress: lives.departure(contact_id), owner=page,
+        on_done=lambda had: _change(page, had, given or {}, then))  # fmt: skip
+
+
+def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: Callable[[], Any] | None) -> None:
+    form, belongings, leaves = Form(), Belongings(), had.leaves
+    left = Panel("soft", margins=(14, 8, 14, 8))
+    words = column(label(pgettext("firm", "Leaves"), "small"), ElidedLabel(leaves.name, "strong"),
+                   ElidedLabel(leaves.detail, "small"), spacing=0)  # fmt: skip
+    left.add(row(Avatar(leaves.name, 36, square=True), (words, 1), Picture("right"), spacing=12))
+    form.add_widget(left, 6)
+    _add_arrival(page, form, pgettext("firm", "Joins"), 6, but_id=leaves.id)
+    form.add(_SETTLED, _("To settle at {name}", name=leaves.name), belongings)
+    belongings.set_departure(had)
+
+    def make(values: dict[str, Any]) -> ChangeFirm:
+        settled, shown = values.pop(_SETTLED), belongings.had or had
+        return ChangeFirm(contact_id=had.contact_id, version=shown.version, **values, **settled)
+
+    dialog = FormDialog(
+        page, form, title=_("{name} changes organisation", name=had.name), verb=_("Change organisation"),
+        subtitle=_("The past stays whole: attendances until then still count for {name}.", name=leaves.name),
+        size=QSize(880, 620), make=make, send=page.app.lives.change_firm, then=then,
+        draft_name=f"firm:{had.contact_id}",
+    )  # fmt: skip
+    live = Live(dialog, page.context)
+
+    def ask(key: str = "since") -> None:
+        on, joins_id = form.value("since"), form.value("organisation_id")
+        if key in ("since", "organisation_id"):
+            live.ask(lambda app: app.lives.departure(had.contact_id, on, joins_id), belongings.set_departure,
+                     on_refused=_say_nothing)  # fmt: skip
+
+    form.changed.connect(ask)
+    dialog.begin({"since": page.setting.today, **given})
+    if form.value("organisation_id"):
+        form.validate("organisation_id")
+    ask()
+
+
+def open_becoming(page: MembersPage, person: MemberRow, organisation_id: int | None = None) -> FormDialog:
+    """Make a person who has a record a contact of an organisation."""
+    form = Form()
+    _add_arrival(page, form, _("Organisation"), 12)
+    if not person.has_left:
+        form.add("resigns", _("Membership period"), QCheckBox(_("Stops being a member in person on that day")))
+    dialog = FormDialog(
+        page, form, title=_("{name} becomes a contact", name=person.name), verb=_("Add the contact"),
+        subtitle=_("The record keeps its history, and nobody is typed twice."), size=QSize(720, 400),
+        make=lambda values: BecomeContact(person_id=person.id, **values), send=page.app.lives.become_contact,
+        draft_name=f"becoming:{person.id}",
+    )  # fmt: skip
+    dialog.begin({"since": page.setting.today, "organisation_id": organisation_id})
+    return dialog
+
+
+def _add_arrival(page: MembersPage, form: Form, title: str, span: int, *, but_id: int = 0) -> None:
+    """Where somebody goes, from when, and as what."""
+    firms = {row.id: row for row in page.model.rows if row.kind is PartyKind.ORGANISATION and row.id != but_id}
+    counts = Counter(bare(row.name) for row in firms.values())
+    names = {id_: row.name + f" ({row.number})" * (counts[bare(row.name)] > 1) for id_, row in firms.items()}
+
+    def found(id_: int) -> tuple[str, str]:
+        return "ok", " · ".join(filter(None, (_("No. {number}", number=firms[id_].number), firms[id_].city)))
+
+    unknown = N_("No record has this name: choose one from the list. If it has none yet, first add it as a prospect.")
+    field = MemberField(names, hint=_("Type the beginning of its name"), unknown=unknown)
+    field.textChanged.connect(lambda _text: field.value_changed.emit(field.value()))  # also when it is completed
+    form.add("organisation_id", title, field, span, check=found, missing=_("Choose the organisation."))
+    form.add("since", _("From"), DateEdit(Tense.EITHER, today=lambda: page.setting.today), 3, required=True)
+    form.add("function", _("Function"), QLineEdit(), 4)
+    form.add("email", _("New e-mail"), CodeEdit(check_email), 5)
+
+
+def _say_nothing(_refusal: Refusal) -> None:
+    """The contact is no more: recording says so."""

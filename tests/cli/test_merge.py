@@ -1,0 +1,37 @@
+"""``merge``, and the saved lists of ``members``."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+from tests.cli.conftest import Run
+
+
+def test_two_records_are_compared_merged_and_separated_by_their_numbers(run: Run, demo: Path) -> None:
+    def told(*arguments: str) -> object:
+        return json.loads(run("--db", demo, *arguments, "--json").out)
+
+    before = told("members", "list")
+    kept, absorbed = [row for row in before if row["representative"] and row["status"] == "active"][:2]
+    both = ("merge", kept["number"], absorbed["number"])
+    assert "Rien n’a été écrit" in run("--db", demo, *both, "--dry-run").out
+    wrong = run("--db", demo, *both, "--take", "couleur")
+    assert (wrong.code, "name" in wrong.err) == (1, True)
+    assert told(*both, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]
+    assert [(row["number"], row["kept"]) for row in told("merge", "--done")] == [(absorbed["number"], absorbed["name"])]
+    assert run("--db", demo, "merge", "--separate", kept["number"]).code == 1
+    assert "séparée" in run("--db", demo, "merge", "--separate", absorbed["number"]).out
+    assert told("members", "list") == before
+    assert told("merge") == []
+    assert run("--db", demo, "merge", kept["number"]).code == 1
+
+
+def test_criteria_are_saved_as_a_list_and_asked_again_by_its_name(run: Run, demo: Path) -> None:
+    listing = ("--db", demo, "members", "list", "--json")
+    large = json.loads(run(*listing, "--where", "headcount at_least 100", "--save", "Grandes").out)
+    assert min(row["headcount"] for row in large) >= 100
+    assert json.loads(run(*listing, "--list", "grandes").out) == large
+    assert json.loads(run("--db", demo, "members", "lists", "--json").out)[0]["count"] == len(large)
+    assert "at_least" in run(*listing, "--where", "headcount over 100").err
+    assert run(*listing, "--list", "Petites").code == 1

@@ -1,0 +1,111 @@
+"""Merging, changing firm and saved lists, by the keys."""
+
+# ruff: noqa: F811  (fixtures are asked for by name)
+
+from __future__ import annotations
+
+from typing import Any
+
+from PySide6.QtWidgets import QApplication, QDialog, QPushButton
+
+from secretariat.directory.places import Separating, Twins
+from secretariat.directory.rows import MemberRow
+from secretariat.members.commands import AddMember
+from secretariat.members.rules import PartyKind
+from secretariat.ui.members.contact import open_contact
+from secretariat.ui.members.merging import open_merge
+from secretariat.ui.members.page import MembersPage
+from tests.ui.hands import Hands
+from tests.ui.looking import assert_no_cut_text, assert_within_reach
+from tests.ui.members_sample import app, page, settle  # noqa: F401
+
+
+def front(hands: Hands) -> Any:
+    """The one dialog that is open, once it is read."""
+    hands.wait(600)
+    (dialog,) = (each for each in QApplication.topLevelWidgets() if isinstance(each, QDialog) and each.isVisible())
+    return dialog
+
+
+def firms(page: MembersPage) -> list[MemberRow]:
+    return [row for row in page.view.shown_rows() if row.kind is PartyKind.ORGANISATION and row.is_up_to_date]
+
+
+def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(page: MembersPage, hands: Hands) -> None:
+    first, second = firms(page)[:2]
+    for row in (first, second):
+        page.app.members.add_member(AddMember(name=f"{row.name} SAS", siret=row.siret, category_id=row.category_id,
+                                              street="1, rue Neuve", postcode=row.postcode, city=row.city))  # fmt: skip
+    page.go_to(Twins())
+    dialog = front(hands)
+    assert_no_cut_text(dialog, allow_elided=True)
+    assert [*dialog.sides.sides][:2] == ["name", "address"]
+    hands.press("Left", "Return", "Left", "Right")
+    hands.press_twice("Ctrl+Return")
+    (merge,) = page.app.lives.merges()
+    kept = page.app.members.member(first.id)
+    assert (kept.name, kept.street) == (first.name, "1, rue Neuve")
+    dialog = front(hands)
+    assert dialog.seen.kept.id == second.id
+    hands.click(dialog.swap)
+    assert dialog.seen.absorbed.id == second.id
+    hands.click(dialog.apart)
+    assert not page.app.members.twins()
+    page.go_to(Separating(merge.id))
+    hands.click(front(hands).record)
+    hands.wait(200)
+    assert page.view.current_row().id == merge.absorbed_id
+
+
+def test_a_person_and_a_firm_are_not_merged_but_attached(page: MembersPage, hands: Hands) -> None:
+    firm, notices = firms(page)[0], []
+    nasri = AddMember(kind=PartyKind.PERSON, last_name="Nasri", category_id=firm.category_id)
+    person = page.app.members.add_member(nasri)
+    page.context.notices.posted.connect(notices.append)
+    hands.wait(200)
+    open_merge(page, firm.id, person)
+    hands.wait()
+    assert notices[-1].action == "La rattacher comme contact"
+    notices[-1].on_action()
+    hands.click(front(hands).record)
+    assert page.app.members.member(person).represents[0].organisation_id == firm.id
+
+
+def test_a_known_person_typed_at_another_firm_changes_firm_with_what_was_typed(page: MembersPage, hands: Hands) -> None:
+    left, joined = firms(page)[:2]
+    he = page.app.members.member(left.id).contacts[0]
+    form = open_contact(page, joined.id, joined.name, None).form
+    for key, text in (("first_name", he.first_name), ("last_name", he.last_name), ("function", "DSI")):
+        hands.type(text, into=form.fields[key].control)
+    hands.wait(400)
+    assert form.fields["last_name"].message == f"{he.name} est chez {left.name}."
+    hands.click(form.fields["last_name"].findChild(QPushButton))
+    dialog = front(hands)
+    assert_within_reach(dialog)
+    hands.type("il@ailleurs.example")
+    hands.press("Return")
+    assert dialog.isVisible()  # what is to be settled is read first
+    hands.press("Ctrl+Return")
+    arrived = page.app.members.member(joined.id).contacts[-1]
+    assert (arrived.person_id, arrived.function, arrived.email) == (he.person_id, "DSI", "il@ailleurs.example")
+    assert not page.context.drafts.names()
+
+
+def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(page: MembersPage, hands: Hands) -> None:
+    page.toolbar.chips.choose("late")
+    page.filtering.set_field("category", str(page.view.shown_rows()[0].category_id))
+    shown = page.view.shown_rows()
+    next(each for each in page.toolbar.menu_of("").actions() if each.text().startswith("Enregistrer comme")).trigger()
+    assert front(hands).form.fields["criteria"].control.count.text().startswith(f"{len(shown)} adhérent")
+    hands.type("Petits retards")
+    hands.press("Return")
+    hands.wait(200)
+    assert (page.toolbar.fields[""].text().strip(), page.view.shown_rows()) == ("Petits retards", shown)
+    assert page.toolbar.menu_of("").actions()[0].text() == f"Petits retards ({len(shown)})"
+    page.app.members.archive_members([shown[0].id])
+    hands.wait(200)
+    assert page.view.shown_rows() == shown[1:]
+    page.app.members.remove_saved_list(page.filtering.saved.id)
+    hands.wait(200)
+    assert page.filtering.in_force() == ""
+    assert not any(row.has_left for row in page.view.shown_rows())
