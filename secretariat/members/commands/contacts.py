@@ -58,16 +58,19 @@ class EditContact:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddConsent:
-    """Record that a person agreed to a use, in these words (GDPR-1)."""
+    """Record that a person agreed to a use on a day, in these words; or that he refuses it (GDPR-1)."""
 
     party_id: int
     purpose: str
     given_on: date
     wording: str = ""
+    is_refused: bool = False
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
         check.squeeze("purpose")
+        check.require("given_on")
+        check.years()
         check.require("purpose", N_("Say what the consent is for."))
         check.finish()
 

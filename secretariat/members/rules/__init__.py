@@ -98,6 +98,16 @@ class Purpose(Labelled):
     NEWSLETTER = "newsletter", N_("Newsletter")
     TENDERS = "tenders", N_("Calls for tenders")
     PUBLICATION = "publication", N_("Publication of name and logo")
+    IMAGE = "image", N_("Photographs")
+
+
+AGREEMENTS = {
+    Purpose.NEWSLETTER: N_("Agrees to receive the newsletter"),
+    Purpose.TENDERS: N_("Agrees to receive the calls for tenders"),
+    Purpose.PUBLICATION: N_("Agrees to have name and logo published"),
+    Purpose.IMAGE: N_("Agrees to appear on the photographs of the site, the networks and the report"),
+}
+"""The words that are kept with a consent, unless it was asked in others."""
 
 
 class Gender(enum.Enum):

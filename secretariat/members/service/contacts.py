@@ -5,8 +5,10 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.association.actions import Actions
+from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.fields import Kept
 from secretariat.base.i18n import N_
+from secretariat.members.changes.consents import end_consent
 from secretariat.members.changes.editing import end_contact, set_roles
 from secretariat.members.changes.names import call, renamed
 from secretariat.members.changes.persons import contact_row, known_persons, person_key, person_row
@@ -62,9 +64,15 @@ class ContactActions(Actions):
             end_contact(unit, contact, on or self._today(unit))
 
     def add_consent(self, command: AddConsent) -> int:
-        """Record a consent; its id."""
+        """Record a consent, its id; or a refusal, which ends those that stand, and 0. Raises ``Invalid``."""
         with self._store.write("") as unit:
             person = unit.get(Party, command.party_id)
+            if command.given_on > self._today(unit):
+                raise Invalid({"given_on": Refusal(N_("This day is still to come."))})
+            if command.is_refused:
+                unit.label(N_("Refusal of {name} recorded"), name=person.name)
+                end_consent(unit, person.id, command.purpose, command.given_on, command.wording)
+                return 0
             unit.label(N_("Consent of {name} recorded"), name=person.name)
             return unit.save(Consent, None, command).id
 

@@ -16,8 +16,8 @@ from secretariat.interchange.reports import read_answers
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import File, addressee
 from secretariat.mailing.service.written import WritingActions
-from secretariat.members.records import Consent, Contact, Party
-from secretariat.members.rules import Purpose
+from secretariat.members.changes.consents import end_consent
+from secretariat.members.records import Contact, Party
 from secretariat.newsletter import reads
 from secretariat.newsletter.phrases import ENDED, NEWSLETTER, left_by
 from secretariat.newsletter.printing import NewsletterLetters
@@ -27,7 +27,6 @@ from secretariat.newsletter.records import Issue
 from secretariat.newsletter.rows import BlockRow, EndedConsent
 from secretariat.newsletter.rules import BlockKind, monday
 from secretariat.store.attachments import content_of
-from secretariat.store.units import WriteUnit
 
 
 class UnknownReader(NotFound):
@@ -80,7 +79,7 @@ class NewsletterLettersActions(WritingActions):
             ids, names = zip(*((party.id, party.name) for party in parties), strict=True)
             unit.label(ENDED[purpose], name=enumeration(names))
             for party in parties:
-                _end_consent(unit, party.id, purpose, on, answer.subject)
+                end_consent(unit, party.id, purpose, on, answer.subject)
             return EndedConsent(party_ids=ids, names=names, purpose=purpose, on=on)
 
 
@@ -114,13 +113,3 @@ def _reached_at(session: Session, address: str, on: date) -> Sequence[Party]:
     readers = audience(session, on).readers
     known = in_order.where((func.lower(Party.email) == address) | Party.id.in_(works_for))
     return [party for party in session.scalars(known) if party.id in readers]
-
-
-def _end_consent(unit: WriteUnit, party_id: int, purpose: Purpose, on: date, words: str) -> None:
-    """End what was agreed to; who was never asked has his refusal kept, with its words."""
-    asked = select(Consent).where(Consent.party_id == party_id, Consent.purpose == purpose)
-    found = unit.session.scalars(asked.where(Consent.withdrawn_on.is_(None))).all()
-    for consent in found:
-        consent.withdrawn_on = max(on, consent.given_on)
-    if not found and unit.session.scalar(asked.limit(1)) is None:
-        unit.add(Consent(party_id=party_id, purpose=purpose, wording=words, given_on=on, withdrawn_on=on))

@@ -91,7 +91,7 @@ class Editing(QObject):
     def _extras(self, data: EditorData) -> dict[str, QWidget]:
         if data.detail is not None:
             return {"contacts": ContactsBox(self.page, data.detail), "states": StatesBox(self.page, data.detail),
-                    "consents": ConsentsBox(self.page, data.detail, data.setting.today)}
+                    "consents": ConsentsBox(self.page, data.detail)}
         organisation, person = pgettext("kind", "Organisation"), _("Person")
         kinds = ((PartyKind.ORGANISATION.value, organisation), (PartyKind.PERSON.value, person))
         segment = Segment(kinds, name=_("Kind of member"))

@@ -21,7 +21,16 @@ from secretariat.base.identifiers import (
     check_siret,
 )
 from secretariat.base.text import squeeze
-from secretariat.members.rules import CHANNEL_LABELS, STATE_LABELS, AddressKind, Channel, PartyKind, Purpose, State
+from secretariat.members.rules import (
+    AGREEMENTS,
+    CHANNEL_LABELS,
+    STATE_LABELS,
+    AddressKind,
+    Channel,
+    PartyKind,
+    Purpose,
+    State,
+)
 from secretariat.members.rules.extra import PROGRAM_FIELDS, ExtraField, ExtraKind
 from secretariat.members.transfer.fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
 from secretariat.ui.members.controls import (
@@ -191,8 +200,8 @@ class MemberForm(Form):
         self.add("notes", _("Notes"), QPlainTextEdit(), 12)
         self.section(_("Consents"))
         if self.data.is_new:
-            self.add(Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_("Agrees to receive the newsletter")), 12)
-            self.add(Purpose.PUBLICATION, _("Publication"), QCheckBox(_("Agrees to have name and logo published")), 12)
+            self.add(Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_(AGREEMENTS[Purpose.NEWSLETTER])), 12)
+            self.add(Purpose.PUBLICATION, _("Publication"), QCheckBox(_(AGREEMENTS[Purpose.PUBLICATION])), 12)
         else:
             self._extra("consents")
 

@@ -2,28 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from datetime import date
 from typing import TYPE_CHECKING
 
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from secretariat.base import formats
 from secretariat.base.i18n import _
-from secretariat.members.commands import AddConsent
-from secretariat.members.rows import ConsentRow, ContactRow, MemberDetail
-from secretariat.members.rules import ENDED, ROLE_LABELS, STATE_LABELS, Purpose
-from secretariat.ui.act import act
+from secretariat.members.rows import ContactRow, MemberDetail
+from secretariat.members.rules import ENDED, ROLE_LABELS, STATE_LABELS
 from secretariat.ui.draw import PillSpec
 from secretariat.ui.members import words
+from secretariat.ui.members.consents import ConsentLines, open_consent
 from secretariat.ui.widgets.basics import button, label, row
 from secretariat.ui.widgets.lines import Entry, EntryList
 from secretariat.ui.widgets.panels import SectionTitle
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
-
-PURPOSES: dict[str, str] = {each.value: each.label for each in Purpose}
 
 
 class _Box(QWidget):
@@ -102,41 +97,11 @@ class StatesBox(_Box):
 class ConsentsBox(_Box):
     """What the person agreed to, since when; a consent is taken back, its proof stays."""
 
-    def __init__(self, page: MembersPage, detail: MemberDetail, today: date) -> None:
+    def __init__(self, page: MembersPage, detail: MemberDetail) -> None:
         super().__init__(page)
-        self._detail, self._today = detail, today
-        held = {consent.purpose for consent in detail.consents if consent.withdrawn_on is None}
-        for consent in detail.consents:
-            self.box.addLayout(self._line(consent))
-        for purpose, text in PURPOSES.items():
-            if purpose not in held:
-                said = _("Record the agreement: {purpose}", purpose=_(text))
-                add = button(said, "link", icon="plus", compact=True, on=self._adder(purpose))
-                self.box.addLayout(row(add, None))
+        self._detail = detail
+        self.box.addWidget(ConsentLines(detail.consents, self._note))
 
-    def _line(self, consent: ConsentRow) -> QHBoxLayout:
-        name = _(PURPOSES.get(consent.purpose, consent.purpose))
-        if consent.withdrawn_on is not None:
-            dates = _("withdrawn on {date}", date=formats.short_date(consent.withdrawn_on))
-            return row(label(f"{name} – {dates}", "small"), None)
-        dates = _("given on {date}", date=formats.short_date(consent.given_on))
-        back = button(_("Withdraw"), "link", compact=True, on=self._withdrawer(consent.id))
-        return row(label(f"{name} – {dates}"), None, back)
-
-    def _adder(self, purpose: str) -> Callable[[], None]:
-        def add() -> None:
-            app = self.page.app
-            command = AddConsent(party_id=self._detail.id, purpose=purpose, given_on=self._today)
-            act(self.page.context, lambda _progress: app.members.add_consent(command), on_done=self._changed)
-
-        return add
-
-    def _withdrawer(self, consent_id: int) -> Callable[[], None]:
-        def withdraw() -> None:
-            app = self.page.app
-            act(self.page.context, lambda _progress: app.members.withdraw_consent(consent_id), on_done=self._changed)
-
-        return withdraw
-
-    def _changed(self, _result: object) -> None:
-        self.page.editing.refresh()
+    def _note(self, purpose: str, is_refused: bool) -> None:
+        page, detail = self.page, self._detail
+        open_consent(page, detail.id, detail.name, purpose, is_refused=is_refused, then=page.editing.refresh)

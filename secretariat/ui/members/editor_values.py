@@ -7,8 +7,9 @@ from datetime import date
 from typing import Any
 
 from secretariat.base.errors import Invalid
+from secretariat.base.i18n import _
 from secretariat.members.commands import AddMember, EditMember, NewAddress, NewConsent, NewContact, SetHeadcount
-from secretariat.members.rules import AddressKind, PartyKind, Purpose, Role
+from secretariat.members.rules import AGREEMENTS, AddressKind, PartyKind, Role
 from secretariat.members.rules.extra import ExtraKind, extra_value
 from secretariat.members.rules.facts import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.ui.members.setting import EditorData
@@ -66,8 +67,8 @@ def add_command(data: EditorData, values: Mapping[str, Any]) -> AddMember:
             keys.append(prefix)
     addresses = tuple(address for address in _addresses(values) if address.street or address.city or address.name)
     today = data.setting.today
-    consents = tuple(NewConsent(purpose=purpose, given_on=today) for purpose in Purpose
-                     if values.get(purpose))
+    consents = tuple(NewConsent(purpose=purpose, given_on=today, wording=_(words))
+                     for purpose, words in AGREEMENTS.items() if values.get(purpose))
     given = {name: values[name] for name in _PLAIN if name in values}
     given["country"] = given.get("country") or "FR"
     counted = {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today} \
