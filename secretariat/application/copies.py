@@ -7,7 +7,7 @@ import os
 import sqlite3
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta, tzinfo
+from datetime import date, datetime, timedelta, tzinfo
 from pathlib import Path
 
 from secretariat.base import places
@@ -67,6 +67,10 @@ class Copies:
         """Those in the second place, newest first; none while it is not there."""
         file = self._store.file
         return self._in_our_time(second_place.backups_elsewhere(file)) if file is not None else []
+
+    def days(self) -> list[date] | None:
+        """The day of each backup, here and in the second place; nothing of a server, which has its own."""
+        return None if self._store.file is None else [each.made_at.date() for each in (*self.here(), *self.elsewhere())]
 
     def standing(self) -> CopiesStanding | None:
         """What the first page says of the copies; nothing of a server."""

@@ -53,6 +53,7 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.privacy.service import PrivacyService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
 
@@ -146,6 +147,7 @@ class Application:
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
+    privacy: PrivacyService = _service("privacy.service:PrivacyService")
     directory: DirectoryService = _service("directory.service:DirectoryService")
     lives: LivesService = _service(
         "lives.service:LivesService",
@@ -273,6 +275,7 @@ class Application:
         self.store.seal_history()
 
     import_sample_statement = _later("demo.bank:import_sample")
+    anonymise = _later("application.erasing:anonymise")
     check = _later("application.surveys:check")
     paid_ahead = _later("application.surveys:paid_ahead")
 

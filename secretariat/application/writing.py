@@ -35,6 +35,7 @@ from secretariat.meetings.register.entailed import minutes_taken
 from secretariat.meetings.service.convocations import convocation_is_moot, convocations_left, convocations_taken
 from secretariat.members.rules import Channel
 from secretariat.newsletter.service import letter_is_refused, letter_taken
+from secretariat.privacy.entailed import answers_left
 from secretariat.store.units import ReadUnit, WriteUnit
 
 if TYPE_CHECKING:
@@ -186,6 +187,7 @@ def has_left(unit: WriteUnit, mailing: Mailing) -> None:
     """Tell who keeps account of it that the last message of a mailing left."""
     convocations_left(unit, mailing)
     calls_left(unit, mailing)
+    answers_left(unit, mailing)
 
 
 def try_out(

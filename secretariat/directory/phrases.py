@@ -8,6 +8,7 @@ from functools import cache
 from secretariat.base.i18n import N_
 from secretariat.mailing.phrases.fields import with_common
 from secretariat.mailing.phrases.wordings import MergeField, Origin, WordingKind
+from secretariat.privacy.rules import ANSWER
 
 _FIELDS = with_common({
     "joined_on": MergeField(
@@ -22,7 +23,7 @@ WELCOME = WordingKind(name="welcome", label=N_("Welcome"), fields=_FIELDS)
 CERTIFICATE = WordingKind(
     name="membership_certificate", label=N_("Certificate of membership"), fields=_FIELDS, must_say=(("member",),)
 )
-DATA_ANSWER = WordingKind(name="data_answer", label=N_("Answer to a request for data"), fields=_FIELDS)
+DATA_ANSWER = WordingKind(name=ANSWER, label=N_("Answer to a request for data"), fields=_FIELDS)
 WORDINGS = (LETTER, WELCOME, CERTIFICATE, DATA_ANSWER)
 COPIED = (LETTER, WELCOME, CERTIFICATE)
 """The texts that a model of the association's own may begin with: they can be written to any member as they are."""

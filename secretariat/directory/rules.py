@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Mapping
 
-from secretariat.base.i18n import N_
+from secretariat.base.i18n import N_, labels
 from secretariat.dues.rules import Standing
 from secretariat.events.rules import RegistrationState
 from secretariat.members.rules import STATE_LABELS, State
@@ -40,15 +40,7 @@ STATUS_LABELS: Mapping[Status, str] = {
     **{Status(state.value): label for state, label in STATE_LABELS.items() if state is not State.ACTIVE},
 }
 
-REGISTRATION_LABELS: Mapping[RegistrationState, str] = {
-    RegistrationState.REGISTERED: N_("Registered"),
-    RegistrationState.WAITING: N_("On the waiting list"),
-    RegistrationState.CONFIRMED: N_("Confirmed"),
-    RegistrationState.CANCELLED: N_("Registration cancelled"),
-    RegistrationState.PRESENT: N_("Present"),
-    RegistrationState.ABSENT: N_("Absent"),
-    RegistrationState.EXCUSED: N_("Excused"),
-}
+REGISTRATION_LABELS = labels(RegistrationState)
 
 
 def status_of(state: State, standing: Standing) -> Status:

@@ -54,7 +54,7 @@ class Reprieve(Record):
 class Erasure(Record):
     """That somebody was made anonymous, without anything that was erased; its id is the number that he now bears.
 
-    ``party_id`` names no row where the record had been deleted, and is empty for a guest.
+    ``party_id`` is empty for who had no record.
     """
 
     __tablename__ = "erasure"

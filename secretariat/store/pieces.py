@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import re
 import zlib
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from hashlib import blake2b
 from importlib import import_module
 from typing import Any
 
-from sqlalchemy import Select, bindparam, select
+from sqlalchemy import Select, bindparam, delete, func, select, update
 from sqlalchemy.orm import Session
 
 from secretariat.base.errors import NotFound
@@ -108,6 +108,23 @@ def keep_pieces(session: Session, fresh: Mapping[str, tuple[int, bytes]]) -> Non
     if rows:
         dialect = import_module(f"sqlalchemy.dialects.{session.get_bind().dialect.name}")
         session.execute(dialect.insert(attachment).on_conflict_do_nothing(index_elements=["digest"]), rows)
+
+
+def forget_pieces(session: Session, contents: Iterable[Sequence[Any]]) -> None:
+    """Remove every piece that none of these contents is made of; those that were packed like one are packed anew."""
+    used, column = _digests(list(contents)), attachment.c
+    heads = select(column.digest, func.substr(column.content, 1, 33)).where(column.file_name == "")
+    like = {digest: bytes(head[1:]).hex() if head[:1] == _LIKE else "" for digest, head in session.execute(heads)}
+    unused = like.keys() - used
+    firsts: dict[str, tuple[str, Any]] = {}
+    for digest in sorted(each for each in like.keys() & used if like[each] in unused):
+        piece = _all_of(session, [digest])[digest]
+        packed = _packed(piece, firsts.get(like[digest]))
+        firsts.setdefault(like[digest], (digest, zlib.compressobj(_QUICKLY, zdict=piece[-_WINDOW:])))
+        session.execute(update(attachment).where(column.digest == digest).values(content=packed))
+    if gone := [{"gone": each} for each in unused]:
+        session.execute(delete(attachment).where(column.digest == bindparam("gone")), gone)
+    _recent.clear()
 
 
 def small_pieces(session: Session, contents: Sequence[Sequence[Any]]) -> dict[str, bytes]:

@@ -187,7 +187,8 @@ class Store:
             self._settler.touch()
         self.has_written = True
         self._known.add(entry_id)
-        own.add(entry_id)
+        if unit.is_followed:
+            own.add(entry_id)
         self.changes.publish(
             Changes(
                 entry_id=entry_id,

@@ -60,6 +60,7 @@ class WriteUnit(ReadUnit):
         self.undoes: int | None = None
         self.is_undoable = True
         self.is_typing = False
+        self.is_followed = True  # by the editors of this window; else they are refused as after a colleague's change
         self.counter: tuple[str, Mapping[str, Any]] | None = None
         self.images: list[Image] = []
         self.journaled_as: int | None = None

@@ -32,7 +32,7 @@ def guests(session: Session, event_id: int, on: date) -> dict[int, Reader]:
         .where(Registration.event_id == event_id)
     )
     return {
-        row.id: _unknown(row)
+        row.id: unknown_reader(-row.id, row.name, row.email, row.organisation_name)
         if person is None
         else reader_of(
             person,
@@ -49,12 +49,12 @@ def guests(session: Session, event_id: int, on: date) -> dict[int, Reader]:
     }
 
 
-def _unknown(row: Registration) -> Reader:
-    """A guest known by name and address only."""
-    name = split_full_name(row.name)
+def unknown_reader(key: int, called: str, email: str, organisation: str = "") -> Reader:
+    """A guest known by name and address only; his ``key`` is below zero."""
+    name = split_full_name(called)
     return Reader(
-        party_id=-row.id, number="", name=row.name, sort_key=fold(f"{name.last_name} {name.first_name}"),
+        party_id=key, number="", name=called, sort_key=fold(f"{name.last_name} {name.first_name}"),
         is_organisation=False, civility=name.civility, first_name=name.first_name, last_name=name.last_name,
-        function="", representative=row.organisation_name, channel=Channel.EMAIL, email=row.email,
+        function="", representative=organisation, channel=Channel.EMAIL, email=email,
         address=PostalAddress(), address_lines=(), address_problem=(N_("has no e-mail address"), {}),
     )  # fmt: skip

@@ -64,14 +64,14 @@ class EventStatus(enum.StrEnum):
     CANCELLED = "cancelled"
 
 
-class RegistrationState(enum.StrEnum):
-    REGISTERED = "registered"
-    WAITING = "waiting"
-    CONFIRMED = "confirmed"
-    CANCELLED = "cancelled"
-    PRESENT = "present"
-    ABSENT = "absent"
-    EXCUSED = "excused"
+class RegistrationState(Labelled):
+    REGISTERED = "registered", N_("Registered")
+    WAITING = "waiting", N_("On the waiting list")
+    CONFIRMED = "confirmed", N_("Confirmed")
+    CANCELLED = "cancelled", N_("Registration cancelled")
+    PRESENT = "present", N_("Present")
+    ABSENT = "absent", N_("Absent")
+    EXCUSED = "excused", N_("Excused")
 
 
 class ImpossibleTime(Refusal):

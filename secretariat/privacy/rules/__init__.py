@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 
 from secretariat.base.dates import add_months
-from secretariat.base.i18n import N_, Labelled
+from secretariat.base.i18n import N_, Labelled, _
+from secretariat.base.text import fold
+
+_SOLE_TRADER = re.compile(r"ei(rl)?$|entrepr\w+ individuel|(micro|auto).?entrepr|profession liberale")
 
 
 class Right(Labelled):
@@ -25,13 +29,18 @@ class Tie(Labelled):
     CONTACT = "contact", N_("Former contact")
     PROSPECT = "prospect", N_("Prospect")
     GUEST = "guest", N_("Guest of an event")
+    DELETED = "deleted", N_("Deleted record")
 
 
-YEARS = {Tie.MEMBER: 3, Tie.CONTACT: 1, Tie.PROSPECT: 3, Tie.GUEST: 3}
+YEARS = {Tie.MEMBER: 3, Tie.CONTACT: 1, Tie.PROSPECT: 3, Tie.GUEST: 3, Tie.DELETED: 1}
 """How long each is kept after the last thing that tied him, until the association chooses otherwise (GDPR-4)."""
 MOST_YEARS = 10
 VOUCHER_YEARS = 10
 """How long invoices and the accountant's files are kept (Code de commerce, art. L123-22)."""
+DEBT_YEARS = 5
+"""How long dues can be claimed (Code civil, art. 2224)."""
+ANSWER = "data_answer"
+"""The kind of the letter that answers a request for a copy."""
 
 
 def answer_by(received_on: date, *, is_extended: bool = False) -> date:
@@ -42,3 +51,13 @@ def answer_by(received_on: date, *, is_extended: bool = False) -> date:
 def years_after(day: date, years: int) -> date:
     """The same day so many years later, or earlier; the 28th for a 29th of February."""
     return add_months(day, 12 * years)
+
+
+def is_sole_trader(legal_form: str) -> bool:
+    """Whether a firm is one person, whose data are those of the firm (GDPR-5)."""
+    return bool(legal_form) and _SOLE_TRADER.match(fold(legal_form)) is not None
+
+
+def pseudonym(number: int) -> str:
+    """What somebody is called once he is anonymous (GDPR-5)."""
+    return _("Anonymous person no. {number}", number=number)
