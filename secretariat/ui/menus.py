@@ -81,6 +81,8 @@ MENUS: tuple[tuple[str, tuple[Declared | str, ...]], ...] = (
         Declared(name="show_association", text=N_("&Association…"),
                  sought=N_("name address seat logo IBAN delays")),
         Declared(name="show_statutes", text=N_("&Statutes…"), sought=N_("rules quorum votes")),
+        Declared(name="show_personal_data", text=N_("&Personal data…"),
+                 sought=N_("GDPR privacy erase forget anonymise consent request access keeping")),
         SEPARATOR,
         Declared(name="show_history", text=N_("&History…"), keys=("Ctrl+H",), sought=N_("journal changes who")),
         Declared(name="show_settings", text=N_("Se&ttings…"), keys=("Ctrl+,",), needs_association=False,

@@ -29,16 +29,24 @@ class WindowDialogs:
     def show_history(self: Any) -> None:
         self._settings("history")
 
+    def show_personal_data(self: Any) -> None:
+        from secretariat.directory.places import PersonalData
+
+        self.open_place(PersonalData())
+
     def open_place(self: Any, place: Program) -> None:
         """Open what lies over every page."""
         from secretariat.directory.places import (
             Backups,
+            DataRequests,
             EventSettings,
             History,
             Identity,
             MembersImport,
             OwnFields,
             PageBefore,
+            PeopleToErase,
+            PersonalData,
             SameFile,
             SendingAccount,
             YourStatutes,
@@ -65,6 +73,10 @@ class WindowDialogs:
                 self.show_backups()
             case History():
                 self.show_history()
+            case PersonalData() | DataRequests() | PeopleToErase():
+                from secretariat.ui.privacy.dialog import open_privacy
+
+                open_privacy(self, self.context, place)
             case PageBefore():
                 self.show_before()
             case SameFile():

@@ -35,6 +35,7 @@ MEANING = {
         ("extra.charter_signed_on", "headcount_on", "counted_on", "paid_on", "refunded_on", "given_on", "on"),
         Tense.PAST,
     ),
+    **dict.fromkeys(("received_on", "answered_on"), Tense.PAST),
     **dict.fromkeys(("born_on", "founded_on", "admitted_on"), Tense.ORIGIN),
     **dict.fromkeys(
         ("held_on", "ends_on", "due_on", "answer_by", "promised_on", "planned_end_on", "proxies_due_on", "roll_on",

@@ -41,6 +41,7 @@ from secretariat.ui.meetings.second_call import SecondCallDialog
 from secretariat.ui.members.conflict import ConflictDialog
 from secretariat.ui.members.merging import open_merge
 from secretariat.ui.members.separating import open_separation
+from secretariat.ui.privacy.erasing import open_erasure
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.test_mail_page import write_to
@@ -162,6 +163,8 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "PasswordDialog": opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
     "BugDialog": opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
     "SettingsDialog": lambda window: window.show_settings(),
+    "PrivacyDialog": lambda window: window.show_personal_data(),
+    "ErasureDialog": lambda window: open_erasure(window, window.context, window.context.opened.privacy.people()[:1]),
     "StatutesDialog": lambda window: window.show_statutes(),
     "HelpDialog": lambda window: window.show_help(),
     "AboutDialog": lambda window: window.show_about(),

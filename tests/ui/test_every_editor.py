@@ -350,6 +350,7 @@ ELSEWHERE = {
     "members/noting.py": "one number, refused when the contact is no longer the same",
     "notes/forms.py": "a note or a task, refused when it is no longer the same: test_notes.py",
     "members/firms.py": "read again while it is open: refused when the contact is no longer the same",
+    "privacy/request_form.py": "one line of the register, refused when it is no longer the same",
     "sitting/proxies.py": "steps, nothing typed",
 }
 

@@ -27,7 +27,17 @@ from PySide6.QtWidgets import (
 
 from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import Refusal
-from secretariat.directory.places import Accountant, Dues, DuesCall, Headcounts, MailToRedo, Sitting, WeeklyLetter
+from secretariat.directory.places import (
+    Accountant,
+    DataRequests,
+    Dues,
+    DuesCall,
+    Headcounts,
+    MailToRedo,
+    PersonalData,
+    Sitting,
+    WeeklyLetter,
+)
 from secretariat.directory.rows import MemberRow
 from secretariat.mailing.rules import MessageState
 from secretariat.meetings.records import Meeting
@@ -56,6 +66,7 @@ from secretariat.ui.members.firms import open_change
 from secretariat.ui.members.lists import open_list
 from secretariat.ui.notes.forms import open_note
 from secretariat.ui.notes.tasks import ask_task
+from secretariat.ui.privacy.dialog import open_privacy
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
@@ -302,6 +313,15 @@ def the_versions(window: MainWindow) -> None:
     page.ways.write_texts(point.resolution, Question(way=question_words.Way.VERSIONS, proposals=("Ici", "Là")))
 
 
+def in_personal_data(step: Callable[[Any], object], place: Callable[[MainWindow], Any]) -> Way:
+    def open_it(window: MainWindow) -> None:
+        dialog = open_privacy(window, window.context, place(window))
+        settle(window)
+        step(dialog.stack.currentWidget())
+
+    return open_it
+
+
 # By tab, what opens each form; the file that makes the form.
 WAYS: dict[str, list[tuple[str, Way]]] = {
     "members": [
@@ -353,6 +373,12 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     "meetings, second": [("meetings/second_call.py", a_second_call)],
     "meetings, sitting": [("sitting/adding.py", lambda window: a_sitting(window).actions_of.begin_resolution())],
     "meetings, versions": [("meetings/question.py", the_versions)],
+    "home, personal data": [
+        ("privacy/request_form.py", in_personal_data(lambda part: part.new_request(), lambda _window: DataRequests())),
+        ("members/consents.py", in_personal_data(
+            lambda part: part.note_consent("image", False),
+            lambda window: PersonalData(window.context.opened.directory.rows()[0].id))),
+    ],
     "mail": [("mailing/redo.py", a_refused_address)],
     "mail, letter": [("newsletter/tenders.py", a_tender)],
     "home": [

@@ -20,6 +20,7 @@ from secretariat.meetings.preparing.rows import MeetingPlan
 from secretariat.meetings.rows import MeetingRow, MeetingSheet
 from secretariat.members.rows import TwinsRow
 from secretariat.newsletter.rows import IssueSheet
+from secretariat.privacy import rows as privacy_rows
 
 GONE = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
 
@@ -136,6 +137,7 @@ class Facts:
     events: tuple[EventRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None
+    privacy: privacy_rows.Waiting = field(default_factory=privacy_rows.Waiting)
     copied_on: date | None = None
     first_used_on: date | None = None
     is_file: bool = True

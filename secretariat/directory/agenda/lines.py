@@ -15,6 +15,7 @@ from secretariat.directory.agenda.figures import event_figures
 from secretariat.directory.agenda.headcounts import headcount_lines
 from secretariat.directory.agenda.mailings import mailing_lines
 from secretariat.directory.agenda.preparation import preparation_lines, statutes_lines
+from secretariat.directory.agenda.privacy import privacy_lines
 from secretariat.directory.places import (
     Backups,
     BankLines,
@@ -65,6 +66,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *_event_lines(facts),
         *_minutes_lines(facts),
         *_member_lines(facts),
+        *privacy_lines(facts),
         *statutes_lines(facts),
         *_copy_lines(facts),
     ]

@@ -356,3 +356,21 @@ class Backups(Program):
 
 class History(Program):
     """Everything that was done."""
+
+
+@dataclass(frozen=True)
+class PersonalData(Program):
+    """Everybody whom the file knows; or all that is held on one of them."""
+
+    person_id: int | None = None
+
+
+@dataclass(frozen=True)
+class DataRequests(Program):
+    """The register of requests about personal data."""
+
+    request_id: int | None = None
+
+
+class PeopleToErase(Program):
+    """Those who were kept long enough."""

@@ -10,7 +10,16 @@ from PySide6.QtWidgets import QMenu
 
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.paths import safe_file_name
-from secretariat.directory.places import NewPayment, OneList, Place, Reminding, Separating, Twins, WritingToMembers
+from secretariat.directory.places import (
+    NewPayment,
+    OneList,
+    PersonalData,
+    Place,
+    Reminding,
+    Separating,
+    Twins,
+    WritingToMembers,
+)
 from secretariat.directory.rows import MemberRow
 from secretariat.dues.rules import Standing
 from secretariat.members.rows import ContactRow
@@ -112,6 +121,7 @@ class MemberActions(QObject):
         menu.addSeparator()
         offer(_("Make a card…"), "card", lambda: self.make_cards((row,)))
         offer(_("Label…"), "tag", lambda: self.make_labels((row,)))
+        offer(_("Personal data…"), "lock", lambda: self.page.context.go_to(PersonalData(row.id)))
         menu.addSeparator()
         if self.page.filtering.is_archived:
             offer(_("Bring back"), "undo", lambda: self.archive((row,), archived=False))

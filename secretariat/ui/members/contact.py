@@ -13,6 +13,7 @@ from secretariat.base.dates import Tense
 from secretariat.base.errors import Invalid
 from secretariat.base.i18n import _
 from secretariat.base.identifiers import check_email, check_phone
+from secretariat.directory.places import PersonalData
 from secretariat.members.commands import AddContact, EditContact, NewContact
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import ROLE_LABELS, Role
@@ -106,6 +107,11 @@ def open_contact(page: MembersPage, organisation_id: int, organisation: str, con
             act(page.context, lambda _progress: app.members.remove_contact(contact_id),
                 on_done=dialog.finish, on_refused=dialog.show_refusal, owner=dialog)
 
+        def show_data() -> None:
+            dialog.reject()
+            page.context.go_to(PersonalData(contact.person_id))
+
+        dialog.footer.insertWidget(0, button(_("Personal data…"), "quiet", icon="lock", on=show_data))
         dialog.footer.insertWidget(0, button(_("Remove the contact"), "quiet", icon="trash", on=remove))
         if contact.until is None and not app.store.is_read_only:
             moves = button(_("Changes organisation…"), "quiet", on=lambda: _change(page, dialog, contact_id, {}, then))

@@ -13,6 +13,7 @@ from secretariat.directory.places import (
     Candidates,
     CardsToPrint,
     CertifiedExtract,
+    DataRequests,
     Decisions,
     Dues,
     DuesCall,
@@ -35,6 +36,7 @@ from secretariat.directory.places import (
     OneMeeting,
     OwnFields,
     Payments,
+    PeopleToErase,
     Place,
     Reminding,
     Scales,
@@ -107,6 +109,10 @@ KNOWN = (
           icon="people", place=Bodies()),
     Known(title=N_("Hours given"), words=N_("hour volunteers volunteering time"), icon="clock",
           place=Bodies(hours=True)),
+    Known(title=N_("Requests about personal data"), words=N_("GDPR register access copy erasure"), icon="lock",
+          place=DataRequests()),
+    Known(title=N_("People to make anonymous"), words=N_("GDPR former erase purge time of keeping"), icon="lock",
+          place=PeopleToErase()),
 )  # fmt: skip
 """Whatever is not in the menus of the window, which are searched too."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from importlib import import_module
 from typing import Any
@@ -29,9 +29,10 @@ class SectionSpec:
     icon: str
     name: str
     needs_association: bool = True
+    folder: str = "settings"
 
     def build(self, context: UiContext, window: Any) -> Section:
-        made: Callable[..., Section] = getattr(import_module(f"secretariat.ui.settings.{self.key}"), self.name)
+        made: Callable[..., Section] = getattr(import_module(f"secretariat.ui.{self.folder}.{self.key}"), self.name)
         return made(context, window)
 
 
@@ -51,18 +52,18 @@ _SIZE = QSize(1200, 664)
 _NAV_WIDTH = 216
 
 
-class SettingsDialog(SheetDialog):
+class SectionsDialog(SheetDialog):
     """Sections are built at their first visit; what they change is recorded at once or by their own button."""
 
-    def __init__(self, window: Any, context: UiContext, section: str) -> None:
-        super().__init__(window, _("Settings"), size=_SIZE)
-        self._context, self._window = context, window
+    def __init__(self, window: Any, context: UiContext, title: str, specs: Sequence[SectionSpec], section: str) -> None:
+        super().__init__(window, title, size=_SIZE)
+        self._context, self._window, self._specs = context, window, specs
         self._sections: dict[str, Section] = {}
         self._buttons: dict[str, QPushButton] = {}
         self._group = QButtonGroup(self)
         self.nav = Panel("surface", margins=(16, 8, 12, 8), spacing=2)
         self.nav.setFixedWidth(_NAV_WIDTH)
-        for spec in SECTIONS:
+        for spec in specs:
             if context.app is not None or not spec.needs_association:
                 self.nav.add(self._entry(spec))
         self.nav.add(None)
@@ -70,7 +71,7 @@ class SettingsDialog(SheetDialog):
         spaced(self.body, spacing=0)
         self.body.addLayout(column(line(), row(self.nav, line(vertical=True), (self.stack, 1), spacing=0), spacing=0))
         self.close_button = self.add_button(_("Close"), on=self.accept)
-        self.choose(section if section in self._buttons else "seat")
+        self.choose(section if section in self._buttons else specs[0].key)
 
     def _entry(self, spec: SectionSpec) -> QPushButton:
         made = QPushButton(_(spec.label).replace("&", "&&"))
@@ -87,7 +88,7 @@ class SettingsDialog(SheetDialog):
         """Show a section."""
         section = self._sections.get(key)
         if section is None:
-            spec = next(each for each in SECTIONS if each.key == key)
+            spec = next(each for each in self._specs if each.key == key)
             section = self._sections[key] = spec.build(self._context, self._window)
             self.stack.addWidget(section)
         self._buttons[key].setChecked(True)
@@ -109,6 +110,13 @@ class SettingsDialog(SheetDialog):
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             return
         super().keyPressEvent(event)
+
+
+class SettingsDialog(SectionsDialog):
+    """The settings of this computer and of the association."""
+
+    def __init__(self, window: Any, context: UiContext, section: str) -> None:
+        super().__init__(window, context, _("Settings"), SECTIONS, section)
 
 
 def open_settings(window: Any, context: UiContext, section: str) -> SettingsDialog:
