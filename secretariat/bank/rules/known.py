@@ -117,11 +117,16 @@ class Kept(NamedTuple):
 
 
 class Ticket(NamedTuple):
-    """What somebody who is registered pays for an event."""
+    """What is paid at once for an event: its ``places`` are registrations, each with its part of the ``price``.
+
+    A transfer may be it when it bears one of the ``names``.
+    """
 
     email: str
     price: Decimal
     title: str
+    places: tuple[tuple[int, Decimal], ...] = ()
+    names: tuple[str, ...] = ()
 
 
 class Lesson(NamedTuple):

@@ -15,7 +15,7 @@ from operator import attrgetter
 
 from secretariat.bank.rules.credits import Credits
 from secretariat.bank.rules.kinds import Heading, MatchKind
-from secretariat.bank.rules.known import Deposit, Known, Lesson, Movement, Paid, Ticket
+from secretariat.bank.rules.known import Deposit, Known, Lesson, Movement, Paid
 from secretariat.bank.rules.owing import FAR, NEAR, Owing, typed_clue, typed_share
 from secretariat.bank.rules.payers import Lead, Payers
 from secretariat.bank.rules.proposals import (
@@ -31,6 +31,7 @@ from secretariat.bank.rules.proposals import (
     named_clue,
 )
 from secretariat.bank.rules.texts import BOUNCED, CHEQUES, DEBITED, PAID_OUT, REFUNDED, Said, mark, numbers
+from secretariat.bank.rules.tickets import Tickets
 from secretariat.base.i18n import N_
 from secretariat.base.text import fold
 
@@ -85,7 +86,7 @@ class _Matcher:
         self._awaited: defaultdict[Decimal, list[Paid]] = defaultdict(list)
         self._cheques: defaultdict[Decimal, list[Paid]] = defaultdict(list)
         self._paid: defaultdict[tuple[object, Decimal], list[Paid]] = defaultdict(list)  # by member, and by cheque
-        self._tickets: defaultdict[tuple[str, Decimal], list[Ticket]] = defaultdict(list)
+        self._tickets = Tickets(known.tickets)
         self._habits: defaultdict[tuple[str, bool], list[Lesson]] = defaultdict(list)
         self._claimed: set[object] = set()  # by an earlier line, probably
         self._taken: set[object] = set()  # certainly
@@ -101,8 +102,6 @@ class _Matcher:
                     self._paid[key, amount].append(paid)
             if paid.is_cheque:
                 self._cheques[paid.amount].append(paid)
-        for ticket in known.tickets:
-            self._tickets[mark(ticket.email), ticket.price].append(ticket)
         for lesson in known.lessons:
             if lesson.heading is not None:
                 self._habits[Said(lesson.line).key, lesson.line.amount > 0].append(lesson)
@@ -111,7 +110,8 @@ class _Matcher:
     def judge(self, line: Movement) -> tuple[Proposal, ...]:
         said = Said(line)
         leads = self._payers.leads(said)
-        found = [*self._as_before(said, leads), *self._hinted(said), *self._online(said)]
+        found = [*self._as_before(said, leads), *self._hinted(said), *self._tickets.proposals(said)]
+        found += self._online(said)
         if line.amount > 0:
             found += (*self._owing.proposals(said, leads), *self._deposited(said, leads))
         elif line.amount < 0:
@@ -204,11 +204,8 @@ class _Matcher:
                     yield Proposal((typed_share(paid),), score, (*others, dated))
 
     def _online(self, said: Said) -> Iterator[Proposal]:
-        """A ticket that was paid at HelloAsso, its fee, or what HelloAsso pays out."""
+        """The fee of a payment at HelloAsso, or what HelloAsso pays out."""
         line = said.line
-        for ticket in self._tickets.get((mark(line.email), line.amount), ()) if line.is_online else ():
-            clue = Clue(About.PAYER, "for", N_("is registered, at this price"))
-            yield Proposal((classed(line.amount, Heading.EVENT, ticket.title),), _GOOD, (clue,), Proof.TICKET)
         if line.is_online and line.amount < 0 and not line.email:
             clue = Clue(About.AMOUNT, "for", N_("kept of a payment before it was paid out"))
             yield Proposal((classed(line.amount, Heading.FEES),), CERTAIN, (clue,), Proof.FEE)

@@ -55,7 +55,7 @@ class Share(NamedTuple):
     A payment names the one that was typed before, or else the member and perhaps the due that a new one goes to:
     without a due, the member's oldest first, and the rest as credit; a newcomer ``is_called`` before. ``name``,
     ``number`` and what is ``left`` of the due afterwards are for people to read. Credit that is paid back names
-    the refund that was typed before, or else the payment that holds it.
+    the refund that was typed before, or else the payment that holds it. The price of a place names its registration.
     """
 
     kind: MatchKind
@@ -71,6 +71,7 @@ class Share(NamedTuple):
     left: Decimal | None = None
     is_called: bool = False
     refund_id: int | None = None
+    registration_id: int | None = None
 
 
 class Proposal(NamedTuple):
