@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from secretariat.events.service import EventsService
     from secretariat.events.service.attendance import AttendanceService
     from secretariat.events.service.letters import EventLettersService
+    from secretariat.events.service.tickets import TicketsService
     from secretariat.lives.service import LivesService
     from secretariat.mailing.accounts import Account
     from secretariat.mailing.rows import Round
@@ -92,7 +93,9 @@ class Application:
         "members.service:MembersService", cancel_dues="dues.service.single:cancel_dues"
     )
     imports: ImportsService = _service(
-        "members.transfer.service:ImportsService", dues="application.lists:listed_dues"
+        "members.transfer.service:ImportsService",
+        dues="application.lists:listed_dues",
+        are_of_tickets="events.rules.lists.columns:are_of_tickets",
     )
     notes: NotesService = _service("notes.service:NotesService")
     cards: CardsService = _service("members.service.cards:CardsService")
@@ -111,11 +114,12 @@ class Application:
         end="dues.service.payments:end_payment",
         give_back="dues.service.refunds:give_back",
         withdraw="dues.service.refunds:take_back",
-        tickets="application.matches:tickets",
+        tickets="events.reads.awaited:tickets",
     )
     books: BooksService = _service("books.service:BooksService")
     events: EventsService = _service("events.service:EventsService")
     attendance: AttendanceService = _service("events.service.attendance:AttendanceService")
+    tickets: TicketsService = _service("events.service.tickets:TicketsService")
     event_letters: EventLettersService = _service("events.service.letters:EventLettersService")
     bodies: BodiesService = _service("bodies.service:BodiesService")
     meetings: MeetingsService = _service(

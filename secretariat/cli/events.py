@@ -1,4 +1,4 @@
-"""Commands on events: events list, ics, copy."""
+"""Commands on events: events list, ics, copy, import."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any
 
 from secretariat.base.formats import short_date, time_text
 from secretariat.base.i18n import _, ngettext
-from secretariat.cli import seasons
+from secretariat.cli import seasons, tickets
 from secretariat.cli.console import say, say_rows, say_table
 from secretariat.cli.context import CommandContext, calendar_year, command, document, group
 
@@ -21,6 +21,7 @@ def add_commands(commands: Any) -> None:
     calendar.add_argument("target", metavar="TARGET.ics")
     calendar.add_argument("--year", type=calendar_year, metavar="Y")
     seasons.add_command(events)
+    tickets.add_command(events)
 
 
 def _year(context: CommandContext, arguments: Any) -> int:

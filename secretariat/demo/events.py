@@ -15,7 +15,7 @@ from secretariat.bodies.rules import BodyKind
 from secretariat.demo import words
 from secretariat.demo.figures import Profile
 from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
-from secretariat.events.rules import EventKind, EventMode, EventState, RegistrationState
+from secretariat.events.rules import CHARGED, EventKind, EventMode, EventState, RegistrationState
 from secretariat.seasons.rules import Rank
 
 _AHEAD = (28, 33, 35, 40)
@@ -146,6 +146,7 @@ def _registrations(
             )
         elif chance < 0.05:
             state = RegistrationState.EXCUSED
+        is_fed = details.kind is EventKind.TRAINING and position % 5 == 2
         if state is RegistrationState.PRESENT:
             arrived = datetime.combine(day, details.starts, zone) - timedelta(minutes=random.randint(0, 20))
         rows.append(
@@ -155,6 +156,8 @@ def _registrations(
                 state=state,
                 registered_at=(registered + timedelta(minutes=7 * position)).astimezone(UTC),
                 arrived_at=arrived.astimezone(UTC) if arrived else None,
+                paid_on=registered.date() if state in CHARGED and (day < today or position % 4) else None,
+                options={"Repas": "sans gluten" if position % 3 else "végétarien"} if is_fed else None,
             )
         )
     return tuple(rows)

@@ -73,7 +73,7 @@ class Registration(Record):
     """A person at an event: a contact of a member, or a guest known by name only.
 
     ``price`` is all that the place costs, with its ``tariff`` and its ``options``: answers by question, as plain texts.
-    ``ticket`` is its number at a ticket site.
+    ``ticket`` is its number at a ticket site, ``kept`` what was paid beyond its due and is not given back.
     """
 
     __tablename__ = "registration"
@@ -95,6 +95,7 @@ class Registration(Record):
     ticket: Mapped[str] = mapped_column(default="")
     tariff: Mapped[str] = mapped_column(default="")
     options: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    kept: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
 
 
 class EventOption(Record):
@@ -122,6 +123,7 @@ class RegistrationPayment(Record):
     paid_on: Mapped[date]
     method: Mapped[PaymentMethod] = mapped_column(Word(PaymentMethod))
     is_online: Mapped[bool] = mapped_column(default=False)
+    ticket: Mapped[str] = mapped_column(default="")
     reference: Mapped[str] = mapped_column(default="")
     payer_email: Mapped[str] = mapped_column(default="")
 

@@ -12,7 +12,8 @@ import pytest
 import secretariat
 from secretariat.association.rules import Territory
 from secretariat.base.errors import Invalid
-from secretariat.events.commands.pasted import read_pasted
+from secretariat.events.rules.lists.known import Directory
+from secretariat.events.rules.lists.texts import lines_of_text
 from secretariat.members.commands import AddMember, NewContact
 
 _NEEDED: dict[str, Any] = {
@@ -57,5 +58,5 @@ def test_so_does_the_address_of_a_contact() -> None:
 
 def test_a_pasted_list_keeps_what_cannot_be_written_to_beside_the_name() -> None:
     """MAIL-02."""
-    people = read_pasted(1, "Hélène Martin <hélène@example.org>\nPaul Petit <paul@example.org>").people
+    people = lines_of_text("Hélène Martin <hélène@example.org>\nPaul Petit <paul@example.org>", Directory())
     assert [(each.email, each.note) for each in people] == [("", "hélène@example.org"), ("paul@example.org", "")]

@@ -13,11 +13,9 @@ from secretariat.association.rules.codes import CodeRefused, card_code, proxy_co
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid, NotFound
 from secretariat.events.commands import Register
-from secretariat.events.commands.pasted import is_list, read_pasted
 from secretariat.events.rules import RegistrationState
 from secretariat.events.service.desk import AlreadyPresent, WrongMark
 from secretariat.members.records import Party
-from secretariat.members.rules import PartyKind
 from tests.helpers.tables import assert_undoable
 from tests.services.test_events import PARIS, TODAY, bare, draft, edited, full, person, register, states
 
@@ -157,112 +155,3 @@ def test_a_number_that_nobody_has_registers_nobody(keyed: Application) -> None:
     assert keyed.events.bearer(event_id, "Martin") is None
     with pytest.raises(Invalid):
         Register(event_id=event_id, name="33")
-
-
-PASTED = """- Paul Martin, Atelier du Marais
-Julie Petit <julie@quai.example>; Quai Libre
-
-Marc Fontanel\tDioptrix
-12/03
-"""
-
-
-def test_a_pasted_list_is_a_person_a_line(app: Application, clock: FixedClock) -> None:
-    """EVENTS-01"""
-    event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7), capacity=2))
-    people = read_pasted(event_id, PASTED).people
-    assert [(each.name, each.organisation_name, each.email) for each in people] == [
-        ("Paul Martin", "Atelier du Marais", ""),
-        ("Julie Petit", "Quai Libre", "julie@quai.example"),
-        ("Marc Fontanel", "Dioptrix", ""),
-    ]
-    placed = assert_undoable(app, lambda: app.events.take_list(event_id, people))
-    assert [each.rank for each in placed] == [0, 0, 1]
-    assert app.events.take_list(event_id, people) == (), "they are on the list already"
-    clock.instant = datetime(2027, 6, 8, 9, tzinfo=PARIS)
-    more = (*people, Register(event_id=event_id, name="Zoé Lenoir"), Register(event_id=event_id, name="Yves Lebrun"))
-    assert len(app.events.take_list(event_id, more)) == 2
-    assert app.events.sheet(event_id).row.counts.present == 0, "a list never says who has arrived"
-    assert app.history(limit=1)[0].label.startswith("2 "), "those who were there already are not counted"
-
-
-MAIL = """Bonjour Sylvie,
-voici les inscrits pour la galette :
-toumi yasmine
-Mme Yasmine TOUMI, Quai Libre
-YASMINE@quai.example
-inconnu@ailleurs.example
-Samuel Joubert + 1
-2. Julie Petit (+ conjoint), Canal+
-nous serons ravis de vous retrouver tous
-Merci ! Cordialement
-"""
-
-
-def test_a_pasted_mail_gives_its_people_and_tells_the_lines_that_name_nobody(
-    app: Application, person: tuple[int, int]
-) -> None:
-    with app.store.write("Address") as unit:
-        unit.load(Party, person[0]).email = "yasmine@quai.example"
-    event_id = app.events.create_event(draft())
-    pasted = read_pasted(event_id, MAIL)
-    assert pasted.left_out == tuple(MAIL.splitlines()[at] for at in (0, 1, 8, 9))
-    assert pasted.accompanied == ("Samuel Joubert + 1", "Julie Petit (+ conjoint), Canal+")
-    placed = app.events.take_list(event_id, pasted.people)
-    assert [(each.name, each.is_member) for each in placed] == [
-        ("Yasmine Toumi", True),
-        ("inconnu@ailleurs.example", False),
-        ("Samuel Joubert", False),
-        ("Julie Petit", False),
-    ]
-    rows = {row.name: row for row in app.events.registrations(event_id)}
-    assert (rows["Yasmine Toumi"].person_id, rows["Yasmine Toumi"].organisation_id) == person
-    assert rows["Julie Petit"].organisation_name == "Canal+"
-
-
-@pytest.mark.parametrize("line", ["toumi yasmine", "Toumi, Yasmine", "yasmine@quai.example", "M. Yasmine Toumi; quai"])
-def test_a_line_of_a_list_finds_the_person_as_the_field_for_one_name_does(
-    app: Application, person: tuple[int, int], line: str
-) -> None:
-    with app.store.write("Address") as unit:
-        unit.load(Party, person[0]).email = "yasmine@quai.example"
-    event_id = app.events.create_event(draft())
-    app.events.take_list(event_id, read_pasted(event_id, line).people)
-    assert [row.person_id for row in app.events.registrations(event_id)] == [person[0]]
-
-
-@pytest.mark.parametrize(
-    ("line", "names"),
-    [
-        ("Samuel Joubert; Yasmine Toumi", {"Samuel Joubert", "Yasmine Toumi"}),
-        ("Samuel Joubert, Yasmine Toumi, Zoé Lenoir", {"Samuel Joubert", "Yasmine Toumi", "Zoé Lenoir"}),
-        ("Samuel Joubert <s@a.example>; Zoé Lenoir <z@b.example>", {"Samuel Joubert", "Zoé Lenoir"}),
-        ("Samuel Joubert <s@a.example>, Zoé Lenoir <z@b.example>;", {"Samuel Joubert", "Zoé Lenoir"}),
-        ("Samuel Joubert <s@a.example>; Canal+", {"Samuel Joubert"}),
-        ("Yasmine Toumi; Quai Libre", {"Yasmine Toumi"}),
-    ],
-)
-def test_those_a_message_goes_to_are_people_and_not_companies(
-    app: Application, person: tuple[int, int], line: str, names: set[str]
-) -> None:
-    event_id = app.events.create_event(draft())
-    assert is_list(line) or line.count(",") > 1
-    app.events.take_list(event_id, app.events.one_each(read_pasted(event_id, line).people))
-    assert {row.name for row in app.events.registrations(event_id)} == names
-
-
-def test_a_name_that_two_people_bear_is_told(app: Application, person: tuple[int, int]) -> None:
-    """Both were members, and the guest's price was asked of whoever came."""
-    with app.store.write("Namesake") as unit:
-        unit.add(Party(
-            kind=PartyKind.PERSON, name="Yasmine Toumi", sort_key="toumi yasmine", folded_name="yasmine toumi"
-        ))  # fmt: skip
-    event_id = app.events.create_event(draft())
-    placed = app.events.take_list(event_id, read_pasted(event_id, "Yasmine Toumi\nZoé Lenoir").people)
-    assert [(each.name, each.is_unclear) for each in placed] == [("Yasmine Toumi", True), ("Zoé Lenoir", False)]
-
-
-def test_a_namesake_from_elsewhere_stays_a_guest(app: Application, person: tuple[int, int]) -> None:
-    event_id = app.events.create_event(draft())
-    app.events.take_list(event_id, read_pasted(event_id, "Yasmine Toumi, Dioptrix").people)
-    assert [row.person_id for row in app.events.registrations(event_id)] == [None]

@@ -42,6 +42,7 @@ from secretariat.ui.members.conflict import ConflictDialog
 from secretariat.ui.members.merging import open_merge
 from secretariat.ui.members.separating import open_separation
 from secretariat.ui.privacy.erasing import open_erasure
+from tests.ui import places
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.test_mail_page import write_to
@@ -204,6 +205,8 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "RepeatDialog": lambda window: window.go_to(NextSeason()),
     "BadgesDialog": on_event(lambda page, sheet: open_badges(page, page.context, sheet)),
     "HalfDaysDialog": on_event(open_half_days),
+    "ListDialog": places.a_pasted_list,
+    "WhichEventDialog": places.which_event,
     "PackDialog": on_meeting(
         lambda page, sheet: PackDialog(page.context, page, sheet, Pack(name="a", files=(), lacks=("Statuts",))).open()
     ),

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from datetime import date, time, timedelta
-from urllib.parse import unquote
 
 import pytest
-from PySide6.QtGui import QDesktopServices, QGuiApplication
+from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QMenu
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.association.rules.codes import card_code
 from secretariat.base.clock import FixedClock
+from secretariat.directory.places import WritingToGuests
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.events.rules import EventKind, RegistrationState
 from secretariat.members.records import Category, Contact, Membership, Party
@@ -161,8 +161,8 @@ def test_the_place_that_passes_on_is_told_with_the_way_to_say_so(
     screen: Screen, hands: Hands, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """EVENTS-03, EVENTS-13"""
-    opened: list[str] = []
-    monkeypatch.setattr(QDesktopServices, "openUrl", lambda url: not opened.append(url.toString()))
+    opened: list[object] = []
+    monkeypatch.setattr(screen.context, "go_to", opened.append)
     screen.page.show_record(2)
     hands.wait()
     door = screen.page.panel.door
@@ -171,9 +171,8 @@ def test_the_place_that_passes_on_is_told_with_the_way_to_say_so(
     assert said(door) == "La place revient à Hugo Delmas / 05 45 00 00 00 · hugo@abeille.example"
     assert_no_cut_text(screen.page)
     hands.click(door.result.next)
-    assert [unquote(link) for link in opened] == [
-        "mailto:hugo@abeille.example?subject=Une place est à vous\u00a0: Dîner"
-    ]
+    (hugo,) = (row.id for row in door.model.rows if row.name == "Hugo Delmas")
+    assert opened == [WritingToGuests(2, "registration", (hugo,))]
 
 
 def test_who_received_a_place_is_no_longer_named_once_that_was_undone(
@@ -201,8 +200,8 @@ def test_three_pasted_lines_are_three_people(screen: Screen, hands: Hands, app: 
     QGuiApplication.clipboard().setText(
         "Paul Martin, Atelier du Marais\nJulie Petit, Quai Libre\nMarc Fontanel, Dioptrix"
     )
-    hands.press("Ctrl+V", "Return")
-    assert said(screen.page.panel.door).startswith("3 personnes portées sur la liste")
+    hands.press("Ctrl+V", "Ctrl+Return")
+    assert app.history(limit=1)[0].label.startswith("3 personnes inscrites")
     assert screen.page.panel.sheet is not None
     assert [
         each.name for each in screen.page.panel.sheet.registrations if each.state is RegistrationState.REGISTERED
@@ -218,15 +217,13 @@ def test_a_list_pasted_on_the_day_registers_people_and_lets_nobody_arrive(screen
     assert door.is_door
     hands.click(door.field)
     QGuiApplication.clipboard().setText("Bonjour Sylvie,\nPaul Martin + 1\ntoumi yasmine\ndelmas hugo")
-    hands.press("Ctrl+V", "Return")
-    assert said(door) == (
-        "2 personnes portées sur la liste / 1 reconnue parmi les adhérents. 1 était déjà sur la liste. "
-        "Accompagnants à ajouter par leur nom : « Paul Martin + 1 ». Lignes laissées de côté : « Bonjour Sylvie, »."
-    )
-    assert_no_cut_text(screen.page)
+    hands.press("Ctrl+V", "Ctrl+Return")
     assert screen.page.panel.sheet is not None
+    assert [each.name for each in screen.page.panel.sheet.registrations] == [
+        "Accompagnant de Paul Martin", "Hugo Delmas", "Paul Martin", "Yasmine Toumi"
+    ]  # fmt: skip
     counts = screen.page.panel.sheet.row.counts
-    assert (counts.present, counts.expected) == (0, 3)
+    assert (counts.present, counts.expected) == (0, 4)
 
 
 def test_who_is_noted_afterwards_was_there(screen: Screen, hands: Hands, clock: FixedClock) -> None:

@@ -17,7 +17,7 @@ from secretariat.association.records import Association, Signatory
 from secretariat.bodies.records import Body, HoursGiven, Mandate
 from secretariat.directory.places import WeeklyLetter
 from secretariat.dues.records import Scale
-from secretariat.events.records import Event
+from secretariat.events.records import Event, Registration
 from secretariat.meetings.commands import SaveDocument
 from secretariat.meetings.decisions.records import Decision
 from secretariat.meetings.records import AgendaItem, Meeting, MeetingDocument
@@ -38,6 +38,7 @@ from secretariat.ui.widgets.recording import recorded_command
 from tests.helpers.seats import elsewhere
 from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agenda, open_form, sources
 from tests.ui.hands import Hands
+from tests.ui.places import edit_registration
 from tests.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
@@ -221,6 +222,8 @@ EDITORS = (
     Edited(made_in="members/contact.py", tab="members", kind=Contact, typed="function", other="since",
            open_it=edit_contact),
     Edited(made_in="events/editor.py", tab="events", kind=Event, typed="place", other="host", open_it=edit_event),
+    Edited(made_in="events/place_forms.py", tab="events", kind=Registration, typed="note", other="organisation_name",
+           open_it=edit_registration),
     Edited(made_in="dues/scale.py", tab="dues", kind=Scale, typed="name", other="effective_on", open_it=edit_scale),
     Edited(made_in="meetings/editors.py", tab="meetings", kind=Meeting, typed="room", other="convened_by",
            open_it=edit_meeting),

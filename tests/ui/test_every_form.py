@@ -72,6 +72,7 @@ from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
 from secretariat.ui.widgets.form import Form, write
 from secretariat.ui.widgets.values import CountEdit, MoneyEdit
+from tests.ui import places
 from tests.ui.forms import (
     Way,
     close_dialogs,
@@ -352,6 +353,9 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     "dues, unlocking": [("books/forms.py", unlocking)],
     "events": [("events/editor.py", lambda window: window.new_record())],
     "events, half-day": [("events/half_days.py", a_half_day)],
+    "events, places": [
+        ("events/place_forms.py", way) for way in (places.a_correction, places.a_payment, places.an_option)
+    ],
     "meetings": [
         ("meetings/editors.py", lambda window: window.new_record()),
         ("meetings/editors.py", lambda window: on_agenda(window, lambda page, _item: page.editing.edit_item(None))),

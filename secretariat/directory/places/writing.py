@@ -98,7 +98,8 @@ class Certifying(Writing):
 
 @dataclass(frozen=True)
 class WritingToGuests(Writing):
-    """A letter to those who are registered for an event; without a kind, the one that is due."""
+    """A letter to those who are registered for an event, or to some of them; without a kind, the one that is due."""
 
     event_id: int
     kind: str = ""
+    registration_ids: tuple[int, ...] = ()

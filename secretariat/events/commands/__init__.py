@@ -121,7 +121,7 @@ class Register:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BulkRegistration:
-    """A registration made elsewhere, taken over as it stands."""
+    """A registration made elsewhere, taken over as it stands; its price may have been ``paid_on`` a day, by card."""
 
     name: str
     person_id: int | None = None
@@ -131,6 +131,8 @@ class BulkRegistration:
     state: RegistrationState = RegistrationState.REGISTERED
     registered_at: datetime
     arrived_at: datetime | None = None
+    paid_on: date | None = None
+    options: dict[str, str] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

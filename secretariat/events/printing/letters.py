@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from decimal import Decimal
 from typing import Any
 
 from secretariat.base.formats import money
@@ -14,6 +13,7 @@ from secretariat.events.phrases import LINK
 from secretariat.events.printing import day_text, place_text, when_text
 from secretariat.events.rows import EventSheet, RegistrationRow
 from secretariat.events.rules import EventState, RegistrationState
+from secretariat.events.rules.tickets import ZERO
 from secretariat.mailing.phrases.fields import reader_values
 from secretariat.mailing.phrases.wordings import Place
 from secretariat.mailing.printing import WrittenLetters
@@ -41,7 +41,7 @@ class EventLetters(WrittenLetters):
 
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         sheet, event, person = self.sheet, self.sheet.row, self.people.get(addressee.party_id)
-        price = person.price if person is not None else Decimal(0)
+        price = max(person.price - person.paid, ZERO) if person is not None else ZERO
         reader = self.readers[addressee.party_id]
         return {
             **reader_values(reader, (), is_member=person is None),

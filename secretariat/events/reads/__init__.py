@@ -17,6 +17,7 @@ from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_, _
 from secretariat.base.near import near_names
 from secretariat.base.text import search_key, search_words
+from secretariat.events.reads.tickets import moneys, prices_of
 from secretariat.events.records import Event, NamedKind, Registration
 from secretariat.events.rows import (
     Comer,
@@ -28,6 +29,7 @@ from secretariat.events.rows import (
     YearCounts,
 )
 from secretariat.events.rules import EXPECTED, NOT_COUNTED, EventState, RegistrationState, instant, status_at
+from secretariat.events.rules.tickets import ZERO, left_of, paid_of
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import Gender, PartyKind, State, gender_of
 from secretariat.store.statements import Query, built_once
@@ -92,13 +94,14 @@ def event_sheet(session: Session, event_id: int, *, now: datetime) -> EventSheet
         row=row,
         currency=zone_and_currency(session)[1],
         registrations=registration_rows(session, event_id),
+        offers=prices_of(session, event).offers,
     )
 
 
 def registration_rows(session: Session, event_id: int) -> tuple[RegistrationRow, ...]:
     """The people of an event, withdrawn ones included, in order of name."""
     query = (
-        select(Registration, Party.civility, Party.sort_key, Event.time_zone, Event.starts_at)
+        select(Registration, Party.civility, Party.sort_key, Event.time_zone, Event.starts_at, Event.state)
         .join(Event, Event.id == Registration.event_id)
         .outerjoin(Party, Party.id == Registration.person_id)
         .where(Registration.event_id == event_id)
@@ -107,11 +110,12 @@ def registration_rows(session: Session, event_id: int) -> tuple[RegistrationRow,
     found = session.execute(query).all()
     if not found:
         return ()
-    _row, _civility, _key, zone, starts_at = found[0]
+    _row, _civility, _key, zone, starts_at, state = found[0]
     local = ZoneInfo(zone)
     numbers = _numbers(session, event_id, starts_at.astimezone(local).date())
-    rows = []
-    for row, civility, sort_key, _zone, _starts_at in found:
+    rows, money = [], moneys(session, Registration.event_id == event_id)
+    for row, civility, sort_key, *_event in found:
+        paid = paid_of(money[row.id]) if row.id in money else ZERO
         rows.append(
             made_from(
                 RegistrationRow,
@@ -122,6 +126,10 @@ def registration_rows(session: Session, event_id: int) -> tuple[RegistrationRow,
                 member_number=numbers.get(row.organisation_id, numbers.get(row.person_id, "")),
                 search_key=search_key(row.name, row.organisation_name),
                 sort_key=sort_key or "",
+                options=tuple((row.options or {}).items()),
+                moneys=tuple(money[row.id]),
+                paid=paid,
+                left=left_of(row.price, paid, row.kept, row.state, state),
             )
         )
     return tuple(rows)
@@ -197,13 +205,6 @@ def people_near(session: Session, text: str, limit: int) -> tuple[PersonChoice, 
     found = (each for name in names for each in people(session, name, limit))
     near = (each for each in dict.fromkeys(found) if each.name in names or each.organisation_name in names)
     return tuple(replace(each, is_near=True) for each in near)[:limit]
-
-
-def people_at(session: Session, email: str) -> tuple[PersonChoice, ...]:
-    """The persons of the directory who are written to at an address, else the member organisations."""
-    own = func.lower(Party.email) == email.lower()
-    query = _person_choices().where(or_(func.lower(Contact.email) == email.lower(), own))
-    return _choices(session, query) or _organisations(session, _member_organisations(*_NAMED).where(own))
 
 
 def _member_organisations(*columns: Any) -> Select[Any]:

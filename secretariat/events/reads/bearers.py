@@ -1,9 +1,7 @@
-"""Whom a card, a member number or a line of a pasted list names at an event."""
+"""Whom a card or a member number names at an event."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -15,17 +13,13 @@ from secretariat.association.rules.codes import is_card_number, member_numbers
 from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
-from secretariat.base.text import bare, is_found, is_same_name, search_key
+from secretariat.base.text import bare
 from secretariat.events import reads
-from secretariat.events.commands import Register
 from secretariat.events.rows import Bearer, EventRow, PersonChoice
 from secretariat.events.rules import RegistrationState
 from secretariat.members import reads as member_reads
 from secretariat.members.records import Contact, Party
 from secretariat.members.rules import PartyKind
-from secretariat.members.rules.names import is_civility
-
-_MOST_NAMESAKES = 50
 
 
 def bearer(session: Session, event: EventRow, text: str, today: date) -> Bearer | None:
@@ -73,51 +67,6 @@ def _wearer(session: Session, event_id: int, registration_id: int) -> Bearer:
     same = [each for each in listed if (each.person_id, each.search_key) == (row.person_id, row.search_key)]
     ids = (row.id,) if row in listed else tuple(each.id for each in same)
     return made_from(Bearer, row, registration_ids=ids, people=(made_from(PersonChoice, row),))
-
-
-def one_each(session: Session, line: Register) -> tuple[Register, ...]:
-    """Whom a line of a pasted list names: what follows the name is a person known here, or else an organisation."""
-    others = list(filter(None, map(str.strip, re.split("[,;]", line.organisation_name))))
-    if not any(each.person_id for name in others for each in _namesakes(session, name, "")):
-        return (line,)
-    return replace(line, organisation_name=""), *(Register(event_id=line.event_id, name=name) for name in others)
-
-
-def recognised(session: Session, command: Register) -> tuple[Register, int]:
-    """A line of a pasted list with the person of the directory whom it names, and how many bear that name; a guest or
-    a homonym stays as typed."""
-    organisation = command.organisation_name
-    if "@" in command.name:
-        found: Sequence[PersonChoice] = reads.people_at(session, command.name)
-    else:
-        found = _namesakes(session, command.name, organisation)
-        if not found and organisation:  # « Guérin, Hugo »
-            found, organisation = _namesakes(session, f"{command.name} {organisation}", ""), ""
-        found = [each for each in found if command.email and each.email.lower() == command.email.lower()] or found
-    count = len({each.person_id or -(each.organisation_id or 0) for each in found})
-    if count != 1:
-        return command, count
-    choice = found[0]
-    known = replace(
-        command,
-        person_id=choice.person_id,
-        organisation_id=choice.organisation_id,
-        name=choice.name if choice.person_id is None else "",
-        organisation_name="" if choice.organisation_id is not None else organisation,
-        email=command.email or choice.email,
-    )
-    return known, count
-
-
-def _namesakes(session: Session, typed: str, organisation: str) -> Sequence[PersonChoice]:
-    civility, _space, behind = typed.partition(" ")
-    name = behind if behind and is_civility(civility) else typed
-    return [
-        each
-        for each in reads.people(session, name, _MOST_NAMESAKES)
-        if is_same_name(name, each.name)
-        and (not each.organisation_name or is_found(organisation, search_key(each.organisation_name)))
-    ]
 
 
 def _people(session: Session, party: Party) -> tuple[PersonChoice, ...]:

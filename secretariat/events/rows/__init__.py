@@ -18,6 +18,7 @@ from secretariat.events.rules import (
     RegistrationState,
     group_of,
 )
+from secretariat.events.rules.tickets import ZERO, Money, Offer, Prices, RegistrationChannel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +90,10 @@ class EventRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegistrationRow:
-    """One person at an event; instants are aware and in the event's zone."""
+    """One person at an event; instants are aware and in the event's zone.
+
+    ``options`` are questions and answers. ``left`` is still to pay, or to give back when it is negative.
+    """
 
     id: int
     version: int
@@ -109,6 +113,13 @@ class RegistrationRow:
     member_number: str
     search_key: str
     sort_key: str = ""  # family name first, for somebody of the directory
+    channel: RegistrationChannel = RegistrationChannel.TYPED
+    ticket: str = ""
+    tariff: str = ""
+    options: tuple[tuple[str, str], ...] = ()
+    moneys: tuple[Money, ...] = ()
+    paid: Decimal = ZERO
+    left: Decimal = ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,6 +138,16 @@ class EventSheet:
     currency: str
     description: str
     registrations: tuple[RegistrationRow, ...]
+    offers: tuple[Offer, ...] = ()
+
+    @property
+    def prices(self) -> Prices:
+        return Prices(self.member_price, self.guest_price, self.offers)
+
+    @property
+    def follows_money(self) -> bool:
+        """Whether what is left to pay means something: not once an event is over of which no payment was noted."""
+        return self.row.status is not EventStatus.HELD or any(row.moneys for row in self.registrations)
 
     @property
     def charged(self) -> tuple[RegistrationRow, ...]:
@@ -176,6 +197,7 @@ class Bearer:
 class Promoted:
     """Somebody of the waiting list who received a place, and how to tell them."""
 
+    registration_id: int
     name: str
     phone: str
     email: str
@@ -183,15 +205,17 @@ class Promoted:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Placed:
-    """What an action at the desk led to: the person's state, with the rank on the waiting list, and who moved up;
-    ``is_unclear`` when several people of the directory bear the name."""
+    """What an action at the desk led to: the person's state, with the rank on the waiting list, and who moved up.
+
+    A member who ``is_late`` with dues pays as a guest.
+    """
 
     name: str
     state: RegistrationState
     rank: int = 0
     promoted: tuple[Promoted, ...] = ()
     is_member: bool = False
-    is_unclear: bool = False
+    is_late: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -218,6 +242,7 @@ class CheckIn:
     """What a check-in gave: who, from where, and the local hour; none for who is noted after the event.
 
     Who ``had_waited`` was on the waiting list, and had no place. ``version`` is that of the registration now.
+    ``left`` is still to pay.
     """
 
     registration_id: int
@@ -229,3 +254,4 @@ class CheckIn:
     is_walk_in: bool = False
     had_waited: bool = False
     version: int = 0
+    left: Decimal = ZERO

@@ -130,6 +130,11 @@ def free_places(capacity: int | None, states: Iterable[RegistrationState]) -> in
     return max(0, capacity - sum(state in TAKES_A_PLACE for state in states))
 
 
+def gives_places(state: EventState, starts_at: datetime, now: datetime) -> bool:
+    """Whether a place that is freed goes to who waits: once an event has begun, nobody would be told in time."""
+    return state is EventState.POSTPONED or (state is not EventState.CANCELLED and now < starts_at)
+
+
 def status_at(
     now: datetime,
     *,

@@ -19,11 +19,11 @@ from secretariat.base.money import check_amount, currency
 from secretariat.base.progress import Progress
 from secretariat.documents.attendance_sheet import write_attendance_sheet
 from secretariat.events import printing, reads, transfer
-from secretariat.events.commands import BulkEvent, CreateEvent, EditEvent, EventDetails, PostponeEvent, Register
-from secretariat.events.reads.bearers import bearer, one_each
+from secretariat.events.commands import BulkEvent, CreateEvent, EditEvent, EventDetails, PostponeEvent
+from secretariat.events.reads.bearers import bearer
 from secretariat.events.reads.half_days import to_sign
 from secretariat.events.reads.parts import parts_of
-from secretariat.events.records import Event, Registration
+from secretariat.events.records import Event, Registration, RegistrationPayment
 from secretariat.events.rows import Bearer, EventDefaults, EventRow, EventSheet, PersonChoice, Promoted, YearCounts
 from secretariat.events.rules import EventState, ImpossibleTime, instant
 from secretariat.events.service.desk import RegistrationDesk, promote_waiting
@@ -82,11 +82,6 @@ class EventsService(KindActions, RegistrationDesk):
             event = reads.event_row(unit.session, event_id, now=self._store.clock.now())
             zone, _currency = reads.zone_and_currency(unit.session)
             return bearer(unit.session, event, text, self._store.clock.today(zone))
-
-    def one_each(self, lines: Sequence[Register]) -> tuple[Register, ...]:
-        """The people of a pasted list, also where a line names several who are known."""
-        with self._store.read() as unit:
-            return tuple(person for line in lines for person in one_each(unit.session, line))
 
     def people(self, text: str, limit: int = 20) -> tuple[PersonChoice, ...]:
         """The persons of the directory whose name or organisation has every typed word, else those of a near name."""
@@ -195,6 +190,7 @@ class EventsService(KindActions, RegistrationDesk):
                 people.extend(transfer.registration_values(event_id, bulk, values))
             unit.insert_rows(Event, rows)
             unit.insert_rows(Registration, people)
+            unit.insert_rows(RegistrationPayment, transfer.payment_values(events, people))
             return ids
 
     def export_calendar(self, target: Path, starts: date, ends: date) -> int:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -15,10 +14,11 @@ from secretariat.base.i18n import N_
 from secretariat.base.text import as_name, bare, squeeze
 from secretariat.events import reads
 from secretariat.events.commands import Register
-from secretariat.events.reads.bearers import recognised
+from secretariat.events.reads.tickets import footing_of, moneys, prices_of
 from secretariat.events.records import Event, Registration
 from secretariat.events.rows import CheckIn, Placed, Promoted, RegistrationRow
-from secretariat.events.rules import TAKES_REGISTRATIONS, EventState, RegistrationState, free_places
+from secretariat.events.rules import TAKES_REGISTRATIONS, EventState, RegistrationState, free_places, gives_places
+from secretariat.events.rules.tickets import ZERO, Footing, paid_of
 from secretariat.members.records import Party
 from secretariat.members.rules import Gender, gender_of
 from secretariat.store.units import WriteUnit
@@ -59,7 +59,7 @@ class RegistrationDesk(Actions):
     def register(self, command: Register) -> Placed:
         """Put a person on the list, or on the waiting list when the event is full."""
         with self._store.write(N_("{name} registered")) as unit:
-            event = _locked(unit, command.event_id)
+            event = locked(unit, command.event_id)
             _refuse_closed(event)
             row = _registration(unit, event, command)
             _refuse_twice(unit, event, row)
@@ -67,33 +67,12 @@ class RegistrationDesk(Actions):
                 unit.label(N_("{name} put on the waiting list of “{title}”"), name=row.name, title=event.title)
             else:
                 unit.label(N_("{name} registered for “{title}”"), name=row.name, title=event.title)
-            return _placed(unit, row, ())
-
-    def take_list(self, event_id: int, people: Sequence[Register]) -> tuple[Placed, ...]:
-        """Register the people of a pasted list in one action: a list never says who has arrived.
-
-        Who is on the list already stays there once, and is not given again.
-        """
-        with self._store.write("") as unit:
-            event = _locked(unit, event_id)
-            _refuse_closed(event)
-            placed = []
-            for command in people:
-                named, bearers = recognised(unit.session, command)
-                row = _registration(unit, event, named)
-                if _twin(unit, event, row) is None:
-                    _put_on_list(unit, event, row)
-                    placed.append(replace(_placed(unit, row, ()), is_unclear=bearers > 1))
-            if len(placed) == 1:
-                unit.label(N_("{name} registered for “{title}”"), name=placed[0].name, title=event.title)
-            else:
-                unit.label(N_("{count} people put on the list of “{title}”"), count=len(placed), title=event.title)
-            return tuple(placed)
+            return replace(_placed(unit, row, ()), is_late=_footing(unit, event, row) is Footing.LATE)
 
     def add_walk_in(self, command: Register, at: datetime | None = None) -> CheckIn:
         """Add somebody who came without registering, present at once, even when no place is left."""
         with self._store.write(N_("{name} added at the door")) as unit:
-            event = _locked(unit, command.event_id)
+            event = locked(unit, command.event_id)
             _refuse_cancelled(event)
             row = _registration(unit, event, command)
             _refuse_twice(unit, event, row)
@@ -173,8 +152,7 @@ def promote_waiting(unit: WriteUnit, event: Event) -> tuple[Promoted, ...]:
     Once the event has begun nobody is given a place that they were not told of.
     """
     unit.session.flush()
-    has_begun = event.state is not EventState.POSTPONED and unit.now >= event.starts_at
-    if event.state is EventState.CANCELLED or has_begun:
+    if not gives_places(event.state, event.starts_at, unit.now):
         return ()
     free = free_places(event.capacity, reads.states_of(unit.session, event.id))
     found = [unit.get(Registration, each) for each in reads.waiting_ids(unit.session, event.id, free)]
@@ -182,11 +160,11 @@ def promote_waiting(unit: WriteUnit, event: Event) -> tuple[Promoted, ...]:
         row.state = RegistrationState.REGISTERED
     unit.session.flush()
     return tuple(
-        Promoted(name=row.name, phone=reads.phone_of(unit.session, row), email=row.email) for row in found
+        made_from(Promoted, row, registration_id=row.id, phone=reads.phone_of(unit.session, row)) for row in found
     )
 
 
-def _locked(unit: WriteUnit, event_id: int) -> Event:
+def locked(unit: WriteUnit, event_id: int) -> Event:
     """The event, held until the end of the unit: two seats never give the last place twice."""
     event = unit.session.get(Event, event_id, with_for_update=True)
     if event is None:
@@ -195,7 +173,7 @@ def _locked(unit: WriteUnit, event_id: int) -> Event:
 
 
 def _both(unit: WriteUnit, registration_id: int, version: int | None = None) -> tuple[Registration, Event]:
-    event = _locked(unit, unit.get(Registration, registration_id).event_id)
+    event = locked(unit, unit.get(Registration, registration_id).event_id)
     return unit.load(Registration, registration_id, version), event
 
 
@@ -235,10 +213,12 @@ def _registration(unit: WriteUnit, event: Event, command: Register) -> Registrat
     elif command.organisation_id is None and command.person_id is None:
         # A stand is often taken under the member's own name.
         row.organisation_id = reads.member_named(unit.session, row.organisation_name or row.name)
-    row.price = (
-        event.member_price if reads.is_member(unit.session, row.organisation_id, row.person_id) else event.guest_price
-    )
+    row.price = prices_of(unit.session, event).of_place(_footing(unit, event, row))
     return row
+
+
+def _footing(unit: WriteUnit, event: Event, row: Registration) -> Footing:
+    return footing_of(unit.session, row, event, prices_of(unit.session, event))
 
 
 def _put_on_list(unit: WriteUnit, event: Event, row: Registration) -> RegistrationState:
@@ -248,14 +228,14 @@ def _put_on_list(unit: WriteUnit, event: Event, row: Registration) -> Registrati
 
 
 def _refuse_twice(unit: WriteUnit, event: Event, row: Registration) -> None:
-    if _twin(unit, event, row) is not None:
+    if twin(unit, event, row) is not None:
         raise AlreadyRegistered(N_("{name} is already on the list of “{title}”."), name=row.name, title=event.title)
 
 
-def _twin(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:
+def twin(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:
     """The same person of the directory, or a guest of the same name and organisation: they are on the list once."""
     for other in reads.registration_rows(unit.session, event.id):
-        if other.state is RegistrationState.CANCELLED:
+        if other.state is RegistrationState.CANCELLED or other.id == row.id:
             continue
         if row.person_id is not None and other.person_id is not None:
             is_same = other.person_id == row.person_id
@@ -289,10 +269,12 @@ def _arrival(unit: WriteUnit, event: Event, at: datetime | None) -> datetime | N
 def _checked(unit: WriteUnit, row: Registration, event: Event) -> CheckIn:
     unit.session.flush()
     person = unit.session.get(Party, row.person_id) if row.person_id is not None else None
+    paid = paid_of(moneys(unit.session, Registration.id == row.id)[row.id]) if row.price else ZERO
     return made_from(
         CheckIn,
         row,
         registration_id=row.id,
+        left=max(ZERO, row.price - paid),
         is_feminine=person is not None and gender_of(person.civility) is Gender.WOMAN,
         arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
         is_member=reads.is_member(unit.session, row.organisation_id, row.person_id),

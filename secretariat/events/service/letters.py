@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import date, datetime
 
 from sqlalchemy.orm import Session
@@ -35,11 +36,12 @@ _WRITTEN_TO = {REGISTRATION.name: EXPECTED | {_WAITING}, CHANGE.name: TAKES_A_PL
 class EventLettersService(WritingActions):
     """What may be written about any event."""
 
-    def about(self, event_id: int, kind: str = INVITATION.name) -> EventLetters:
+    def about(self, event_id: int, kind: str = INVITATION.name, only: Collection[int] = ()) -> EventLetters:
         """A letter of a kind about an event: the invitation to the members, any other to its people.
 
         Without a kind it is the one that is due. Of an event that is off nothing is written but that it is.
-        Thanks go to those who were there, or to all who had a place where nobody was checked in. Raises ``NotFound``.
+        Thanks go to those who were there, or to all who had a place where nobody was checked in.
+        The registrations that are named ``only`` are written to even if they were before. Raises ``NotFound``.
         """
         with self._store.read() as unit:
             session, on = unit.session, self._today(unit)
@@ -48,6 +50,7 @@ class EventLettersService(WritingActions):
             kind = kind or _due(session, sheet, on).name
             chosen = next((each for each in kinds if each.name == kind), CHANGE)
             had = already(session, chosen.name, Event.__tablename__, event_id, on) if chosen != CHANGE else {}
+            had = {} if only and chosen != INVITATION else had
             people: dict[int, RegistrationRow] = {}
             aside: dict[int, Reason] = {}
             if chosen == INVITATION:
@@ -59,7 +62,8 @@ class EventLettersService(WritingActions):
                 if chosen == THANKS:
                     written_to = _THERE if sheet.row.counts.present else TAKES_A_PLACE
                 known = guests(session, event_id, on)
-                people = {known[row.id].party_id: row for row in sheet.registrations if row.state in written_to}
+                meant = (row for row in sheet.registrations if row.id in only or not only)
+                people = {known[row.id].party_id: row for row in meant if row.state in written_to}
                 found = {party_id: known[row.id] for party_id, row in people.items()}
             event = session.get_one(Event, event_id)
             frame = self._frame(unit, chosen, found.values(), is_paper=False)

@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import _
 from secretariat.base.text import bare
+from secretariat.dues.rules import PaymentMethod
 from secretariat.events.commands import BulkEvent
 from secretariat.events.reads import zone_and_currency
 from secretariat.events.records import Event, Registration
@@ -67,6 +68,15 @@ def registration_values(event_id: int, bulk: BulkEvent, event: dict[str, Any]) -
             "price": event["member_price"] if row.organisation_id or row.person_id else event["guest_price"],
         }
         for row in bulk.registrations
+    ]
+
+
+def payment_values(events: Sequence[BulkEvent], people: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
+    """The columns of what was paid for registrations taken over; ``people`` are their rows, in the same order."""
+    return [
+        {"registration_id": row["id"], "amount": row["price"], "paid_on": told.paid_on, "method": PaymentMethod.CARD}
+        for told, row in zip((each for bulk in events for each in bulk.registrations), people, strict=True)
+        if told.paid_on is not None and row["price"]
     ]
 
 

@@ -33,6 +33,10 @@ class AnotherList(Refusal):
     """A file holds something else than members."""
 
 
+class TicketList(AnotherList):
+    """A file holds the tickets of an event, whose people are no members."""
+
+
 class NoCategory(Refusal):
     """A member needs a category that exists."""
 

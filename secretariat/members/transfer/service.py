@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date
@@ -17,6 +18,7 @@ from secretariat.base.progress import Progress
 from secretariat.interchange.foreign import open_file
 from secretariat.members.reads.own_fields import extra_fields
 from secretariat.members.records import ImportMapping
+from secretariat.members.rules.refusals import TicketList
 from secretariat.members.transfer import mapping as mappings
 from secretariat.members.transfer.cards import cards_table
 from secretariat.members.transfer.mapping import Mapping, signature_of
@@ -39,9 +41,9 @@ _FILES = 60  # of one layout, that are known when they come again
 class ImportsService:
     """Reads files of members and imports them: all of a file or nothing, as one step."""
 
-    def __init__(self, store: Store, *, dues: DuesReader) -> None:
+    def __init__(self, store: Store, *, dues: DuesReader, are_of_tickets: Callable[[Sequence[str]], bool]) -> None:
         self._store = store
-        self._dues = dues
+        self._dues, self._are_of_tickets = dues, are_of_tickets
 
     @collector_paused()
     def read_source(
@@ -58,13 +60,16 @@ class ImportsService:
         """Open a file of any known format, or copied cells, with the mapping used last time for its headers or another.
 
         With ``payers`` it is a list of orders, of which only the people of these e-mail addresses are read.
-        Raises ``UnreadableFile``, ``EnvironmentFault`` and ``Cancelled``.
+        Raises ``UnreadableFile``, ``TicketList``, ``EnvironmentFault`` and ``Cancelled``.
         """
         file = open_file(
             path, takes_cards=True, encoding=encoding, delimiter=delimiter, sheet=sheet, has_header=has_header,
             progress=progress,
         )  # fmt: skip
         table, digest = file.table or cards_table(file.cards), file.digest
+        if not payers and self._are_of_tickets(table.headers):
+            said = N_("This file holds tickets, not members: its place is Events, or “secretariat events import”.")
+            raise TicketList(said)
         with self._store.read() as unit:
             own = tuple(each.title for each in extra_fields(unit.session))
             mapping = mappings.automatic(table, own)

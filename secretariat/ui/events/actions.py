@@ -19,8 +19,8 @@ from secretariat.events.rules import EventState, EventStatus
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.events import attendance
-from secretariat.ui.events.columns import people_columns, people_in_order
 from secretariat.ui.events.entries import AgendaEntry
+from secretariat.ui.events.people import PeopleActions
 from secretariat.ui.icons import icon
 from secretariat.ui.printing import preview_print
 from secretariat.ui.shown_list import OtherFormat, ShownList, export_shown
@@ -36,6 +36,7 @@ class EventActions(QObject):
         super().__init__(page)
         self._context = context
         self._page = page
+        self.of_people = PeopleActions(context, page)
 
     @property
     def _app(self) -> Application:
@@ -66,9 +67,8 @@ class EventActions(QObject):
             offer(_("Close registrations"), "lock", lambda: self._do(app.events.close_registrations, sheet))
         if event.status not in (EventStatus.HELD, EventStatus.CANCELLED, EventStatus.POSTPONED):
             offer(_("Postpone without a date"), "pause", lambda: self._postpone(sheet))
-        if sheet.registrations:
-            offer(_("Export the people…"), "download", lambda: self._export_people(sheet))
-        for entry in attendance.entries(self._page, self._context, sheet):
+        menu.addSeparator()
+        for entry in (*self.of_people.of_event(sheet), *attendance.entries(self._page, self._context, sheet)):
             offer(*entry)
         menu.addSeparator()
         if event.state is not EventState.CANCELLED:
@@ -121,12 +121,6 @@ class EventActions(QObject):
             write=lambda target: events.export_calendar(target, first, last),
         )  # fmt: skip
         export_shown(self._context, self._page, shown, year)
-
-    def _export_people(self, sheet: EventSheet) -> None:
-        """Write who comes as a table, for badges, a caterer or a mail merge."""
-        columns = people_columns(lambda: sheet.row.status is EventStatus.HELD, lambda _row: "")
-        people = people_in_order(sheet.registrations)
-        export_shown(self._context, self._page, ShownList(title=sheet.row.title, columns=columns, rows=people))
 
     def print_attendance(self, sheet: EventSheet) -> None:
         """Show the sheet to sign, to print or to keep."""

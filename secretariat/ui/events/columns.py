@@ -15,6 +15,7 @@ _SIGNS = {
     RegistrationState.PRESENT: ("checkcircle", "ok"),
     RegistrationState.EXCUSED: ("minus", "text2"),
     RegistrationState.ABSENT: ("minus", "text2"),
+    RegistrationState.CANCELLED: ("euro", "warn"),
     RegistrationState.WAITING: ("pause", "warn"),
 }
 
@@ -38,15 +39,6 @@ _KIND = (Column(key="group", title=lambda: pgettext("event", "Kind"), text=lambd
 _REGISTERED = (
     Column(key="registered", title=lambda: pgettext("events", "Registered"), text=lambda row: "", value=_registered),
     Column(key="places", title=lambda: _("Places"), text=lambda row: "", value=_places),
-)
-
-_PERSON = (
-    Column(key="name", title=lambda: _("Name")),
-    Column(key="organisation_name", title=lambda: _("Organisation")),
-    Column(key="member_number", title=lambda: _("Member number")),
-    Column(key="email", title=lambda: _("E-mail")),
-    Column(key="price", title=lambda: _("Price to pay"), text=lambda row: "", value=lambda row: row.price),
-    Column(key="note", title=lambda: _("Notes")),
 )
 
 
@@ -115,9 +107,9 @@ def event_columns() -> tuple[Column, ...]:
     )
 
 
-def people_columns(is_over: Any, price: Any) -> tuple[Column, ...]:
+def people_columns(is_over: Any, second: Any) -> tuple[Column, ...]:
     """A sign, the person with the organisation and the price, the hour or the state; ``is_over()`` tells that the event
-    has ended, ``price(row)`` how the price is written."""
+    has ended, ``second(row)`` what stands below the name."""
     return (
         Column(
             key="sign",
@@ -132,10 +124,8 @@ def people_columns(is_over: Any, price: Any) -> tuple[Column, ...]:
         Column(
             key="name",
             title=lambda: _("Name"),
-            second=lambda row: " · ".join(
-                filter(None, (words.from_where(row.organisation_name, is_member=bool(row.member_number)), price(row)))
-            ),
-            written=_PERSON,
+            second=second,
+            tip=lambda row: "\n".join((row.name, second(row), *map(words.answer_text, row.options), row.note)).strip(),
             kind="two_lines",
             width=200,
             min_width=100,
@@ -159,11 +149,13 @@ _ORDER = {
     RegistrationState.WAITING: 2,
     RegistrationState.EXCUSED: 3,
     RegistrationState.ABSENT: 4,
+    RegistrationState.CANCELLED: 5,
 }
 
 
 def people_in_order(rows: tuple[RegistrationRow, ...]) -> list[RegistrationRow]:
-    """Those present, the last one first; then expected, waiting in order, excused, absent; withdrawn ones left out."""
+    """Those present, the last one first; then expected, waiting in order, excused, absent; who withdrew is left
+    out, unless money is still to be given back."""
 
     def place(row: RegistrationRow) -> tuple[int, float, str]:
         order = _ORDER[row.state]
@@ -173,4 +165,4 @@ def people_in_order(rows: tuple[RegistrationRow, ...]) -> list[RegistrationRow]:
             return order, row.registered_at.timestamp(), row.search_key
         return order, 0.0, row.search_key
 
-    return sorted((row for row in rows if row.state is not RegistrationState.CANCELLED), key=place)
+    return sorted((row for row in rows if row.state is not RegistrationState.CANCELLED or row.left), key=place)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
+from pathlib import Path
 
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QFocusEvent, QKeyEvent
@@ -14,15 +15,16 @@ from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.base.near import near_names
 from secretariat.events.commands import Register
-from secretariat.events.commands.pasted import is_list, read_pasted
 from secretariat.events.rows import Bearer, EventSheet, PersonChoice, RegistrationRow
 from secretariat.events.rules import EventState, EventStatus, RegistrationState
+from secretariat.events.rules.lists.lines import is_list
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.events import said
+from secretariat.ui.events import said, words
 from secretariat.ui.events.columns import people_columns, people_in_order
 from secretariat.ui.events.door_desk import DoorDesk
 from secretariat.ui.events.door_offers import DoorOffers, LastResult, ScanField, person_menu
+from secretariat.ui.events.people import PeopleActions
 from secretariat.ui.events.phones_button import PhonesButton
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import column, label, line, row
@@ -45,13 +47,14 @@ class Door(QWidget):
         self.beside = label("", "small")
         self.field = ScanField()
         self.result = LastResult()
-        self.desk = DoorDesk(context, self.result)
+        self.of_people = PeopleActions(context, self)
+        self.desk = DoorDesk(context, self.result, self.of_people)
         self._offers = DoorOffers(self, self.field)
         box = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
         self.phones = PhonesButton(context)
         self._heading = row((self.title, 1), self.beside, spacing=0)
         box.add(row((self._heading, 1), self.phones), self.field, self.result)
-        self.model = RowsModel(people_columns(self._is_over, self._price))
+        self.model = RowsModel(people_columns(self._is_over, self._second_line))
         self.people = RowsView(self.model, row_height=44, lead=12, name=_("People"))
         self.people.setSelectionMode(RowsView.SelectionMode.SingleSelection)
         self.people.horizontalHeader().hide()
@@ -66,6 +69,7 @@ class Door(QWidget):
     def _connect(self) -> None:
         self.field.textChanged.connect(self._filter)
         self.field.returnPressed.connect(self._enter)
+        self.field.list_pasted.connect(self.take)
         self.field.left_down.connect(self._go_to_people)
         self.field.installEventFilter(self)
         self.people.installEventFilter(self)
@@ -78,6 +82,7 @@ class Door(QWidget):
         self.desk.refused.connect(self._keep_typed)
         self.desk.identified.connect(self._identified)
         self.people.activated_row.connect(self._toggle)
+        self.people.edit_asked.connect(self._edit)
         self.people.remove_asked.connect(self._withdraw)
         self.people.menu_asked.connect(self._open_menu)
 
@@ -110,6 +115,9 @@ class Door(QWidget):
         self.people.setVisible(has_any)
         self.empty.setVisible(not has_any)
         said = _("Nobody has registered yet.")
+        if self.takes_lists:
+            how = _("Paste a list or an e-mail in the field, or drop the file of HelloAsso or Eventbrite here.")
+            said = f"{said}\n{how}"
         if self.model.rows:
             said = _("Nobody of this name is registered. Enter: add them.")
         near = near_names(self.field.text(), (row.name for row in self.model.rows)) if not has_any else ()
@@ -140,8 +148,21 @@ class Door(QWidget):
     def _is_over(self) -> bool:
         return self._sheet is not None and self._sheet.row.status is EventStatus.HELD
 
-    def _price(self, row: RegistrationRow) -> str:
-        return "" if self._sheet is None or not row.price else formats.money(row.price, self._sheet.currency)
+    def _second_line(self, row: RegistrationRow) -> str:
+        return "" if self._sheet is None else words.place_line(row, self._sheet)
+
+    @property
+    def takes_lists(self) -> bool:
+        return self._sheet is not None and self.field.isEnabled() and self.of_people.may_record
+
+    def take(self, source: Path | str) -> None:
+        """Show what a file or a pasted text would do to the list."""
+        if self._sheet is not None and self.takes_lists:
+            self.of_people.take(self._sheet, source)
+
+    def _edit(self, chosen: RegistrationRow) -> None:
+        if self._sheet is not None:
+            self.of_people.edit(self._sheet, chosen)
 
     # Typing and scanning
 
@@ -161,7 +182,7 @@ class Door(QWidget):
             return
         if is_list(text):
             self._send_off()
-            self.desk.take_list(read_pasted(self._sheet.row.id, text))
+            self.take(text)
             return
         self.field.selectAll()  # the next name may come before the answer
         found = list(self.model.shown_rows())
@@ -243,10 +264,10 @@ class Door(QWidget):
         self.desk.check_in(chosen.id, next_text=_("Another person"), on_next=lambda: self._search_again(text))
 
     def _toggle(self, chosen: RegistrationRow) -> None:
-        """Entrée or a double click on a person: here, or not here after all."""
-        if not self.is_door:
-            return
-        if chosen.state is RegistrationState.PRESENT:
+        """Entrée or a double click on a person: here, or not here after all; before the day, their registration."""
+        if not self.is_door or chosen.state is RegistrationState.CANCELLED:
+            self._edit(chosen)
+        elif chosen.state is RegistrationState.PRESENT:
             self.desk.withdraw_check_in(chosen.id)
         else:
             self._check_in(chosen)
@@ -258,11 +279,11 @@ class Door(QWidget):
     # Menus and focus
 
     def _open_menu(self, place: QPoint, rows: Sequence[RegistrationRow]) -> None:
-        if not rows:
+        if not rows or self._sheet is None:
             return
         menu = person_menu(
             self, rows[0], toggle=self._toggle if self.is_door else None, mark=self.desk.mark,
-            withdraw=lambda chosen: self._withdraw((chosen,)),
+            withdraw=lambda chosen: self._withdraw((chosen,)), more=self.of_people.of_person(self._sheet, rows[0]),
         )  # fmt: skip
         menu.popup(place)
 

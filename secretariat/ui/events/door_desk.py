@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -12,8 +11,9 @@ from PySide6.QtCore import QObject, Signal
 from secretariat.application import Application
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, pgettext
+from secretariat.directory.places import WritingToGuests
 from secretariat.events.commands import Register
-from secretariat.events.commands.pasted import PastedList
+from secretariat.events.phrases import REGISTRATION
 from secretariat.events.rows import Bearer, CheckIn, EventSheet, Placed, Promoted, RegistrationRow
 from secretariat.events.rules import RegistrationState
 from secretariat.store.changes import Changes
@@ -21,7 +21,7 @@ from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.events import said
 from secretariat.ui.events.door_offers import LastResult
-from secretariat.ui.handing import write_message
+from secretariat.ui.events.people import PeopleActions
 
 
 class DoorDesk(QObject):
@@ -31,9 +31,9 @@ class DoorDesk(QObject):
     refused = Signal()
     identified = Signal(object)
 
-    def __init__(self, context: UiContext, result: LastResult) -> None:
+    def __init__(self, context: UiContext, result: LastResult, of_people: PeopleActions) -> None:
         super().__init__(result)
-        self._context, self._result = context, result
+        self._context, self._result, self._of_people = context, result, of_people
         self._last: int | None = None
         self.sheet: EventSheet | None = None
         result.undo_asked.connect(self._undo_last)
@@ -61,18 +61,6 @@ class DoorDesk(QObject):
         else:
             self._ask(lambda app: app.events.register(command), lambda placed: self._end(said.registered(placed)))
 
-    def take_list(self, pasted: PastedList) -> None:
-        """Several people were pasted."""
-        sheet = self.sheet
-
-        def work(app: Application) -> said.Said:
-            assert sheet is not None
-            people = app.events.one_each(pasted.people)
-            return said.listed(app.events.take_list(sheet.row.id, people), replace(pasted, people=people))
-
-        if sheet is not None:
-            self._ask(work, self._end)
-
     def withdraw_check_in(self, registration_id: int) -> None:
         """Somebody has not arrived after all."""
         self._result.hide()
@@ -89,9 +77,8 @@ class DoorDesk(QObject):
     def say_promoted(self, promoted: Sequence[Promoted]) -> None:
         """Say who received a place, and offer to write to them."""
         if promoted and self.sheet is not None:
-            addresses = [each.email for each in promoted if each.email]
-            subject = _("A place is yours: {title}", title=self.sheet.row.title)
-            write = partial(write_message, self._context, addresses, subject)
+            addresses = tuple(each.registration_id for each in promoted if each.email)
+            write = partial(self._context.go_to, WritingToGuests(self.sheet.row.id, REGISTRATION.name, addresses))
             offers = {"next_text": pgettext("mail", "Write"), "on_next": write} if addresses else {}
             self.say(said.moved_up(promoted), **offers)
 
@@ -112,8 +99,18 @@ class DoorDesk(QObject):
 
     def _arrived(self, found: CheckIn) -> None:
         self._last = found.registration_id
-        self._result.say(*said.arrived(found), can_undo=True)
+        told, offers = said.arrived(found), dict[str, Any]()
+        if found.left and self.sheet is not None:
+            told = said.owing(told, found, self.sheet.currency)
+            offers = {"next_text": _("Paid…"), "on_next": partial(self._note_payment, found.registration_id)}
+        self._result.say(*told, can_undo=True, **offers)
         self.done.emit()
+
+    def _note_payment(self, registration_id: int) -> None:
+        for row in self.sheet.registrations if self.sheet is not None else ():
+            if row.id == registration_id and self.sheet is not None:
+                self._result.hide()
+                self._of_people.note_payment(self.sheet, row)
 
     def _end(self, told: said.Said) -> None:
         self.say(told)

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QApplication, QFrame, QLineEdit, QMenu, QWidget
 
 from secretariat.base.i18n import _
 from secretariat.events.rows import PersonChoice, RegistrationRow
 from secretariat.events.rules import RegistrationState
+from secretariat.events.rules.lists.lines import is_list
 from secretariat.ui import draw, theme
+from secretariat.ui.events.people import Offered
 from secretariat.ui.icons import icon
 from secretariat.ui.scans import read_codes
 from secretariat.ui.theme import set_prop
@@ -23,6 +25,7 @@ class ScanField(QLineEdit):
     """Takes what a scanner or a person types; Entrée ends it, ↓ goes to the people, Échap empties it."""
 
     left_down = Signal()
+    list_pasted = Signal(str)
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -34,6 +37,10 @@ class ScanField(QLineEdit):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() == Qt.Key.Key_Escape and self.text():
             self.clear()
+            return
+        if event.matches(QKeySequence.StandardKey.Paste) and is_list(pasted := QApplication.clipboard().text()):
+            if not event.isAutoRepeat():
+                self.list_pasted.emit(pasted)
             return
         if event.key() == Qt.Key.Key_Down:
             self.left_down.emit()
@@ -104,6 +111,7 @@ def person_menu(
     toggle: Callable[[RegistrationRow], None] | None,
     mark: Callable[[RegistrationRow, RegistrationState], None],
     withdraw: Callable[[RegistrationRow], None],
+    more: Iterable[Offered],
 ) -> QMenu:
     """What may be done with a person; without ``toggle`` nobody is checked in yet."""
     menu = door_menu(door)
@@ -121,7 +129,11 @@ def person_menu(
         if state is not chosen.state and not (is_here and state is not RegistrationState.ABSENT):
             menu.addAction(text).triggered.connect(lambda _checked=False, state=state: mark(chosen, state))
     menu.addSeparator()
-    menu.addAction(_("Withdraw the registration")).triggered.connect(lambda _checked=False: withdraw(chosen))
+    for text, _picture, call in more:
+        menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+    if chosen.state is not RegistrationState.CANCELLED:
+        menu.addSeparator()
+        menu.addAction(_("Withdraw the registration")).triggered.connect(lambda _checked=False: withdraw(chosen))
     return menu
 
 

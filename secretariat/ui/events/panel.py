@@ -16,6 +16,8 @@ from secretariat.ui.draw import BarPart
 from secretariat.ui.events import words
 from secretariat.ui.events.attendance import open_badges, open_half_days
 from secretariat.ui.events.door import Door
+from secretariat.ui.events.people import TABLES
+from secretariat.ui.online.drops import VoteDrops
 from secretariat.ui.widgets.basics import Picture, Pill, boxed, button, column, icon_button, label, line, row
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.panels import Panel, SidePanel
@@ -48,6 +50,8 @@ class EventPanel(SidePanel):
         self._fill()
         self.door = Door(context)
         self.body.add(line(), (self.door, 1))
+        for target in (self, self.door.field):
+            VoteDrops(target, lambda paths: self.door.take(paths[0]), lambda: self.door.takes_lists, TABLES)
         self.attendance = button(
             _("Attendance sheet"),
             icon="printer",

@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from textwrap import shorten
 from typing import NamedTuple
 
 from secretariat.base import formats
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.events.commands.pasted import PastedList
 from secretariat.events.rows import Bearer, CheckIn, Placed, Promoted
 from secretariat.events.rules import RegistrationState
 from secretariat.ui.events import words
-
-_LINE, _LINES = 50, 8
 
 
 class Said(NamedTuple):
@@ -39,10 +35,17 @@ def arrived(found: CheckIn) -> Said:
     return Said("ok", text.format(name=found.name), f"{where} · {at.format(time=time)}")
 
 
+def owing(told: Said, found: CheckIn, currency: str) -> Said:
+    """The same of somebody who has still to pay."""
+    left = _("{amount} to pay", amount=formats.money(found.left, currency))
+    return Said("warn", told.text, f"{left} · {told.detail}")
+
+
 def registered(placed: Placed) -> Said:
     """On the list, or at which rank on the waiting list."""
     if placed.state is not RegistrationState.WAITING:
-        return Said("ok", _("{name} is registered", name=placed.name))
+        late = _("At the guest price: dues are late.") if placed.is_late else ""
+        return Said("warn" if late else "ok", _("{name} is registered", name=placed.name), late)
     before = placed.rank - 1
     return Said(
         "warn",
@@ -51,32 +54,6 @@ def registered(placed: Placed) -> Said:
         if before
         else _("The first place freed is theirs."),
     )
-
-
-def listed(placed: Sequence[Placed], pasted: PastedList) -> Said:
-    """What became of a pasted list, with each line that has to be looked at."""
-    members = sum(each.is_member for each in placed)
-    known = len(pasted.people) - len(placed)
-    waiting = [each.name for each in placed if each.state is RegistrationState.WAITING]
-    unclear = [each.name for each in placed if each.is_unclear]
-    nameless = [each.name for each in placed if "@" in each.name]
-    details = (
-        ngettext("{count} recognised as a member.", "{count} recognised as members.", members) if members else "",
-        ngettext("{count} was on the list already.", "{count} were on the list already.", known) if known else "",
-        _("On the waiting list: {names}.", names=", ".join(waiting)) if waiting else "",
-        _("Several people bear this name, choose who comes: {names}.", names=", ".join(unclear)) if unclear else "",
-        _("Registered by their address, without a name: {names}.", names=", ".join(nameless)) if nameless else "",
-        _("Companions to add by name: {lines}.", lines=_quoted(pasted.accompanied)) if pasted.accompanied else "",
-        _("Lines left out: {lines}.", lines=_quoted(pasted.left_out)) if pasted.left_out else "",
-    )
-    text = ngettext("{count} person put on the list", "{count} people put on the list", len(placed))
-    return Said("warn" if any(details[2:]) else "ok", text, " ".join(filter(None, details)))
-
-
-def _quoted(lines: Sequence[str]) -> str:
-    shown = [_("“{text}”", text=shorten(each, _LINE, placeholder="…")) for each in lines[:_LINES]]
-    more = len(lines) - len(shown)
-    return ", ".join(shown) + (" " + ngettext("and {count} more", "and {count} more", more) if more else "")
 
 
 def not_registered(bearer: Bearer) -> Said:

@@ -147,16 +147,48 @@ def where(sheet: EventSheet) -> str:
 
 
 def prices(sheet: EventSheet) -> str:
-    """« 450,00 € adhérent, 600,00 € invité · 12 inscriptions payantes, 5 550,00 € »; empty for a free event."""
-    if not (sheet.member_price or sheet.guest_price or sheet.charged):
+    """« 450,00 € adhérent, 600,00 € invité · 12 inscriptions payantes, 5 550,00 € »; empty for a free event.
+
+    Once payments are noted, what came and what is left stand below the prices.
+    """
+    if not (sheet.member_price or sheet.guest_price or any(row.paid for row in sheet.registrations) or sheet.charged):
         return ""
     member, guest = (formats.money(price, sheet.currency) for price in (sheet.member_price, sheet.guest_price))
     parts = [_("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member]
+    parts = parts if sheet.member_price or sheet.guest_price else []
+    if any(row.moneys for row in sheet.registrations):
+        return "\n".join((*parts, _money_line(sheet))).strip()
     if sheet.charged:
         total = formats.money(sum((row.price for row in sheet.charged), Decimal(0)), sheet.currency)
         count = len(sheet.charged)
         parts.append(ngettext("{count} to pay, {total}", "{count} to pay, {total} in all", count, total=total))
     return " · ".join(parts)
+
+
+def _money_line(sheet: EventSheet) -> str:
+    sums = (
+        (_("{amount} received"), sum(row.paid for row in sheet.registrations)),
+        (_("{amount} to pay"), sum(row.left for row in sheet.registrations if row.left > 0)),
+        (_("{amount} to give back"), -sum(row.left for row in sheet.registrations if row.left < 0)),
+    )
+    shown = (said.format(amount=formats.money(Decimal(total), sheet.currency)) for said, total in sums if total)
+    return " · ".join(shown)
+
+
+def place_line(row: RegistrationRow, sheet: EventSheet) -> str:
+    """« 45,00 € à payer · Quai Libre », « Quai Libre · payé 45,00 € »: what asks for something is never cut off."""
+    where = from_where(row.organisation_name, is_member=bool(row.member_number))
+    if row.left and sheet.follows_money:
+        said = _("{amount} to pay") if row.left > 0 else _("{amount} to give back")
+        return f"{said.format(amount=formats.money(abs(row.left), sheet.currency))} · {where}"
+    if row.paid:
+        return f"{where} · " + _("paid {amount}", amount=formats.money(row.paid, sheet.currency))
+    return f"{where} · {formats.money(row.price, sheet.currency)}" if row.price else where
+
+
+def answer_text(option: tuple[str, str]) -> str:
+    """« Repas : végétarien »."""
+    return _("{question}: {answers}", question=option[0], answers=option[1])
 
 
 def second_line(row: EventRow) -> str:
@@ -183,6 +215,8 @@ def registration_word(row: RegistrationRow, is_over: bool) -> str:
     if row.state is RegistrationState.PRESENT:
         return formats.time_text(row.arrived_at.time()) if row.arrived_at else _("here")
     state = row.state
+    if state is RegistrationState.CANCELLED:
+        return pgettext("she", "withdrawn") if row.is_feminine else pgettext("he", "withdrawn")
     if state in (RegistrationState.REGISTERED, RegistrationState.CONFIRMED):
         state = RegistrationState.ABSENT if is_over else RegistrationState.REGISTERED
     if row.is_feminine:

@@ -66,8 +66,8 @@ def reading(place: Writing) -> Read:
             return lambda app, _added: app.dues_letters.invoices(invoice_ids)
         case Certifying(year, party_ids):
             return lambda app, _added: app.dues_letters.certificates(year, party_ids)
-        case WritingToGuests(event_id, kind):
-            return lambda app, _added: app.event_letters.about(event_id, kind)
+        case WritingToGuests(event_id, kind, only):
+            return lambda app, _added: app.event_letters.about(event_id, kind, only)
         case WritingToMembers(party_ids, kind):
             return lambda app, added: app.member_letters.to((*party_ids, *added), kind, added)
     return lambda app, added: app.member_letters.to(added, people=added)

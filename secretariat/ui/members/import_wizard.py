@@ -17,6 +17,7 @@ from secretariat.base.progress import Progress
 from secretariat.directory.places import BankLines, Members
 from secretariat.interchange.pasted import as_cells
 from secretariat.interchange.tables import IS_STATEMENT
+from secretariat.members.rules.refusals import TicketList
 from secretariat.members.transfer.rows import Choice, ImportLine, ImportMembers, ImportReport, Source
 from secretariat.ui import theme
 from secretariat.ui.act import act
@@ -293,6 +294,12 @@ class ImportWizard(SheetDialog):
             self.job = None
             self.reject()
             self.context.go_to(BankLines(self._path))
+        elif isinstance(refusal, TicketList) and isinstance(self._path, Path) and (window := self.parentWidget()):
+            from secretariat.ui.events.lists.which import ask_which_event
+
+            self.job = None
+            self.reject()
+            ask_which_event(window, self.context, self._path)
         else:
             self.problem.set_result("bad", str(refusal))
 

@@ -176,12 +176,13 @@ def _seasons() -> None:
 
 
 def _tickets() -> None:
-    as_before = sa.Column("late_pay_as_guests", sa.Boolean(), nullable=False, server_default=sa.false())
-    op.add_column("association", as_before)
+    late: sa.Column[bool] = sa.Column("late_pay_as_guests", sa.Boolean(), nullable=False, server_default=sa.false())
+    op.add_column("association", late)
     op.add_column("registration", sa.Column("channel", sa.String(32), nullable=False, server_default="typed"))
     for name in ("ticket", "tariff"):
         op.add_column("registration", sa.Column(name, sa.String(), nullable=False, server_default=""))
     op.add_column("registration", sa.Column("options", sa.Text(), nullable=True))
+    op.add_column("registration", sa.Column("kept", sa.BigInteger(), nullable=False, server_default="0"))
     op.create_table(
         "event_option",
         sa.Column("id", _ID, primary_key=True),
@@ -201,7 +202,7 @@ def _tickets() -> None:
         sa.Column("paid_on", sa.Date(), nullable=False),
         sa.Column("method", sa.String(32), nullable=False),
         sa.Column("is_online", sa.Boolean(), nullable=False),
-        *(sa.Column(name, sa.String(), nullable=False) for name in ("reference", "payer_email")),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("ticket", "reference", "payer_email")),
         sqlite_autoincrement=True,
     )
     with op.batch_alter_table("bank_match", table_kwargs={"sqlite_autoincrement": True}) as batch:

@@ -1,0 +1,72 @@
+"""What an event asks, on which footing people come, and what was paid for their places."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection
+from datetime import date
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import ColumnElement, select
+from sqlalchemy.orm import Session
+
+from secretariat.association.records import Association
+from secretariat.bank.records import BankAccount, BankLine, BankMatch
+from secretariat.dues.rules import PaymentMethod
+from secretariat.events.records import Event, EventOption, Registration, RegistrationPayment
+from secretariat.events.rules.tickets import Footing, Money, Offer, Prices
+from secretariat.members.records import Membership
+from secretariat.members.rules import State
+
+_CHUNK = 500
+
+
+def prices_of(session: Session, event: Event) -> Prices:
+    """The two prices of an event, its tariffs and its options, in the order in which they were typed."""
+    query = select(EventOption.name, EventOption.price, EventOption.is_tariff).filter_by(event_id=event.id)
+    offers = tuple(Offer(*row) for row in session.execute(query.order_by(EventOption.id)))
+    return Prices(event.member_price, event.guest_price, offers)
+
+
+def late_pay_as_guests(session: Session) -> bool:
+    """Whether the price for members is for those only whose dues are not late."""
+    return bool(session.scalar(select(Association.late_pay_as_guests).limit(1)))
+
+
+def footings(session: Session, party_ids: Collection[int | None], on: date, prices: Prices) -> dict[int, Footing]:
+    """Which of these parties are active members, and whether they were late on a day, where that changes the price."""
+    ids, found = sorted(filter(None, party_ids)), dict[int, Footing]()
+    minds_dues = prices.member != prices.guest and late_pay_as_guests(session)
+    for start in range(0, len(ids), _CHUNK):
+        active = (Membership.party_id.in_(ids[start : start + _CHUNK]), Membership.state == State.ACTIVE)
+        members = list(session.scalars(select(Membership.party_id).where(*active)))
+        found |= dict.fromkeys(members, Footing.MEMBER)
+        if minds_dues and members:
+            from secretariat.dues.reads.standings import standings  # few events need it
+
+            stood = standings(session, on, members)
+            found |= {id_: Footing.LATE for id_, each in stood.items() if not each.standing.is_up_to_date}
+    return found
+
+
+def footing_of(session: Session, row: Registration, event: Event, prices: Prices) -> Footing:
+    """On which footing somebody registered, for themselves or for their organisation."""
+    on = row.registered_at.astimezone(ZoneInfo(event.time_zone)).date()
+    return max(footings(session, (row.organisation_id, row.person_id), on, prices).values(), default=Footing.GUEST)
+
+
+def moneys(session: Session, *which: ColumnElement[bool]) -> defaultdict[int, list[Money]]:
+    """By registration, for those that ``which`` keeps: what was noted, then what lines of the bank show."""
+    found: defaultdict[int, list[Money]] = defaultdict(list)
+    noted = select(RegistrationPayment).join(Registration).where(*which).order_by(RegistrationPayment.id)
+    for row in session.scalars(noted):
+        found[row.registration_id].append(Money(row.amount, row.paid_on, row.method, row.is_online, row.id, row.ticket))
+    lines = (
+        select(Registration.id, BankMatch.amount, BankLine.booked_on, BankAccount.is_online)
+        .join(BankMatch, BankMatch.registration_id == Registration.id)
+        .join(BankLine, BankLine.id == BankMatch.line_id)
+        .join(BankAccount, BankAccount.id == BankLine.account_id)
+    )
+    for id_, amount, on, is_online in session.execute(lines.where(*which).order_by(BankMatch.id)):
+        found[id_].append(Money(amount, on, PaymentMethod.CARD if is_online else PaymentMethod.TRANSFER, is_online))
+    return found

@@ -1,0 +1,116 @@
+"""Whom the file knows when a list comes in, as plain values that are found by a look-up."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from secretariat.base.text import bare, bare_folded, fold, search_words, sort_name, words
+
+_NEAR = 88
+_SHORTEST = 4
+
+
+class Person(NamedTuple):
+    """A person of the directory, once for each organisation that they speak for; ``emails`` begin with the best."""
+
+    id: int
+    name: str
+    organisation_id: int | None = None
+    organisation_name: str = ""
+    function: str = ""
+    emails: tuple[str, ...] = ()
+    is_feminine: bool = False
+
+
+class Firm(NamedTuple):
+    """An organisation of the directory, member or not."""
+
+    id: int
+    name: str
+    short_name: str = ""
+    email: str = ""
+
+
+def firm_key(name: str) -> str:
+    """What an organisation is compared by: without accents, legal form, « & » and « et »."""
+    return "".join(word for word in search_words(sort_name(name).replace("&", " ")))
+
+
+def name_key(name: str) -> str:
+    """What a person is compared by, whichever name comes first."""
+    parts = fold(name).split()
+    return min((bare_folded(" ".join(parts[at:] + parts[:at])) for at in range(len(parts))), default="")
+
+
+def may_be_one_firm(one: str, other: str) -> bool:
+    """Whether two texts may name the same organisation: « Cobalt » and « Cobalt Sécurité SAS »; or one names none."""
+    short, long = sorted((firm_key(one), firm_key(other)), key=len)
+    return short in ("", long) or (len(short) >= _SHORTEST and short in long)
+
+
+def is_near(one: str, other: str) -> bool:
+    """Whether two names differ by a slip at most."""
+    from rapidfuzz import fuzz
+
+    return fuzz.token_sort_ratio(" ".join(words(one)), " ".join(words(other))) >= _NEAR
+
+
+class Directory:
+    """Finds people and organisations in a time that does not grow with their number."""
+
+    def __init__(self, people: Iterable[Person] = (), firms: Iterable[Firm] = ()) -> None:
+        self._named: defaultdict[str, list[Person]] = defaultdict(list)
+        self._at: defaultdict[str, list[Person]] = defaultdict(list)
+        self._by_word: defaultdict[str, dict[str, str]] = defaultdict(dict)
+        self._firms: defaultdict[str, list[Firm]] = defaultdict(list)
+        self._firms_at: defaultdict[str, list[Firm]] = defaultdict(list)
+        for person in people:
+            self._named[bare(person.name)].append(person)
+            for email in {each.lower() for each in person.emails}:
+                self._at[email].append(person)
+            parts = words(person.name)
+            for word in parts:
+                self._by_word[word][person.name] = " ".join(sorted(parts))
+        for firm in firms:
+            for key in {firm_key(firm.name), firm_key(firm.short_name)} - {""}:
+                self._firms[key].append(firm)
+            self._firms_at[firm.email.lower()].append(firm)
+
+    def named(self, name: str) -> list[Person]:
+        """Who bears a name, whichever of its parts comes first."""
+        parts = fold(name).split()
+        keys = dict.fromkeys(bare_folded(" ".join(parts[at:] + parts[:at])) for at in range(len(parts)))
+        return [person for key in keys for person in self._named.get(key, ())]
+
+    def nearly_named(self, name: str) -> list[Person]:
+        """Who bears a name that differs by a slip, one of its words being right."""
+        from rapidfuzz import fuzz, process
+
+        parts = words(name)
+        typed = " ".join(sorted(parts))
+        found = (
+            process.extract(typed, self._by_word[word], scorer=fuzz.ratio, score_cutoff=_NEAR, limit=3)
+            for word in parts
+            if word in self._by_word
+        )
+        names = dict.fromkeys(bare(written) for each in found for _key, _score, written in each)
+        return [person for key in names for person in self._named[key]]
+
+    def at(self, email: str) -> Sequence[Person]:
+        """Who is written to at an address."""
+        return self._at.get(email.lower(), ())
+
+    def firm(self, name: str) -> Firm | None:
+        """The one organisation of this name; None when two bear it."""
+        return _only(self._firms.get(firm_key(name), ()) if name else ())
+
+    def firm_at(self, email: str) -> Firm | None:
+        """The one organisation whose address this is, or whose name its domain spells."""
+        domain = email.lower().partition("@")[2].rpartition(".")[0]
+        return (_only(self._firms_at.get(email.lower(), ())) or self.firm(domain)) if email else None
+
+
+def _only(firms: Sequence[Firm]) -> Firm | None:
+    return firms[0] if len(firms) == 1 else None

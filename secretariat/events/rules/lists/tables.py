@@ -1,0 +1,217 @@
+"""The people of a table: HelloAsso's and Eventbrite's exports, the answers of a form, a sheet of the office."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from secretariat.base.errors import Refusal
+from secretariat.base.i18n import N_
+from secretariat.base.money import Currency, check_amount
+from secretariat.base.text import bare, is_same_name, squeeze, words
+from secretariat.dues.rules import PaymentMethod
+from secretariat.events.rules.lists.columns import Held, header_key
+from secretariat.events.rules.lists.lines import ListLine, Order, companion_name, sorted_email, tidy_name
+from secretariat.events.rules.tickets import ZERO, Prices, is_taken
+from secretariat.interchange.shapes import Row, Table
+from secretariat.interchange.statements.cells import DAY_FIRST, amount_of, day_of, mark_of, order_of
+from secretariat.members.rules.names import lists_family_first, split_full_name
+
+MOST_LINES = 20_000
+_MOST_PLACES = 50
+_LONGEST = 200
+_UNNAMED = "inforequested"  # what Eventbrite writes for the name of somebody whom the buyer did not name
+_METHODS = {
+    "carte": PaymentMethod.CARD, "cb": PaymentMethod.CARD, "card": PaymentMethod.CARD,
+    "cheque": PaymentMethod.CHEQUE, "check": PaymentMethod.CHEQUE,
+    "especes": PaymentMethod.CASH, "espece": PaymentMethod.CASH, "cash": PaymentMethod.CASH,
+    "virement": PaymentMethod.TRANSFER, "transfer": PaymentMethod.TRANSFER,
+}  # fmt: skip
+_CANCELLED = (
+    "annul", "cancel", "refus", "abandon", "echec", "echou", "expir", "delet", "supprim", "transferred", "desinscri",
+)  # fmt: skip
+_UNPAID = ("attente", "pending", "unpaid", "impaye", "door", "invoice")
+_CAME = ("checked", "scanne", "enregistre", "present")
+_SETTLED = frozenset(("oui", "yes", "x", "ok", "paye", "regle", "vrai", "true", "paid"))
+
+
+class WrongList(Refusal):
+    """A table cannot be read as a list of participants."""
+
+
+def lines_of_table(
+    table: Table, held: Sequence[Held], title: str, prices: Prices, currency: Currency
+) -> list[ListLine]:
+    """A line for each place of a table whose columns hold this, for the event of that title and these prices.
+
+    Raises :class:`WrongList` for more than :data:`MOST_LINES` rows, and for an amount that cannot be read.
+    """
+    if len(table.rows) > MOST_LINES:
+        raise WrongList(N_("This list has more than {count} lines: is it the list of one event?"), count=MOST_LINES)
+    reader = _Reader(table, held, prices, currency)
+    own = _own_event(title, {reader.cell(row, Held.EVENT) for row in table.rows} - {""})
+    lines = [
+        line if reader.cell(row, Held.EVENT) in ("", *own) else replace(line, order=Order.ELSEWHERE)
+        for row in table.rows
+        for line in reader.places(row)
+    ]
+    return _told_apart(lines)
+
+
+class _Reader:
+    """Reads the rows of one table."""
+
+    def __init__(self, table: Table, held: Sequence[Held], prices: Prices, currency: Currency) -> None:
+        self._headers, self._currency = table.headers, currency
+        self._at = {each: at for at, each in reversed(list(enumerate(held)))}
+        self._prices = {prices.member, prices.guest, *(each.price for each in prices.tariffs)}
+        self._questions = [at for at, each in enumerate(held) if each is Held.QUESTION]
+        asked = {header_key(table.headers[at]): at for at in self._questions}
+        self._priced = {
+            at: asked.get(header_key(table.headers[at]).removeprefix("montant "), at)
+            for at, each in enumerate(held)
+            if each is Held.OPTION_AMOUNT
+        }
+
+        def column(*which: Held) -> list[str]:
+            return [cell for each in which for row in table.rows if (cell := self.cell(row, each))]
+
+        self._mark = mark_of(column(Held.AMOUNT, Held.PAID))
+        self._days = order_of(column(Held.DAY), is_french=True) or DAY_FIRST
+        self._is_sold = Held.ORDER in self._at
+        self._tells_who_came = self._is_sold and any(_says(cell, _CAME) for cell in column(Held.STATUS))
+        self._family_first = lists_family_first(column(Held.NAME, Held.LAST_NAME), unless_told=False)
+        self._buyers: dict[str, str] = {}
+        self._companions: Counter[str] = Counter()
+
+    def cell(self, row: Row, held: Held) -> str:
+        return squeeze(row.cells[self._at[held]])[:_LONGEST] if held in self._at else ""
+
+    def places(self, row: Row) -> Iterator[ListLine]:
+        """The line of a row, and one more for each further place that it takes."""
+        line = self._line(row)
+        if bare(line.name) in (_UNNAMED, _UNNAMED * 2):
+            line = self._companion(line, self._buyers.get(line.reference, line.reference))
+        self._buyers.setdefault(line.reference, line.name)
+        quantity = self.cell(row, Held.QUANTITY)
+        count = int(quantity) if quantity.isdecimal() and 0 < int(quantity) <= _MOST_PLACES else 1
+        share = line.amount
+        if line.amount is not None and Held.AMOUNT not in self._at:  # what was paid is for all of them
+            share = (line.amount / count).quantize(Decimal(1).scaleb(-self._currency.decimals), "ROUND_DOWN")
+            line = replace(line, amount=line.amount - share * (count - 1))
+        yield line
+        for rank in range(1, count):
+            ticket = line.ticket and f"{line.ticket}+{rank}"
+            more = replace(line, id=f"{line.id}+{rank}", ticket=ticket, amount=share, extras={}, discount=ZERO)
+            yield replace(self._companion(more, line.name), options={})
+
+    def _companion(self, line: ListLine, name: str) -> ListLine:
+        self._companions[name] += 1
+        called = companion_name(name, self._companions[name])
+        return replace(line, name=called, last_name="", is_companion=True, is_payers_email=True)
+
+    def _line(self, row: Row) -> ListLine:
+        def cell(held: Held) -> str:
+            return self.cell(row, held)
+
+        payer = f"{cell(Held.PAYER_FIRST_NAME)} {cell(Held.PAYER_LAST_NAME)}".strip()
+        first, last = cell(Held.FIRST_NAME), cell(Held.LAST_NAME)
+        if not (first and last):
+            parts = split_full_name(cell(Held.NAME) or last or first or payer, family_first=self._family_first)
+            first, last = parts.first_name, parts.last_name
+        name = tidy_name(f"{first} {last}") if any(map(str.isalpha, first + last)) else ""
+        own = cell(Held.EMAIL) if bare(cell(Held.EMAIL)) != _UNNAMED else ""
+        email, unusable = sorted_email(own or cell(Held.PAYER_EMAIL))
+        status, means, said_paid = cell(Held.STATUS), cell(Held.METHOD), cell(Held.PAID)
+        amount = self._amount(row, self._at.get(Held.AMOUNT))
+        is_told = self._is_sold or any(map(str.isdecimal, said_paid))
+        if amount is None and is_told and (amount := self._amount(row, self._at.get(Held.PAID))) is not None:
+            net = amount - (self._amount(row, self._at.get(Held.FEES)) or ZERO)
+            amount = net if amount not in self._prices and net in self._prices else amount
+        method = next((_METHODS[word] for word in words(f"{means} {said_paid}") if word in _METHODS), None)
+        is_online = self._is_sold and method in (None, PaymentMethod.CARD) and "hors" not in words(status)
+        is_part = _says(status, ("partiel", "partial"))
+        return ListLine(
+            id=str(row.line), number=row.line, name=name, last_name=tidy_name(last), email=email,
+            organisation=cell(Held.ORGANISATION), payer_email=cell(Held.PAYER_EMAIL) or email,
+            is_payers_email=not own and bool(payer) and not is_same_name(payer, name),
+            note=" · ".join(filter(None, (cell(Held.NOTE), unusable, status if is_part else ""))),
+            ticket=cell(Held.TICKET) or (cell(Held.ORDER) and f"{cell(Held.ORDER)}/"), reference=cell(Held.ORDER),
+            ordered_on=day_of(cell(Held.DAY), self._days), status=status, tariff=cell(Held.TARIFF), amount=amount,
+            order=Order.STANDS if is_part else _order(status, cell(Held.ATTENDS)),
+            extras={
+                self._question(asked): price for at, asked in self._priced.items() if (price := self._amount(row, at))
+            },
+            discount=self._amount(row, self._at.get(Held.DISCOUNT)) or ZERO,
+            is_paid=amount is not None and (is_told or bool(said_paid)) and not _says(f"{status} {means}", _UNPAID),
+            is_settled=amount is None and " ".join(words(said_paid)) in _SETTLED | _METHODS.keys(),
+            method=method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN), is_online=is_online,
+            options={
+                self._question(at): squeeze(row.cells[at])[:_LONGEST] for at in self._questions if row.cells[at]
+            },
+            came=_says(status, _CAME) if self._tells_who_came else None,
+        )  # fmt: skip
+
+    def _question(self, at: int) -> str:
+        return squeeze(self._headers[at]).removeprefix("Champ additionnel:").strip()[:_LONGEST]
+
+    def _amount(self, row: Row, at: int | None) -> Decimal | None:
+        if at is None or not (cell := row.cells[at]):
+            return None
+        cents = 0 if words(cell) in (("gratuit",), ("free",), ()) else amount_of(cell, self._mark)
+        try:
+            if cents is not None:
+                return check_amount(abs(Decimal(cents).scaleb(-2)), self._currency)
+        except Refusal:
+            pass
+        raise WrongList(
+            N_("Line {line}: “{text}” below “{column}” is no amount. Correct it, or leave this column out."),
+            line=row.line, text=cell[:40], column=self._headers[at],
+        )  # fmt: skip
+
+
+def _says(cell: str, beginnings: tuple[str, ...]) -> bool:
+    return any(word.startswith(beginnings) for word in words(cell))
+
+
+def _order(status: str, attends: str) -> Order:
+    if _says(status, ("rembours", "refund")):
+        return Order.REFUNDED
+    if _says(status, _CANCELLED) or " ".join(words(status)) in ("not attending", "ne participe pas"):
+        return Order.CANCELLED
+    is_declined = (attends and not is_taken(attends)) or _says(f"{attends} {status}", ("absent", "excus"))
+    return Order.DECLINED if is_declined else Order.STANDS
+
+
+def _own_event(title: str, named: set[str]) -> set[str]:
+    """Of the events that a file names, those that are most like the one that it is read for."""
+    shared = {name: len(set(words(name)) & set(words(title))) for name in named}
+    return {name for name, count in shared.items() if count == max(shared.values())}
+
+
+def _told_apart(lines: Sequence[ListLine]) -> list[ListLine]:
+    """Give each ticket a number of its own, and see which addresses stand for several people: they are the buyer's."""
+    names_at: defaultdict[str, set[str]] = defaultdict(set)
+    names_on: defaultdict[str, set[str]] = defaultdict(set)
+    for line in lines:
+        names_at[line.email.lower()].update(() if line.is_payers_email else (bare(line.name),))
+        names_on[line.ticket].add(bare(line.name))
+    seen: Counter[str] = Counter()
+    found = []
+    for line in lines:
+        ticket, is_numbered = line.ticket, not line.ticket.endswith("/")
+        if ticket and (not is_numbered or len(names_on[ticket]) > 1):
+            ticket = f"{ticket.removesuffix('/')}/{bare(line.name)}"
+        seen[ticket] += 1
+        if not is_numbered and seen[ticket] > 1:  # one order, the same name on two places
+            ticket += f"+{seen[ticket] - 1}"
+        is_shared = len(names_at[line.email.lower()]) > 1 and not _bears(line)
+        found.append(replace(line, ticket=ticket, is_payers_email=line.is_payers_email or is_shared))
+    return found
+
+
+def _bears(line: ListLine) -> bool:
+    """Whether an address spells the whole name of a line."""
+    return set(words(line.name)) <= set(words(line.email.partition("@")[0]))

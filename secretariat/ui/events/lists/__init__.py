@@ -1,0 +1,1 @@
+"""« Coller ou importer des inscrits » (pictures 36 and 36b)."""

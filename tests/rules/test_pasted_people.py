@@ -1,0 +1,130 @@
+"""Whom a pasted text names, who they are, and the arithmetic of a place."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from secretariat.dues.rules import PaymentMethod
+from secretariat.events.rules import RegistrationState
+from secretariat.events.rules.catering import wishes
+from secretariat.events.rules.lists.known import Directory, Firm, Person
+from secretariat.events.rules.lists.planning import plan
+from secretariat.events.rules.lists.recognising import By, recognise
+from secretariat.events.rules.lists.steps import Answers, Deed, Ground
+from secretariat.events.rules.lists.texts import lines_of_text
+from secretariat.events.rules.tickets import Money, Offer, paid_of
+
+TODAY = date(2027, 6, 1)
+KNOWN = Directory(
+    (
+        Person(1, "Yasmine Toumi", 10, "Quai Libre", emails=("yasmine@quai.example",)),
+        Person(2, "Julien Marchand", 11, "Cobalt Sécurité"),
+        Person(3, "Julien Marchand", 12, "Corail"),
+    ),
+    (Firm(10, "Quai Libre"), Firm(11, "Cobalt Sécurité"), Firm(12, "Corail", email="contact@corail.example")),
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "people"),
+    [
+        (
+            "- Paul Martin, Atelier du Marais\nJulie Petit <julie@quai.example>; Quai Libre\n\n"
+            "Marc Fontanel\tDioptrix\n12/03",
+            ["Paul Martin|Atelier du Marais|", "Julie Petit|Quai Libre|julie@quai.example", "Marc Fontanel|Dioptrix|"],
+        ),
+        ("Samuel Joubert; Yasmine Toumi", ["Samuel Joubert||", "Yasmine Toumi||"]),
+        ("Samuel Joubert, Yasmine Toumi, Zoé Lenoir", ["Samuel Joubert||", "Yasmine Toumi||", "Zoé Lenoir||"]),
+        ("Samuel Joubert et Zoé Lenoir (Corail)", ["Samuel Joubert|Corail|", "Zoé Lenoir|Corail|"]),
+        ("Luc Roy <s@a.example>; Zoé Lenoir <z@b.example>", ["Luc Roy||s@a.example", "Zoé Lenoir||z@b.example"]),
+        ('"Roy, Luc" <s@a.example>, Xiu Li <z@b.example>;', ["Luc Roy||s@a.example", "Xiu Li||z@b.example"]),
+        ("Samuel Joubert <s@a.example>; Canal+", ["Samuel Joubert|Canal+|s@a.example"]),
+        ("a@a.example; b@b.example.", ["||a@a.example", "||b@b.example"]),
+        ("MARTIN\tPaul\tDioptrix\tp@a.example\t06 12 34 56 78", ["Paul Martin|Dioptrix|p@a.example"]),
+        ("Samuel Joubert + 1", ["Samuel Joubert||", "Accompagnant de Samuel Joubert||"]),
+        ("2. Julie Petit (+ conjoint), Canal+", ["Julie Petit|Canal+|", "Accompagnant de Julie Petit||"]),
+        ("Samuel Joubert + Zoé Lenoir", ["Samuel Joubert||", "Zoé Lenoir||"]),
+        ("Bonjour Yasmine Toumi,\nvoici les inscrits :\nnous serons ravis de venir\nMerci ! Cordialement", []),
+        (
+            "Objet : Atelier\n> Merci d'inscrire Paul Le Goff et yasmine toumi.\n\nCordialement,\n\nZoé Lenoir\n"
+            "Directrice Générale\nQuai Libre\n12 rue Victor Hugo\nzoe.lenoir@quai.example\nTél : 05 45 00 00 00",
+            ["Paul Le Goff||", "Yasmine Toumi||", "Zoé Lenoir||zoe.lenoir@quai.example"],
+        ),
+    ],
+)  # fmt: skip
+def test_a_text_names_these_people_and_nobody_else(text: str, people: list[str]) -> None:
+    assert [f"{each.name}|{each.organisation}|{each.email}" for each in lines_of_text(text, KNOWN)] == people
+
+
+@pytest.mark.parametrize(
+    ("line", "by", "person_id"),
+    [
+        ("toumi yasmine", By.NAME, 1),
+        ("Toumi, Yasmine", By.NAME, 1),
+        ("YASMINE@quai.example", By.EMAIL, 1),
+        ("Mme Yasmine TOUMI; quai", By.NAME_AND_FIRM, 1),
+        ("Julien Marchand, COBALT SECURITE SAS", By.NAME_AND_FIRM, 2),
+        ("Lucas Perrin <lucas@quai-libre.example>", By.NEW_CONTACT, None),
+        ("contact@corail.example", By.EMAIL, None),
+        ("Corail", By.NAME, None),
+    ],
+)
+def test_a_line_finds_whom_it_names(line: str, by: By, person_id: int | None) -> None:
+    (found,) = recognise(lines_of_text(line, KNOWN), KNOWN)
+    assert (found.by, found.is_sure, found.choices[0].person_id) == (by, True, person_id)
+
+
+@pytest.mark.parametrize(
+    ("line", "by"),
+    [
+        ("Julien Marchand", By.NAMESAKES),
+        ("Yasmine Toumi, Dioptrix", By.OTHER_FIRM),
+        ("Yasmine Toumy, Quai Libre", By.NEAR),
+        ("Paul Toumi <yasmine@quai.example>", By.NEAR),
+        ("Paul Martin <yasmine@quai.example>", By.PAYER),
+    ],
+)
+def test_a_doubt_is_asked_and_never_ticked(line: str, by: By) -> None:
+    (step,) = plan(Ground(lines=recognise(lines_of_text(line, KNOWN), KNOWN), today=TODAY), Answers()).steps
+    assert (step.by, step.deed, step.is_ticked, len(step.choices) > 1) == (by, Deed.CHOOSE, False, True)
+
+
+def test_two_guests_of_one_name_are_not_merged_when_their_addresses_differ() -> None:
+    text = "Paul Martin <a@a.example>\nPaul Martin <b@b.example>\nPaul Martin"
+    found = plan(Ground(lines=recognise(lines_of_text(text, KNOWN), KNOWN), today=TODAY), Answers())
+    assert [step.deed for step in found.steps] == [Deed.REGISTER, Deed.CHOOSE, Deed.TWICE]
+
+
+_BITS = ("Paul", "Martin", "Yasmine Toumi", "Julien Marchand", "Corail", "a@b.example", "@", "M.", "et", "+", "Merci")
+
+
+@settings(max_examples=150, deadline=None)
+@given(st.lists(st.sampled_from((*_BITS, *"1 \n\t,;<>()-.:\"'😀")), max_size=30), st.integers(1, 3))
+def test_no_text_is_unreadable_and_none_gives_more_places_than_there_are(bits: list[str], capacity: int) -> None:
+    for text in ("".join(bits), " ".join(bits)):
+        lines = lines_of_text(text, KNOWN)
+        found = plan(Ground(lines=recognise(lines, KNOWN), capacity=capacity, today=TODAY), Answers())
+        assert len({step.id for step in found.steps}) == len(lines)
+        assert all(step.name == " ".join(step.name.split()) != "" for step in found.steps)
+        assert sum(step.seat.state is RegistrationState.REGISTERED for step in found.ticked) == found.added <= capacity
+
+
+@given(st.lists(st.tuples(st.integers(1, 500), st.sampled_from(PaymentMethod), *[st.booleans()] * 2), max_size=6))
+def test_money_that_the_bank_shows_too_counts_once(paid: list[tuple[int, PaymentMethod, bool, bool]]) -> None:
+    noted = [Money(Decimal(amount), TODAY, method, is_online, id=1) for amount, method, is_online, _is_seen in paid]
+    seen = [
+        each._replace(id=None)
+        for each, (*_said, is_seen) in zip(noted, paid, strict=True)
+        if is_seen and (each.is_online or each.method in (PaymentMethod.TRANSFER, PaymentMethod.UNKNOWN))
+    ]
+    assert (paid_of([*noted, *seen]), paid_of(seen)) == tuple(sum(each.amount for each in one) for one in (noted, seen))
+
+
+def test_a_caterer_is_told_of_food_and_of_nothing_else() -> None:
+    answers = [{"Repas": "Végétarien", "Téléphone": "06"}, {"repas": "vegetarien", "Visite": "Oui"}, {"Repas": "Non"}]
+    assert wishes([Offer("Visite")], answers) == {"Visite": [("Oui", 1)], "Repas": [("Végétarien", 2)]}

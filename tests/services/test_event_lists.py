@@ -1,0 +1,280 @@
+"""Files of ticket sites, spreadsheets and pasted texts become the right people at the right price."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime
+from pathlib import Path
+
+import pytest
+from sqlalchemy import event as sql_event
+
+from secretariat.application import Application
+from secretariat.base.clock import FixedClock
+from secretariat.events.commands import Register
+from secretariat.events.commands.tickets import TakeList
+from secretariat.events.rules import RegistrationState
+from secretariat.events.rules.lists.columns import Held
+from secretariat.events.rules.lists.steps import Answers, Deed
+from secretariat.events.rules.lists.tables import WrongList
+from secretariat.events.service.desk import RegistrationsClosed
+from secretariat.interchange.writers import write_table
+from secretariat.members.records import Contact, Membership
+from secretariat.members.rules.refusals import TicketList
+from secretariat.notes.records import Task
+from tests.helpers.tables import assert_undoable, tables_of
+from tests.services.test_events import PARIS, draft
+from tests.services.tickets_sample import (
+    EVENTBRITE,
+    HELLOASSO,
+    NEW_EVENTBRITE,
+    TWELVE,
+    of_file,
+    people,
+    planned,
+    ticket,
+    told,
+    workshop,
+    written,
+)
+
+WAITING, GONE, PRESENT = RegistrationState.WAITING, RegistrationState.CANCELLED, RegistrationState.PRESENT
+DONE, UNNAMED = "Eventbrite Completed,EUR", ",".join(["Info Requested"] * 3)
+MAIL = """Bonjour Camille,
+nous viendrons à trois le 22 : Nadia Nasri,
+Julien Marchand et moi.
+Bonne journée, Céline Weber
+
+Karim Khelifi, Caillou et Fils
+Paul Martin, Atelier du Marais
+SOPHIE@caillou.example
+"""
+
+
+def rows_of(app: Application, kind: type) -> list:
+    with app.store.read() as unit:
+        found = unit.session.query(kind).order_by(kind.id).all()
+        unit.session.expunge_all()
+        return found
+
+
+def take_twice(app: Application, command: TakeList) -> None:
+    """Take a list as one action that is undone whole; taken again, without its answers, it changes nothing."""
+    members = len(rows_of(app, Membership))
+    assert_undoable(app, lambda: app.tickets.take_list(command))
+    before, last = tables_of(app.store), app.history(limit=1)[0].id
+    assert app.tickets.take_list(replace(command, answers=Answers())).plan.ticked == ()
+    assert (tables_of(app.store), app.history(limit=1)[0].id, len(rows_of(app, Membership))) == (before, last, members)
+
+
+def choosing(app: Application, command: TakeList, figure: int) -> TakeList:
+    """The same request, with that choice for each line that asks."""
+    asked = [step for step in planned(app, command).steps if step.deed is Deed.CHOOSE]
+    keys = {step.id: step.choices[figure - 1].key for step in asked}
+    return replace(command, answers=Answers(twice=keys) if asked[0].is_twice else Answers(chosen=keys))
+
+
+def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) -> None:
+    found = planned(app, of_file(workshop(app), HELLOASSO, *TWELVE))
+    assert told(found) == [
+        ("Lucas Perrin", "Nouveau contact", "Inscrire"),  # his firm was not late yet on the day of the order
+        ("Julien Marchand", "2 homonymes", "À choisir"),
+        ("Sophie Évrard", "E-mail", "Inscrire, rendre 45,00 €"),
+        ("Pauline Quéré", "E-mail", "Inscrire, reste 45,00 €"),
+        ("Olivier Perrot", "Invité", "Inscrire"),
+        ("Nadia Nasri", "E-mail", "Inscrire"),
+        ("Céline Weber", "Nom", "Inscrire"),
+        ("Karim Khelifi", "Nom, entreprise", "Inscrire"),
+        ("Zoé Lenoir", "Invité", "Inscrire"),
+        ("Olivier Perrot", "Billet", "En double"),
+        ("Yves Lebrun", "Invité", "Commande annulée"),
+        ("Anne Petit", "Invité", "Commande annulée"),
+    ]
+    assert (len(found.ticked), found.taken, found.added) == (8, 0, 8)
+
+
+def test_tickets_become_the_right_people_at_the_right_price_once(app: Application, tmp_path: Path) -> None:
+    event_id = workshop(app)
+    debts = app.dues.debts()
+    file = app.tickets.open_list(written(tmp_path, HELLOASSO, *TWELVE))
+    take_twice(app, choosing(app, TakeList(event_id=event_id, file=file), 2))
+    rows = people(app, event_id)
+    assert {name: (row.organisation_name, row.price, row.paid) for name, row in rows.items()} == {
+        "Julien Marchand": ("Corail Interactive", 45, 45), "Sophie Évrard": ("Caillou & Fils", 45, 90),
+        "Pauline Quéré": ("Atelier Brume", 90, 45), "Lucas Perrin": ("Nacelle", 45, 45),
+        "Olivier Perrot": ("Mairie de Clairvent", 90, 90), "Nadia Nasri": ("Cobalt Sécurité", 63, 63),
+        "Céline Weber": ("Cobalt Sécurité", 45, 45), "Karim Khelifi": ("Caillou & Fils", 30, 30),
+        "Zoé Lenoir": ("", 10, 10),
+    }  # fmt: skip
+    assert (rows["Julien Marchand"].options, rows["Zoé Lenoir"].tariff) == ((("Repas", "végétarien"),), "Étudiant")
+    assert rows["Céline Weber"].email == "celine@cobalt.example", "and not that of who ordered"
+    new = rows_of(app, Contact)[-1]
+    assert (new.person_id, new.email) == (rows["Lucas Perrin"].person_id, "lucas@ailleurs.example")
+    (task,) = rows_of(app, Task)
+    assert " ".join(task.text.split()).startswith("Trésorier : rendre 45,00 € à Sophie Évrard")
+    assert app.dues.debts() == debts
+    assert planned(app, TakeList(event_id=event_id, file=file)).unchanged_since == date(2027, 6, 1)
+
+
+def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
+    event_id = workshop(app)
+    old = of_file(
+        event_id, EVENTBRITE,
+        f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,1,,Member,501,,{DONE},47.50,2.50,2.5,0,Attending,Lyon,",
+        f"11,5/27/27 22:28,Julien,Marchand,nadia@cobalt.example,1,,Member,502,,{DONE},45.00,0,0,0,Attending,,",
+        f"11,5/27/27 22:28,{UNNAMED},1,,Guest,503,,{DONE},90.00,0,0,0,Attending,,",
+        f"12,5/28/27 09:00,Sam,Ortiz,sam@courriel.example,1,,Guest,504,,{DONE},90.00,0,0,0,Not Attending,,",
+    )  # fmt: skip
+    new = of_file(
+        event_id, NEW_EVENTBRITE,
+        "21,2027-05-29 12:00:00,Zoé,Lenoir,z@a.example,Lyon,Facture électronique,1,2027-06-15,"
+        "1,,Guest,EUR,90.00,Zoé,Lenoir,z@a.example,,9001",
+        "22,2027-05-29 12:00:00,Yves,Lebrun,y@a.example,Lyon,Dîner de gala,2,2027-06-20,"
+        "1,,Guest,EUR,90.00,Yves,Lebrun,y@a.example,,9002",
+    )  # fmt: skip
+    for command in (old, new):
+        take_twice(app, command)
+    rows = people(app, event_id)
+    assert {name: (row.organisation_name, row.price, row.left, row.options) for name, row in rows.items()} == {
+        "Nadia Nasri": ("Cobalt Sécurité", 45, 0, ()), "Julien Marchand": ("Cobalt Sécurité", 45, 0, ()),
+        "Accompagnant de Nadia Nasri": ("", 90, 0, ()), "Zoé Lenoir": ("", 90, 0, ()),
+    }  # fmt: skip
+    assert rows["Nadia Nasri"].moneys[0].on == date(2027, 5, 27)
+
+
+def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_path: Path) -> None:
+    event_id = workshop(app)
+    cells = [["NASRI", "Nadia", "", "oui", "sans gluten"], ["Martin", "Paul\nÉmile", "Atelier du Marais", "", ""]]
+    write_table(tmp_path / "a.xlsx", ["Nom", "Prénom", "Société", "Payé", "Régime"], cells, title="Inscrits")
+    take_twice(app, TakeList(event_id=event_id, file=app.tickets.open_list(tmp_path / "a.xlsx")))
+    take_twice(app, of_file(
+        event_id, "Horodateur,Adresse e-mail,Votre nom et prénom,Serez-vous présent ?,Nombre de personnes",
+        "27/05/2027 10:00:00,zoe@a.example,LENOIR Zoé,Oui,2", "27/05/2027 11:00:00,yves@a.example,Yves Lebrun,Non,1",
+    ))  # fmt: skip
+    assert {name: (row.price, row.paid, dict(row.options)) for name, row in people(app, event_id).items()} == {
+        "Nadia Nasri": (45, 45, {"Régime": "sans gluten"}), "Paul Émile Martin": (90, 0, {}),
+        "Zoé Lenoir": (90, 0, {}), "Accompagnant de Zoé Lenoir": (90, 0, {}),
+    }  # fmt: skip
+
+
+def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application) -> None:
+    """EVENTS-01"""
+    command = TakeList(event_id=workshop(app), text=MAIL)
+    found = planned(app, command)
+    assert [(*said[:2], MAIL[slice(*step.line.span)]) for said, step in zip(told(found), found.steps, strict=True)] == [
+        ("Nadia Nasri", "Nom", "Nadia Nasri"), ("Julien Marchand", "Ses collègues", "Julien Marchand"),
+        ("Céline Weber", "Nom", "Céline Weber"), ("Karim Khelifi", "Nom, entreprise", "Karim Khelifi, Caillou et Fils"),
+        ("Paul Martin", "Invité", "Paul Martin, Atelier du Marais"),
+        ("Sophie Évrard", "E-mail", "SOPHIE@caillou.example"),
+    ]  # fmt: skip
+    take_twice(app, command)
+    assert [row.price for row in app.events.registrations(command.event_id)] == [45, 45, 45, 45, 90, 45]
+
+
+def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app: Application) -> None:
+    event_id = workshop(app, capacity=2)
+    nadia, zoe, yves = TWELVE[5], TWELVE[8], ticket(20, "Yves Lebrun", "yves@a.example", "90,00", day="28/05/2027")
+    first = app.tickets.take_list(of_file(event_id, HELLOASSO, yves, nadia, zoe)).plan
+    assert [step.deed for step in first.steps] == [Deed.REGISTER, Deed.REGISTER, Deed.WAIT], "the oldest order first"
+    changed = nadia.replace("Validé", "Remboursé"), zoe.replace(";;;;;", ";;;sans porc;;")
+    later = of_file(event_id, HELLOASSO, yves, *changed, TWELVE[4])
+    assert [said[2] for said in told(planned(app, later))] == [
+        "Mettre à jour", "Liste d’attente", "Déjà en attente", "Retirer l’inscription"
+    ]  # fmt: skip
+    assert [each.name for each in app.tickets.take_list(later).promoted] == ["Yves Lebrun"]
+    rows = people(app, event_id)
+    assert (rows["Nadia Nasri"].state, rows["Nadia Nasri"].paid, rows["Olivier Perrot"].state) == (GONE, 0, WAITING)
+    assert app.tickets.take_list(later).plan.ticked == ()
+
+
+@pytest.mark.parametrize(
+    ("figure", "paid"), [(1, {"Nadia Nasri": 45, "Accompagnant de Nadia Nasri": 45}), (2, {"Nadia Nasri": 90})]
+)
+def test_a_name_on_two_paid_tickets_is_asked_about(app: Application, figure: int, paid: dict[str, int]) -> None:
+    event_id = workshop(app)
+    both = (ticket(1, "Nadia Nasri", "nadia@cobalt.example", number=number) for number in (1, 2))
+    command = of_file(event_id, HELLOASSO, *both)
+    assert [step.deed for step in planned(app, command).steps] == [Deed.REGISTER, Deed.CHOOSE]
+    take_twice(app, choosing(app, command, figure))
+    assert {name: row.paid for name, row in people(app, event_id).items()} == paid
+    assert planned(app, command).count(Deed.ALREADY) == 2, "the answer is not asked for again"
+
+
+def test_what_was_decided_by_hand_outlasts_the_file(app: Application) -> None:
+    event_id = workshop(app)
+    for name in ("Anne Petit", "Zoé Lenoir"):
+        app.events.register(Register(event_id=event_id, name=name))
+    command = of_file(event_id, HELLOASSO, TWELVE[4], TWELVE[8], TWELVE[10])
+    app.tickets.take_list(command)
+    rows = people(app, event_id)
+    assert (rows["Anne Petit"].state, rows["Zoé Lenoir"].paid, len(rows)) == (RegistrationState.REGISTERED, 10, 3)
+    app.events.cancel_registration(rows["Olivier Perrot"].id)
+    found = planned(app, command)
+    assert (found.steps[0].deed, found.ticked) == (Deed.WITHDRAWN, ())
+    app.tickets.take_list(replace(command, answers=Answers(ticked={found.steps[0].id: True})))
+    back = people(app, event_id)["Olivier Perrot"]
+    assert (back.id, back.paid, back.left) == (rows["Olivier Perrot"].id, 90, 0)
+
+
+def test_an_order_that_was_refunded_and_made_again_keeps_one_place(app: Application) -> None:
+    event_id = workshop(app)
+    first, second = (ticket(order, "Nadia Nasri", "nadia@cobalt.example") for order in (1, 2))
+    app.tickets.take_list(of_file(event_id, HELLOASSO, first))
+    take_twice(app, of_file(event_id, HELLOASSO, first.replace("Validé", "Remboursé"), second))
+    (row,) = app.events.registrations(event_id)
+    assert (row.state, row.ticket, row.paid, rows_of(app, Task)) == (RegistrationState.REGISTERED, "2", 45, [])
+
+
+def test_after_the_event_a_list_says_who_was_there_but_a_ticket_does_not(app: Application, clock: FixedClock) -> None:
+    event_id = workshop(app, capacity=1)
+    tickets = of_file(event_id, HELLOASSO, TWELVE[5])
+    app.tickets.take_list(tickets)
+    clock.instant = datetime(2027, 6, 15, 9, tzinfo=PARIS)
+    assert planned(app, TakeList(event_id=event_id, text="Paul Martin")).steps[0].deed is Deed.WAIT, "it is running"
+    clock.instant = datetime(2027, 6, 16, 9, tzinfo=PARIS)
+    assert planned(app, tickets).ticked == ()
+    take_twice(app, TakeList(event_id=event_id, text="nasri nadia\nPaul Martin"))
+    assert [(row.state, row.arrived_at) for row in app.events.registrations(event_id)] == [(PRESENT, None)] * 2
+
+
+def test_a_file_whose_headers_tell_nothing_is_read_as_its_columns_are_said(app: Application) -> None:
+    command = of_file(workshop(app), "Nadia Nasri;Cobalt;nadia@cobalt.example", "Paul Martin;Marais;paul@a.example")
+    assert command.file is not None
+    assert (command.file.is_told, command.file.held) == (False, (Held.NAME, Held.NOTHING, Held.EMAIL))
+    said = replace(command, file=replace(command.file, held=(Held.NAME, Held.ORGANISATION, Held.EMAIL)))
+    assert [step.who.organisation_name for step in planned(app, said).steps] == ["Cobalt Sécurité", "Marais"]
+
+
+def test_an_amount_that_is_none_and_a_cancelled_event_are_refused(app: Application) -> None:
+    event_id = workshop(app)
+    with pytest.raises(WrongList, match="Ligne 3"):
+        app.tickets.take_list(of_file(event_id, HELLOASSO, TWELVE[1], ticket(3, "Paul Martin", "", "quarante")))
+    assert app.events.registrations(event_id) == ()
+    app.events.cancel_event(event_id)
+    with pytest.raises(RegistrationsClosed):
+        app.tickets.take_list(TakeList(event_id=event_id, text="Paul Martin"))
+
+
+def test_tickets_are_no_list_of_members_and_find_their_event(app: Application, tmp_path: Path) -> None:
+    event_id = workshop(app)
+    sooner = app.events.create_event(draft("Visite", date(2027, 6, 3)))
+    for name, first in (("export-facture.csv", event_id), ("billets 2027-06-15.csv", event_id), ("a.csv", sooner)):
+        file = written(tmp_path, HELLOASSO, *TWELVE, name=name)
+        assert app.tickets.events_for(file)[0].id == first
+    with pytest.raises(TicketList):
+        app.imports.import_file(file)
+
+
+def test_a_long_list_asks_no_more_of_the_database_than_a_short_one(app: Application) -> None:
+    workshop(app)
+    asked: list[object] = []
+    sql_event.listen(app.store.engine, "before_cursor_execute", lambda *given: asked.append(given[2]))
+    counts = []
+    for count in (3, 3, 300):
+        event_id = app.events.create_event(draft(on=date(2027, 6, 15)))
+        names = ("".join("bcdfghjklm"[int(digit)] + "a" for digit in f"{count + at}") for at in range(count))
+        command = of_file(event_id, HELLOASSO, *(ticket(at + 1, f"Zoé {name}", "") for at, name in enumerate(names)))
+        asked.clear()
+        assert len(app.tickets.take_list(command).added_ids) == count
+        counts.append(len(asked))
+    assert counts[1] == counts[2]

@@ -1,0 +1,162 @@
+"""A place at an event: its name put right, its tariff and options, its money, and the line of the bank that is it."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.bank.rules.proposals import Proof
+from secretariat.base.errors import Invalid
+from secretariat.dues.rules import PaymentMethod
+from secretariat.events.commands import Register
+from secretariat.events.commands.tickets import EditRegistration, NotePayment, Renaming, SetOffers, TakeList
+from secretariat.events.phrases import REGISTRATION
+from secretariat.events.rows import RegistrationRow
+from secretariat.events.rules.tickets import Offer
+from secretariat.events.service.tickets import NothingToKeep
+from tests.helpers.tables import assert_undoable
+from tests.services.bank_sample import arrive, take
+from tests.services.tickets_sample import HELLOASSO, TWELVE, content, of_file, people, workshop
+
+TODAY = date(2027, 6, 1)
+OFFERS = (Offer("Déjeuner", Decimal(18)), Offer("Étudiant", Decimal(10), is_tariff=True))
+
+
+def listed(app: Application, text: str) -> tuple[int, RegistrationRow]:
+    event_id = workshop(app)
+    app.tickets.take_list(TakeList(event_id=event_id, text=text))
+    return event_id, app.events.registrations(event_id)[0]
+
+
+def edit(app: Application, row: RegistrationRow, **changes: Any) -> RegistrationRow:
+    shown = {"name": row.name, "organisation_name": row.organisation_name, "email": row.email}
+    app.tickets.edit_registration(EditRegistration(registration_id=row.id, version=row.version, **shown | changes))
+    return again(app, row)
+
+
+def again(app: Application, row: RegistrationRow) -> RegistrationRow:
+    return next(each for each in app.events.registrations(row.event_id) if each.id == row.id)
+
+
+def pay(app: Application, row: RegistrationRow, amount: int, method: str = "cash", **more: Any) -> RegistrationRow:
+    said = {"paid_on": TODAY, "method": PaymentMethod(method)} | more
+    app.tickets.note_payment(NotePayment(registration_id=row.id, amount=Decimal(amount), **said))
+    return again(app, row)
+
+
+def refused(call: Any) -> list[str]:
+    with pytest.raises(Invalid) as refusal:
+        call()
+    return list(refusal.value.errors)
+
+
+def test_a_guest_whose_name_is_put_right_is_the_member_that_they_are(app: Application) -> None:
+    event_id = workshop(app)
+    app.events.register(Register(event_id=event_id, name="Nadya Nasry"))
+    (row,) = app.events.registrations(event_id)
+    right = assert_undoable(app, lambda: edit(app, row, name="nadia nasri"))
+    assert (row.price, right.name, right.organisation_name, right.price) == (90, "Nadia Nasri", "Cobalt Sécurité", 45)
+    assert right.person_id is not None
+
+
+def test_a_known_name_changes_only_once_it_is_said_why(app: Application) -> None:
+    _event_id, row = listed(app, "Nadia Nasri\nSophie Évrard")
+    assert refused(lambda: edit(app, row, name="Nadia Nasry")) == ["renaming"]
+    spelt = edit(app, row, name="Nadia Nasry", renaming=Renaming.MISSPELT)
+    assert [each.person_id for each in app.events.people("nadia nasry")] == [row.person_id] == [spelt.person_id]
+    twice = {"name": "Sophie Évrard", "organisation_name": "", "renaming": Renaming.REPLACED}
+    assert refused(lambda: edit(app, spelt, **twice)) == ["name"]
+    other = edit(app, spelt, name="Céline Weber", renaming=Renaming.REPLACED)
+    assert (other.person_id != row.person_id, other.email, other.price) == (True, "celine@cobalt.example", 45)
+    assert app.events.people("nadia")[0].name == "Nadia Nasry", "who was replaced keeps her record"
+    for wrong in ({"name": "12"}, {"email": "x@"}, {"price": Decimal(-1)}, {"price": Decimal("0.001")}):
+        assert refused(lambda wrong=wrong: edit(app, other, **wrong)) == list(wrong)
+
+
+def test_a_tariff_stands_for_the_price_and_an_option_adds_to_it(app: Application) -> None:
+    event_id, row = listed(app, "Paul Martin")
+    command = SetOffers(event_id=event_id, offers=OFFERS, late_pay_as_guests=True)
+    assert_undoable(app, lambda: app.tickets.set_offers(command))
+    assert (app.events.sheet(event_id).offers, again(app, row).price) == (OFFERS, 90)
+    assert edit(app, row, tariff="Étudiant", options={"Déjeuner": "Oui"}).price == 28
+    cells = "Nom\tTarif\tDEJEUNER\nZoé Lenoir\tetudiant\tnon\nNadia Nasri\t\toui"
+    app.tickets.take_list(TakeList(event_id=event_id, text=cells))
+    assert {name: each.price for name, each in people(app, event_id).items()} == {
+        "Paul Martin": 28, "Zoé Lenoir": 10, "Nadia Nasri": 63
+    }  # fmt: skip
+    wrongs = {Offer("déjeuner"): "name_2", Offer("", Decimal(1)): "name_2", Offer("A", Decimal(-1)): "price_2"}
+    for wrong, field in wrongs.items():
+        with pytest.raises(Invalid) as refusal:
+            SetOffers(event_id=event_id, offers=(*OFFERS, wrong), late_pay_as_guests=True)
+        assert list(refusal.value.errors) == [field]
+
+
+@pytest.mark.parametrize(("is_minded", "price"), [(True, 90), (False, 45)])
+def test_a_member_who_is_late_pays_as_a_guest_if_so_decided(app: Application, is_minded: bool, price: int) -> None:
+    event_id = workshop(app)
+    app.tickets.set_offers(SetOffers(event_id=event_id, offers=(), late_pay_as_guests=is_minded))
+    placed = app.events.register(Register(event_id=event_id, name="Atelier Brume"))
+    assert (placed.is_late, app.events.registrations(event_id)[0].price) == (is_minded, price)
+
+
+def test_what_is_paid_given_back_and_kept_leaves_dues_alone(app: Application) -> None:
+    _event_id, row = listed(app, "Pauline Quéré")
+    dues = (app.dues.debts(), app.dues.payments())
+    assert assert_undoable(app, lambda: pay(app, row, 50)).left == 40
+    assert app.events.check_in(row.id).left == 40
+    app.events.cancel_registration(row.id)
+    assert again(app, row).left == -50
+    assert refused(lambda: pay(app, row, 60, is_refund=True)) == refused(lambda: pay(app, row, 0)) == ["amount"]
+    assert refused(lambda: pay(app, row, 5, paid_on=date(2027, 6, 2))) == ["paid_on"]
+    back = pay(app, row, 30, is_refund=True)
+    assert_undoable(app, lambda: app.tickets.keep_overpaid(row.id))
+    assert (back.left, again(app, row).left, again(app, row).paid) == (-20, 0, 20)
+    with pytest.raises(NothingToKeep):
+        app.tickets.keep_overpaid(row.id)
+    assert_undoable(app, lambda: app.tickets.forget_payment(back.moneys[-1].id))
+    assert (again(app, row).left, (app.dues.debts(), app.dues.payments())) == (-30, dues)
+
+
+@pytest.mark.parametrize("is_bank_first", [False, True])
+def test_an_order_of_helloasso_and_its_bank_line_are_the_same_money(app: Application, is_bank_first: bool) -> None:
+    event_id = workshop(app)
+    lines = TWELVE[8:9] if is_bank_first else TWELVE[5:7]
+    order = "6;27/05/2027;Validé;" + ("zoe@courriel.example;10,00" if is_bank_first else "nadia@cobalt.example;108,00")
+    if is_bank_first:
+        app.events.register(Register(event_id=event_id, name="Zoé Lenoir", email="zoe@courriel.example"))
+        edit(app, people(app, event_id)["Zoé Lenoir"], price=Decimal(10))
+    else:
+        app.tickets.take_list(of_file(event_id, HELLOASSO, *lines))
+    headers = "Référence commande;Date de la commande;Statut de la commande;Email payeur;Montant tarif"
+    app.bank.import_file(content(headers, order), file_name="paiements.csv")
+    (line,) = app.bank.waiting()
+    assert line.proposals[0].proof is Proof.TICKET
+    take(app, line)
+    found = app.tickets.take_list(of_file(event_id, HELLOASSO, *lines)).plan
+    assert {step.left for step in found.steps} == {0}
+    assert {(row.left, len(row.moneys)) for row in app.events.registrations(event_id)} == {(0, 2)}
+
+
+def test_a_transfer_pays_the_places_that_it_names_until_it_is_decided_again(app: Application) -> None:
+    event_id, row = listed(app, "Nadia Nasri\nCéline Weber")
+    pay(app, row, 45, "transfer")
+    debts = app.dues.debts()
+    (line,) = arrive(app, "28/05/2027;VIR SEPA RECU COBALT SECURITE;;90,00")
+    assert not line.is_certain
+    take(app, line)
+    assert ([each.paid for each in app.events.registrations(event_id)], app.dues.debts()) == ([45, 45], debts)
+    app.bank.unmatch(line.id)
+    assert [each.paid for each in app.events.registrations(event_id)] == [45, 0]
+
+
+def test_a_confirmation_goes_to_those_who_are_named_and_asks_only_what_is_left(app: Application) -> None:
+    event_id = workshop(app)
+    app.tickets.take_list(TakeList(event_id=event_id, text="Céline Weber"))
+    added = app.tickets.take_list(of_file(event_id, HELLOASSO, *TWELVE[1:3])).added_ids
+    letters = app.event_letters.about(event_id, REGISTRATION.name, added)
+    asked = {letters.people[each.party_id].name: letters.own_values(each)["price_due"] for each in letters.addressees}
+    assert asked == {"Sophie Évrard": "", "Pauline Quéré": "45,00\u00a0€"}
