@@ -45,4 +45,4 @@ def search(context: CommandContext, arguments: Any) -> None:
         for each in section.answers:
             day = each.passage.day if each.group is not Group.OCCASIONS else None
             say(f"  {each.line.text}")
-            say("    " + " · ".join(filter(None, (each.detail.text, day and short_date(day)))))
+            say("    " + " · ".join(filter(None, (each.detail.text, short_date(day) if day else ""))))

@@ -14,7 +14,8 @@ from sqlalchemy.orm import Session
 from secretariat.base.formats import long_date
 from secretariat.base.i18n import _
 from secretariat.bodies.records import Body
-from secretariat.directory.places import Bodies, MeetingStep, OneMeeting
+from secretariat.bodies.rules import GROUPS
+from secretariat.directory.places import Bodies, MeetingStep, OneGroup, OneMeeting
 from secretariat.meetings.decisions.records import Decision
 from secretariat.meetings.records import AgendaItem, Meeting, Minutes
 from secretariat.meetings.rules import HELD, LOCKED_MINUTES, MeetingState, MinutesState
@@ -69,9 +70,9 @@ def meetings(session: Session, _now: datetime, _today: date) -> Iterator[Passage
             joined(each.source.subtitle, room), each.day, codes=(each.reference,), facts=f"{room} {city}",
             about=joined(_("Meeting"), written),
         )  # fmt: skip
-    said = _("Bodies and mandates")
-    for name in session.scalars(select(Body.name)):
-        yield Passage(Group.OCCASIONS, Bodies(), Source(name, said), name, detail=said)
+    for id_, name, kind in session.execute(select(Body.id, Body.name, Body.kind)):
+        place, sort = (OneGroup(body_id=id_), _(kind.label)) if kind in GROUPS else (Bodies(), _("Bodies and mandates"))
+        yield Passage(Group.OCCASIONS, place, Source(name, sort), name, detail=sort, about=sort)
 
 
 def decisions(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
@@ -84,8 +85,8 @@ def decisions(session: Session, _now: datetime, _today: date) -> Iterator[Passag
         yield Passage(
             Group.DECISIONS, OneMeeting(each.id, MeetingStep.DECISIONS, decision.id), each.source,
             text=f"{decision.text}\n{decision.outcome}".strip(), detail=detail, day=each.day,
-            codes=(decision.reference,), facts=person or decision.responsible,
-            about=joined(each.source.title, _("Decisions"), detail), heading=joined(decision.reference, detail),
+            codes=(decision.reference,), facts=detail,
+            about=joined(each.source.title, _("Decisions")), heading=joined(decision.reference, detail),
             state=_(decision.state.label),
         )  # fmt: skip
     votes = select(Resolution.meeting_id, Resolution.state, Resolution.title, Resolution.text)

@@ -17,7 +17,7 @@ from secretariat.base.text import fold, town_key
 from secretariat.directory.places import OneEvent, OneMember
 from secretariat.events.records import Event, Registration
 from secretariat.members.reads import present_memberships
-from secretariat.members.records import Contact, Membership, Party, PartyMerge, PartyName
+from secretariat.members.records import CompetenceDomain, Contact, Membership, Party, PartyDomain, PartyMerge, PartyName
 from secretariat.members.rules import ENDED, State
 from secretariat.search.rows import Passage, Source
 from secretariat.search.rules import Group, Standing
@@ -45,6 +45,9 @@ def parties(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
     merged = select(PartyMerge.kept_id, Membership.number).where(Membership.party_id == PartyMerge.absorbed_id)
     for party_id, number in session.execute(merged):
         numbers[party_id].append(number)
+    domains: defaultdict[int, list[str]] = defaultdict(list)
+    for party_id, name in session.execute(select(PartyDomain.party_id, CompetenceDomain.name).join(CompetenceDomain)):
+        domains[party_id].append(name)
     members: dict[int, tuple[str, Standing]] = {}
     held = session.execute(present_memberships(Membership.party_id, Membership.number, Membership.state)).all()
     towns = {city: town_key(fold(city)) for city in {row.city for row in known.values()}}
@@ -60,8 +63,8 @@ def parties(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
         yield Passage(
             Group.PEOPLE, OneMember(party_id), Source(row.name, detail), row.name, detail=detail,
             names=tuple(names.get(party_id, ())), codes=tuple(filter(None, codes)),
-            facts=f"{row.short_name} {towns[row.city]} {row.postcode}", about=about, phones=_phones(row),
-            email=row.email, standing=standing,
+            text=joined(*sorted(domains.get(party_id, ()))), facts=f"{row.short_name} {towns[row.city]} {row.postcode}",
+            about=about, phones=_phones(row), email=row.email, standing=standing,
         )  # fmt: skip
     contact = Contact.__table__.c
     ties = select(contact.organisation_id, contact.person_id, contact.function, contact.email, contact.phone,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime
+from functools import cache, partial
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
@@ -27,7 +28,7 @@ from secretariat.directory.places import (
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Payment
-from secretariat.events.records import Event, Registration
+from secretariat.events.records import Event, NamedKind, Registration
 from secretariat.mailing.records import Mailing
 from secretariat.meetings.records import Annex, MeetingDocument
 from secretariat.members.reads import present_memberships
@@ -44,18 +45,19 @@ from secretariat.store.attachments import attachment_text
 def events(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
     """Each event with its place and what it announces."""
     query = select(Event.id, Event.title, Event.starts_at, Event.time_zone, Event.place, Event.city, Event.host,
-                   Event.description, Event.kind)  # fmt: skip
-    for id_, title, starts_at, zone, place, city, host, description, kind in session.execute(query):
+                   Event.description, Event.kind, NamedKind.name)  # fmt: skip
+    rows = session.execute(query.outerjoin(NamedKind, NamedKind.id == Event.kind_id))
+    for id_, title, starts_at, zone, place, city, host, description, kind, own_kind in rows:
         day = starts_at.astimezone(ZoneInfo(zone)).date()
         detail = joined(long_date(day), place)
         yield Passage(
             Group.OCCASIONS, OneEvent(id_), Source(title, detail), title, description, detail, day,
-            facts=f"{place} {city} {host}", about=joined(_("Event"), _(kind.label)),
+            facts=joined(place, city, host, own_kind), about=joined(_("Event"), _(kind.label)),
         )  # fmt: skip
 
 
 def _noted(place: Place, of: str, sort: str, text: str, day: date | None = None, who: str = "") -> Passage:
-    source = Source(of or sort, joined(sort if of else "", day and long_date(day), who))
+    source = Source(of or sort, joined(sort if of else "", long_date(day) if day else "", who))
     detail = joined(of, who or sort)
     return Passage(Group.NOTES, place, source, text=text.strip(), detail=detail, day=day, about=f"{of} {sort} {who}")
 
@@ -70,9 +72,9 @@ def notes(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
         place = InJournal(party_id, note_id=id_)
         yield _noted(place, name, _(kind.label), f"{subject}\n{text}", at.astimezone(zone).date(), author)
     tasks = select(Task.party_id, Party.name, Task.text, Task.due_on, Task.done_at)
-    for party_id, name, text, due_on, done_at in session.execute(tasks.outerjoin(Party, Party.id == Task.party_id)):
+    for of_id, name, text, due_on, done_at in session.execute(tasks.outerjoin(Party, Party.id == Task.party_id)):
         sort = _("Task done") if done_at else _("To do")
-        yield _noted(OneMember(party_id) if party_id else Home(), name or "", sort, text, due_on)
+        yield _noted(OneMember(of_id) if of_id else Home(), name or "", sort, text, due_on)
     kept = select(Party.id, Party.name, Party.notes, Party.extra).where(
         (Party.notes != "") | (Party.extra != {}), Party.id.in_(present_memberships(Membership.party_id))
     )
@@ -92,14 +94,14 @@ def payments(session: Session, _now: datetime, _today: date) -> Iterator[Passage
         Payment.party_id, Party.name, Payment.payer, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
         Payment.cheque_number, Payment.reference, Payment.note, Payment.cancelled_on,
     ).outerjoin(Party, Party.id == Payment.party_id)  # fmt: skip
-    currency, sort = currency_of(session), _("Payment")
-    rows = session.execute(query)
+    sum_of, sort = cache(partial(money, currency=currency_of(session))), _("Payment")
+    rows, means = session.execute(query), {method: _(label) for method, label in METHODS.items()}
     for party_id, name, payer, number, day, amount, method, cheque, reference, note, cancelled_on in rows:
-        how = f"{_(METHODS[method])} {cheque}".strip()
+        how = f"{means[method]} {cheque}".strip()
         detail = joined(name or payer, how, _("cancelled") if cancelled_on else "")
         place, source = OneMember(party_id) if party_id else Payments(), Source(name or payer, joined(sort, number))
         yield Passage(
-            Group.PAYMENTS, place, source, money(amount, currency), joined(reference, note), detail, day,
+            Group.PAYMENTS, place, source, sum_of(amount), joined(reference, note), detail, day,
             codes=(number, cheque) if cheque else (number,), about=f"{sort} {detail}",
         )  # fmt: skip
 

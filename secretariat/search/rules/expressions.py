@@ -31,13 +31,11 @@ class Expressions:
         self._whole = f'whole: "{"".join(word.text for word in question.typed)}"'
 
     def tiers(self, group: Group) -> list[tuple[Fit, str]]:
-        """What to ask of a group, the best answers first; nothing where the question is not for it."""
+        """What to ask of a group, the best answers first."""
         question, is_name = self._question, group is Group.PEOPLE
         if group is Group.PHONES:
             ends = (question.dialled, f"r{question.dialled[::-1]}") if question.dialled else ()
             return [(Fit.NAMED, f'dial: "{each}"*') for each in ends]
-        if not (is_name or question.is_telling) or (group is Group.PAYMENTS and not question.has_figures):
-            return []
         if question.day:
             said = (Fit.SAYS, self._all("{title text}", _Reach.WHOLE, is_name))
             # Its minutes would answer with every paragraph.
@@ -63,8 +61,12 @@ class Expressions:
         return [(fit, expression) for expression, fit in once.items()]
 
     def any(self, group: Group) -> str:
-        """What all the :meth:`tiers` of a group find together."""
-        if group is Group.PHONES or self._question.day:
+        """What all the :meth:`tiers` of a group find together; nothing where the question is not for it."""
+        question = self._question
+        is_for_it = {Group.PEOPLE: not question.is_amount, Group.PAYMENTS: question.has_figures and question.is_telling}
+        if not is_for_it.get(group, question.is_telling):
+            return ""
+        if group is Group.PHONES or question.day:
             return " OR ".join(f"({expression})" for _fit, expression in self.tiers(group))
         return f"{self._whole} OR ({self._some('title text', _Reach.NEAR, group is Group.PEOPLE)})"
 

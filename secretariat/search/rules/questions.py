@@ -63,6 +63,7 @@ class Question:
     typed: tuple[Word, ...]
     dialled: str = ""
     day: tuple[str, ...] = ()
+    is_amount: bool = False
 
     @cached_property
     def words(self) -> tuple[Word, ...]:
@@ -78,10 +79,11 @@ class Question:
     def has_figures(self) -> bool:
         return any(word.text[0].isdigit() for word in self.words)
 
-    @property
+    @cached_property
     def is_telling(self) -> bool:
         """Whether sentences are searched: every one of them has a word that begins with two letters."""
-        return sum(len(word.text) for word in self.words) >= 3 or any(term.synonyms for term in self.terms)
+        is_long = sum(len(word.text) for word in self.words) >= 3
+        return is_long or self.is_amount or any(term.synonyms for term in self.terms)
 
 
 def question_of(text: str) -> Question:
@@ -89,8 +91,8 @@ def question_of(text: str) -> Question:
     folded = fold(text)
     if number := _NUMBER.fullmatch(folded):
         word = Word(figures(folded), is_open=not number["amount"])
-        is_phone = word.is_open and len(word.text) >= _DIALLED_FROM
-        return Question(text=text, terms=(Term((word,)),), typed=(word,), dialled=word.text if is_phone else "")
+        dialled = word.text if word.is_open and len(word.text) >= _DIALLED_FROM else ""
+        return Question(text=text, terms=(Term((word,)),), typed=(word,), dialled=dialled, is_amount=not word.is_open)
     if day := _day(folded):
         said = tuple(Word(each, is_open=False) for each in tokens(full_day_month(day[0])))
         return Question(text=text, terms=(Term(said, is_phrase=True),), typed=said, day=day[1])
@@ -104,7 +106,7 @@ def question_of(text: str) -> Question:
 
 def day_words(day: date) -> tuple[str, str]:
     """What finds a day: one word for its day and month, one for its year."""
-    return f"j{day:%m%d}", str(day.year)
+    return f"j{day.month:02d}{day.day:02d}", str(day.year)
 
 
 def _day(folded: str) -> tuple[date, tuple[str, ...]] | None:

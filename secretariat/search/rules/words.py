@@ -16,6 +16,7 @@ _TOKEN = re.compile(
     r"|\d{1,3}(?:\s\d{3})+(?!\d)(?:,\d\d(?!\d))?|\d+,\d\d(?!\d)"
     r"|[^\W_]+"
 )
+_NO_FIGURE, _FRANCE = re.compile(r"\D"), re.compile(r"^330?")
 _ENDINGS = (
     "ations", "ements", "eraient", "ation", "ement", "erait", "eront", "aient", "entes", "antes", "ente", "ents",
     "ante", "ants", "ees", "era", "ent", "ant", "ait", "ers", "ons", "er", "ez", "ee", "es", "e", "s", "x",
@@ -44,10 +45,10 @@ def _token(written: str) -> str:
 def figures(typed: str) -> str:
     """A number as one word, a French telephone as it is dialled in France; cents stand behind a ``c``."""
     whole, _comma, cents = typed.partition(",")
-    digits = re.sub(r"\D", "", whole.replace("(0)", ""))
+    digits = _NO_FIGURE.sub("", whole.replace("(0)", ""))
     if whole.lstrip().startswith("+") or (digits.startswith("00") and len(digits) > 6):
-        digits = re.sub(r"^330?", "0", digits.removeprefix("00"))
-    cents = re.sub(r"\D", "", cents)
+        digits = _FRANCE.sub("0", digits.removeprefix("00"))
+    cents = _NO_FIGURE.sub("", cents)
     return f"{digits}c{cents:0<2}" if cents.strip("0") else digits
 
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 import sqlite3
 import threading
 from collections import Counter
 from collections.abc import Callable, Iterable
 from datetime import date
+from functools import cache, lru_cache
 from itertools import chain, count
 
 from secretariat.base.formats import phone
@@ -50,67 +52,73 @@ class Index:
         self._passages: dict[int, Passage] = {}
         self._records: dict[Place, Passage] = {}
         self._names: dict[int, str] = {}
+        self._all_names = ""  # each on a line behind its id, to be looked through at once
         self._words: Counter[str] = Counter()  # all that were ever held, and how often
         self._order = count()
 
     def replace(self, source: object, passages: Iterable[Passage], go_on: Callable[[], object]) -> None:
         """Hold these passages for a source from now on; only what differs is written. ``go_on`` may raise to stop."""
         held = self._held.setdefault(source, {})
-        gone, fresh, abouts = set(held.values()), {}, dict[str, str]()
+        gone, fresh = set(held.values()), dict[Passage, Row]()
+        spelled, dated = lru_cache(512)(_spelled), cache(self._dated)  # a paragraph is about what the one before was
         for passage in passages:
             with self._lock:  # who asks meanwhile has the processor to itself
                 if (known := held.get(passage)) is not None:
                     gone.discard(known)
                 elif passage not in fresh:
-                    fresh[passage] = self._row(passage, abouts)
+                    fresh[passage] = self._row(passage, spelled(passage.about), *dated(passage.day))
             if len(fresh) == _BATCH:
                 go_on()
                 self._write(held, fresh, ())
         self._write(held, fresh, gone)
         with self._lock:
             self._base.commit()
+            self._all_names = self._all_names or "".join(f"\n{id_}:{name}" for id_, name in self._names.items())
 
     def _write(self, held: dict[Passage, int], fresh: dict[Passage, Row], gone: Iterable[int]) -> None:
         with self._lock:
-            for id_ in gone:
+            # In the order of ids: the tables write out what they gathered each time that an id is lower than the last.
+            for id_ in sorted(gone):
                 passage = self._passages.pop(id_)
                 del held[passage]
-                self._names.pop(id_, None)
+                if self._names.pop(id_, None) is not None:
+                    self._all_names = ""
                 if self._records.get(passage.place) == passage:
                     del self._records[passage.place]
                 self._base.execute(f"DELETE FROM {passage.group} WHERE rowid = ?", (id_,))
             for group in {passage.group for passage in fresh}:
                 self._base.executemany(
                     f"INSERT INTO {group} (rowid, whole, title, text, about, dial) VALUES (?, ?, ?, ?, ?, ?)",
-                    [row for passage, row in fresh.items() if passage.group is group],
+                    sorted(row for passage, row in fresh.items() if passage.group is group),
                 )
             for passage, row in fresh.items():
                 held[passage], self._passages[row[0]] = row[0], passage
                 if passage.group is Group.PEOPLE:
-                    self._names[row[0]] = row[2]
+                    self._names[row[0]], self._all_names = row[2], ""
                 if passage.title and passage.group in (Group.PEOPLE, Group.OCCASIONS) and not passage.standing:
                     self._records[passage.place] = passage
             self._words.update(" ".join(chain.from_iterable(row[2:5] for row in fresh.values())).split())
             fresh.clear()
 
-    def _row(self, passage: Passage, abouts: dict[str, str]) -> Row:
+    def _dated(self, day: date | None) -> tuple[str, int]:
+        """The words that find a day, and how far it ranks."""
+        if day is None:
+            return "", _NO_DAY
+        ahead = (day - self._today).days
+        said = " ".join((*day_words(day), *month_words(day.month, language())))
+        return said, min(ahead, _PAST - 1) if ahead >= 0 else _PAST - ahead
+
+    def _row(self, passage: Passage, about: str, day: str, distance: int) -> Row:
         title = tokens(passage.title) if passage.title else []
         codes = [form for code in passage.codes for form in _code_forms(code)]
         whole = ["".join(title), *codes]
         if passage.group is Group.PEOPLE:  # « legoff » is « Le Goff »
             names = [title, *map(tokens, passage.names)]
             title = [*chain(*names), *("".join(name[at:]) for name in names for at in range(len(name) - 1))]
-        if (about := abouts.get(passage.about)) is None:
-            about = abouts[passage.about] = " ".join(tokens(passage.about))
-        distance = _NO_DAY
-        if (day := passage.day) is not None:
-            about = " ".join((about, *day_words(day), *month_words(day.month, language())))
-            ahead = (day - self._today).days
-            distance = min(ahead, _PAST - 1) if ahead >= 0 else _PAST - ahead
         text = [*tokens(f"{passage.text} ; {passage.facts} ; {passage.email}"), *codes]
         dial = [form for number, _sort in passage.phones for form in _phone_forms(number)]
         id_ = passage.standing << _STANDING | distance << _DISTANCE | next(self._order)
-        return id_, " ".join(whole), " ".join(title), " ".join(text), about, " ".join(dial)
+        return id_, " ".join(whole), " ".join(title), " ".join(text), f"{about} {day}", " ".join(dial)
 
     def record(self, place: Place) -> Passage | None:
         """The member, contact, event or meeting that a place shows, while it is there."""
@@ -124,20 +132,21 @@ class Index:
             return [section for section in found if section.answers]
 
     def _section(self, question: Question, expressions: Expressions, group: Group, most: int) -> Section:
-        shelf, tiers = Group.PEOPLE if group is Group.PHONES else group, expressions.tiers(group)
-        if not tiers:
+        if not (anything := expressions.any(group)):
             return Section(group, (), 0)
+        shelf = Group.PEOPLE if group is Group.PHONES else group
         matching = f"FROM {shelf} WHERE {shelf} MATCH ?"
-        (total,) = self._base.execute(f"SELECT count(*) {matching}", (expressions.any(group),)).fetchone()
+        (total,) = self._base.execute(f"SELECT count(*) {matching}", (anything,)).fetchone()
         best = f"SELECT rowid {matching} AND rowid BETWEEN ? AND ? ORDER BY rowid LIMIT ?"
         found: dict[int, Fit] = {}
+        tiers = expressions.tiers(group) if total else []
         for first, last in ((0, _PUT_AWAY - 1), (_PUT_AWAY, _END)):
             for fit, expression in tiers:
                 if len(found) < min(most, total):
                     for (id_,) in self._base.execute(best, (expression, first, last, most)):
                         found.setdefault(id_, fit)
         if group is Group.PEOPLE and total < _FEW and (within := self._within(question)):
-            matched = {id_ for (id_,) in self._base.execute(f"SELECT rowid {matching}", (expressions.any(group),))}
+            matched = {id_ for (id_,) in self._base.execute(f"SELECT rowid {matching}", (anything,))}
             found |= {id_: Fit.SAYS for id_ in within if id_ not in matched}
             total = len(matched.union(within))
         in_order = sorted(found.items(), key=lambda each: each[0] >= _PUT_AWAY)[:most]
@@ -149,7 +158,9 @@ class Index:
         longest = max((word.text for word in question.words), key=len)
         if len(longest) < _WITHIN_FROM or not all(word.is_open and word.text.isalpha() for word in question.words):
             return []
-        holding = [id_ for id_, name in self._names.items() if longest in name]
+        names = self._all_names
+        starts = {names.rfind("\n", 0, found.start()) + 1 for found in re.finditer(longest, names)}
+        holding = (int(names[start : names.index(":", start)]) for start in starts)
         return sorted(id_ for id_ in holding if all(word.text in self._names[id_] for word in question.words))
 
     def times_held(self, word: str) -> int:
@@ -162,8 +173,12 @@ class Index:
             return sorted(slips(word) & self._words.keys(), key=lambda each: (-self._words[each], each))
 
 
+def _spelled(text: str) -> str:
+    return " ".join(tokens(text))
+
+
 def _code_forms(code: str) -> set[str]:
-    whole = "".join(tokens(code))
+    whole = code if code.isascii() and code.isdigit() else "".join(tokens(code))
     return {whole, whole.lstrip("0") or whole}
 
 

@@ -79,7 +79,7 @@ class Hit:
         if answer is not None and answer.group is Group.PHONES:
             return answer.called[1]
         day = answer.passage.day if answer is not None and answer.group is not Group.OCCASIONS else None
-        return " · ".join(filter(None, (near, day and day_month(day, today))))
+        return " · ".join(filter(None, (near, day_month(day, today) if day else "")))
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import date
 
-from PySide6.QtCore import QRect, QRectF, Qt, Signal
+from PySide6.QtCore import QEvent, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QMouseEvent, QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractScrollArea, QFrame
 
@@ -36,6 +36,7 @@ class Lines(QAbstractScrollArea):
         self.parts: Sequence[Part] = ()
         self.hits: list[Hit] = []
         self.at = -1
+        self.opens_at_once = False
         self._rows: list[tuple[int, int, Part | int]] = []  # top, height, a heading or the rank of a hit
         self._offers_all = False
         self._pointed = -1
@@ -114,12 +115,17 @@ class Lines(QAbstractScrollArea):
             self._pointed = pointed
             self.viewport().update()
 
+    def leaveEvent(self, event: QEvent) -> None:
+        self._pointed = -1
+        self.viewport().update()
+
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """A click shows a line in the panel, and opens the one that is shown already."""
+        """A click shows a line in the panel, and opens the one that is shown already; without a panel, any."""
         under = self._under(event) if event.button() == Qt.MouseButton.LeftButton else None
         if isinstance(under, Part):
             self.all_asked.emit(under.group)
-        elif under is not None and under == self.at:
+        elif under is not None and (under == self.at or self.opens_at_once):
+            self.at = under
             self.opened.emit()
         elif under is not None:
             self.at = under

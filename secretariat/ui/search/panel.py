@@ -12,6 +12,7 @@ from secretariat.base.formats import day_month
 from secretariat.base.i18n import _
 from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.search.rows import Answer, Source, ToKnow
+from secretariat.search.rules import Group
 from secretariat.search.rules.excerpts import Marked, marked
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -67,8 +68,8 @@ class Reading(Panel):
         self.open = button("", "primary", on=self.opened.emit)
         self.copy = button(_("Copy the sentence"), icon="note", on=self.copied.emit)
         self.sequel = button("", "link", icon="link", on=lambda: self.followed.emit(self._sequel))
-        for each in (self.text, self.note, self.open, self.copy, self.sequel):
-            each.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        for control in (self.text, self.note, self.open, self.copy, self.sequel):
+            control.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         head = row(self._avatar, (column(self.title, self.subtitle, spacing=2), 1), (self.pill, _TOP), spacing=12)
         self._whole = boxed(column(
             head, self._reach, (self._card, 1_000), self.to_know, row(self.note, self.open, self.copy, None), None,
@@ -130,7 +131,7 @@ class Reading(Panel):
             self.pill.set_state(minutes_line(state), *(("ok", "done") if state in LOCKED_MINUTES else ("warn", "part")))
 
     def _show_text(self, answer: Answer | None) -> None:
-        said = answer.around if answer is not None else ()
+        said = answer.around if answer is not None and answer.passage.group is not Group.PEOPLE else ()
         heading = answer.passage.heading or answer.passage.title if answer is not None and said else ""
         if answer is not None and heading == answer.passage.source.title:
             heading = ""

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject, QRect, Qt, QTimer
-from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QPaintEvent
+from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
+from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import isValid
 
@@ -211,6 +211,7 @@ class SearchSheet(QWidget):
         has_panel = is_alone or not (is_narrow or self._shown.is_nothing)
         width = min(look.px(_WIDEST), self.width() - 2 * _EDGE)
         self._list.setVisible(not is_alone)
+        self.lines.opens_at_once = not has_panel
         self._rule.setVisible(has_panel and not is_alone)
         self.reading.setVisible(has_panel)
         self.reading.setFixedWidth(width - 2 if is_alone else look.px(WIDTH))
@@ -274,8 +275,8 @@ class SearchSheet(QWidget):
         if self._window is None or self.isHidden():
             return False
         if watched is self._window:
-            if kind == QEvent.Type.Resize:
-                self.setGeometry(self._window.rect())
+            if isinstance(event, QResizeEvent):
+                self.setGeometry(QRect(QPoint(), event.size()))
                 self._is_reading_panel &= self.width() < _NARROW
                 self._read()
         elif kind == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
