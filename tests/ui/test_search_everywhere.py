@@ -9,7 +9,7 @@ import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
 
-from secretariat.directory.places import MeetingStep, NotingCall, OneMeeting, OneMember, Place, Sitting
+from secretariat.directory.places import MeetingStep, NotingCall, OneMeeting, OneMember, Place, Program, Sitting
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.writing.commands import AddAnnex
 from secretariat.members.commands import AddMember, EditMember
@@ -89,8 +89,11 @@ def test_whatever_the_search_names_is_there(opened: MainWindow) -> None:
         opened.go_to(known.place)
         settle(opened)
         # Messages and convocations go on from the list to the desk where they are written.
-        shown = "writing" if known.title in ("Write to the members", "Convocations") else tab_of(known.place).key
-        assert opened.current_page() is opened.page(shown), known.title
+        if isinstance(known.place, Program):
+            assert QApplication.activeModalWidget() is not None, known.title
+        else:
+            shown = "writing" if known.title in ("Write to the members", "Convocations") else tab_of(known.place).key
+            assert opened.current_page() is opened.page(shown), known.title
         for each in QApplication.topLevelWidgets():
             if isinstance(each, QDialog) and each.isVisible():
                 each.reject()

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.reads import time_zone
 from secretariat.association.records import StatuteText
-from secretariat.base.formats import long_date, money
+from secretariat.base.formats import date_text, long_date, money
 from secretariat.base.i18n import _
 from secretariat.directory.places import (
     Home,
@@ -23,6 +23,7 @@ from secretariat.directory.places import (
     OneMember,
     Payments,
     Place,
+    WeeklyLetter,
     YourStatutes,
 )
 from secretariat.dues.phrases import METHODS
@@ -31,9 +32,12 @@ from secretariat.dues.records import Payment
 from secretariat.events.records import Event, NamedKind, Registration
 from secretariat.mailing.records import Mailing
 from secretariat.meetings.records import Annex, MeetingDocument
+from secretariat.meetings.register.records import SignedPaper
+from secretariat.meetings.register.rules import SealKind
 from secretariat.members.reads import present_memberships
 from secretariat.members.records import Membership, Party
 from secretariat.members.rules.extra import extra_text, extra_title
+from secretariat.newsletter.records import Tender
 from secretariat.notes.records import Note, PartyFile, Task
 from secretariat.search.reads.meetings import held
 from secretariat.search.reads.people import joined
@@ -107,7 +111,10 @@ def payments(session: Session, _now: datetime, _today: date) -> Iterator[Passage
 
 
 def mailings(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
-    """What was written to members, by its title."""
+    """What was written to members, by its title, and the calls for tenders of the letter."""
+    sort = _("Calls for tenders")
+    for title, until in session.execute(select(Tender.title, Tender.answer_by)):
+        yield Passage(Group.DOCUMENTS, WeeklyLetter(), Source(sort), text=title, detail=sort, day=until, about=sort)
     zone, sort = ZoneInfo(time_zone(session)), _("Mailings")
     for id_, title, at in session.execute(select(Mailing.id, Mailing.title, Mailing.created_at)):
         day = at.astimezone(zone).date()
@@ -122,6 +129,10 @@ def files(session: Session) -> Iterator[tuple[Filed, str, Place, str, date]]:
         for meeting_id, title, name, digest in session.execute(query):
             meeting = known[meeting_id]
             yield Filed(digest or "", name), title, OneMeeting(meeting_id), meeting.source.title, meeting.day
+    errata = select(SignedPaper.meeting_id, SignedPaper.pdf_digest, SignedPaper.signed_on)
+    for meeting_id, digest, day in session.execute(errata.where(SignedPaper.kind == SealKind.ERRATUM)):
+        title = _("Erratum of {date}", date=date_text(day))
+        yield Filed(digest, f"{title}.pdf"), title, OneMeeting(meeting_id), known[meeting_id].source.title, day
     kept = select(PartyFile, Party.name).join(Party, Party.id == PartyFile.party_id)
     for file, owner in session.execute(kept):
         place = InJournal(file.party_id, file_id=file.id)

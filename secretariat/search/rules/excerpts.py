@@ -35,7 +35,8 @@ def marked(text: str, question: Question) -> Marked:
         word = next((each for each in question.words if each.finds(token)), None)
         if word is not None and token.isdigit():
             ends = [at + 1 for at in range(start, end) if text[at].isdigit()]
-            marks.append((start, end if token == word.text else ends[len(word.text) - len(token) - 1]))
+            typed = ends[: len(ends) - len(token) + len(word.text)]
+            marks.append((start, typed[-1] if typed and token != word.text else end))
         elif word is not None or token in question.near_words or _ends_with(token, question.dialled):
             marks.append((start, end))
     return Marked(text, tuple(marks))

@@ -47,7 +47,7 @@ def figures(typed: str) -> str:
     whole, _comma, cents = typed.partition(",")
     digits = _NO_FIGURE.sub("", whole.replace("(0)", ""))
     if whole.lstrip().startswith("+") or (digits.startswith("00") and len(digits) > 6):
-        digits = _FRANCE.sub("0", digits.removeprefix("00"))
+        digits = _FRANCE.sub("0", digits.removeprefix("00") or digits)
     cents = _NO_FIGURE.sub("", cents)
     return f"{digits}c{cents:0<2}" if cents.strip("0") else digits
 
