@@ -15,13 +15,13 @@ from secretariat.association.records import StatuteText
 from secretariat.base.formats import date_text, long_date, money
 from secretariat.base.i18n import _
 from secretariat.directory.places import (
-    Home,
     InJournal,
+    MyTasks,
     OneEvent,
     OneMailing,
     OneMeeting,
     OneMember,
-    Payments,
+    OnePayment,
     Place,
     WeeklyLetter,
     YourStatutes,
@@ -78,7 +78,7 @@ def notes(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
     tasks = select(Task.party_id, Party.name, Task.text, Task.due_on, Task.done_at)
     for of_id, name, text, due_on, done_at in session.execute(tasks.outerjoin(Party, Party.id == Task.party_id)):
         sort = _("Task done") if done_at else _("To do")
-        yield _noted(OneMember(of_id) if of_id else Home(), name or "", sort, text, due_on)
+        yield _noted(OneMember(of_id) if of_id else MyTasks(), name or "", sort, text, due_on)
     kept = select(Party.id, Party.name, Party.notes, Party.extra).where(
         (Party.notes != "") | (Party.extra != {}), Party.id.in_(present_memberships(Membership.party_id))
     )
@@ -95,15 +95,15 @@ def notes(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
 def payments(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
     """Each payment by its amount and its numbers; the name of who paid only tells them apart."""
     query = select(
-        Payment.party_id, Party.name, Payment.payer, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
+        Payment.id, Party.name, Payment.payer, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
         Payment.cheque_number, Payment.reference, Payment.note, Payment.cancelled_on,
     ).outerjoin(Party, Party.id == Payment.party_id)  # fmt: skip
     sum_of, sort = cache(partial(money, currency=currency_of(session))), _("Payment")
     rows, means = session.execute(query), {method: _(label) for method, label in METHODS.items()}
-    for party_id, name, payer, number, day, amount, method, cheque, reference, note, cancelled_on in rows:
+    for id_, name, payer, number, day, amount, method, cheque, reference, note, cancelled_on in rows:
         how = f"{means[method]} {cheque}".strip()
         detail = joined(name or payer, how, _("cancelled") if cancelled_on else "")
-        place, source = OneMember(party_id) if party_id else Payments(), Source(name or payer, joined(sort, number))
+        place, source = OnePayment(id_), Source(name or payer, joined(sort, number))
         yield Passage(
             Group.PAYMENTS, place, source, sum_of(amount), joined(reference, note), detail, day,
             codes=(number, cheque) if cheque else (number,), about=f"{sort} {detail}",

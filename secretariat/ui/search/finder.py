@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.progress import Progress
-from secretariat.directory.places import NewMember
+from secretariat.directory.places import NewMember, NewTask
 from secretariat.search.rows import Answers
 from secretariat.search.rules import Fit, Group
 from secretariat.search.rules.questions import question_of
@@ -88,6 +88,7 @@ class Finder(QObject):
                  " documents.", text=text.strip())  # fmt: skip
         offers = (
             Offer(title=_("Create a member"), icon="plus", place=NewMember()),
+            Offer(title=_("Write a note"), detail=_("My tasks"), icon="note", place=NewTask(text.strip())),
         )
         hits = tuple(Hit(each, question_of(""), Fit.IS) for each in offers)
         return Shown([] if self._context.opened.store.is_read_only else [Part("", hits)], said=said, is_nothing=True)
