@@ -77,7 +77,7 @@ def _lines(context: CommandContext, arguments: Any) -> tuple[Line, ...]:
         return judge(plans.series(ground, model, plans.season_of_series(ground, model, rank), rank, hour), ground)
     if arguments.on or arguments.monthly or arguments.at:
         raise Refusal(N_("--on, --monthly and --at are for one event: give its number."))
-    season = plans.season_after(calendar, max((each.day for each in models), default=calendar.today))
+    season = plans.season_to_plan(ground, calendar.today, models)
     if arguments.season:
         season = Season(date(arguments.season, calendar.first_month, 1))
     wishes = plans.whole_season(ground, season, models)

@@ -75,6 +75,7 @@ def of_event(row: EventRow, copied_from: str = "") -> Occasion:
         starts=row.starts_at.replace(tzinfo=None),
         ends=row.ends_at.replace(tzinfo=None),
         place="" if row.mode is EventMode.REMOTE else row.place,
+        is_online=row.mode is not EventMode.ON_SITE,
         present_count=row.counts.present,
         copied_from=copied_from,
     )
@@ -93,6 +94,7 @@ def of_meeting(meeting: Meeting) -> Occasion:
         starts=starts,
         ends=next_hour(meeting.held_on, meeting.starts, meeting.ends) if meeting.ends else starts + _USUAL_MEETING,
         place=meeting.room,
+        is_online=bool(meeting.video_link),
         is_assembly=meeting.kind in ASSEMBLIES,
     )
 

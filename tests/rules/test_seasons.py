@@ -100,6 +100,20 @@ def test_a_series_goes_on_in_this_season_while_much_of_it_is_left() -> None:
     assert plans.season_of_series(autumn, BREAKFASTS[2], SECOND_THURSDAY) == NEXT.after(-1)
 
 
+def test_the_season_to_plan_is_the_next_one_unless_this_one_has_hardly_begun() -> None:
+    assert plans.season_to_plan(ground(), TODAY) == NEXT
+    september = date(2027, 9, 15)
+    begun = ground(held(september, "Rentrée"), today=september)
+    assert plans.season_to_plan(begun, september) == NEXT
+    assert plans.season_to_plan(begun, september, begun.occasions[-1:]) == NEXT.after(1)
+
+
+def test_a_meeting_does_not_bear_the_date_of_last_year_in_its_title() -> None:
+    boards = [replace(each, key=f"meeting:{at}", title=f"CA du {each.day}", kind_name="Conseil", sort="board")
+              for at, each in enumerate(BREAKFASTS)]  # fmt: skip
+    assert {wish.title for wish in plans.whole_season(ground(*boards), NEXT, boards)} == {"Conseil"}
+
+
 def test_a_holiday_moves_to_the_next_week_or_to_the_one_before_and_says_so() -> None:
     line = series(ground())[11]
     assert (line.day, in_short(line)) == (date(2027, 11, 18), "Le 11 est férié\u00a0: déplacé")

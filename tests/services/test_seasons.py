@@ -88,7 +88,8 @@ def test_a_season_is_one_step_and_twice_changes_nothing(app: Application) -> Non
     app.seasons.repeat(command)
     app.undo()
     made = assert_undoable(app, lambda: app.seasons.repeat(command)).made
-    assert [each.title for each in made] == ["Petit déjeuner"] * 4 + ["Conseil d’administration"] * 2 + ["Dîner de gala"]
+    titles = ["Petit déjeuner"] * 4 + ["Conseil d’administration"] * 2 + ["Dîner de gala"]
+    assert [each.title for each in made] == titles
     assert [row.state for row in app.events.rows(date(2027, 9, 1), date(2028, 8, 31))] == [
         *[EventState.DRAFT] * 4, EventState.OPEN,
     ]  # fmt: skip

@@ -127,7 +127,7 @@ def test_a_season_of_98_takes_at_most_forty_keys_beside_its_themes(
     while (line := shown.table.current_row()).id not in seen:
         seen.add(line.id)
         if line.wish.lacks_theme:
-            keys.theme("x")
+            keys.theme("xy")
         else:
             keys.press("Return")
     assert seen >= shown.plan.watched, "each line to look at was gone through"
@@ -135,7 +135,7 @@ def test_a_season_of_98_takes_at_most_forty_keys_beside_its_themes(
     meetings = [each for each in app.meetings.meetings() if each.held_on >= date(2027, 9, 1)]
     assert (len(coming(app)), len(meetings)) == (86, 12)
     assert {row.state for row in coming(app)} == {EventState.OPEN}
-    assert keys.themes == 39
+    assert keys.themes == sum(row.title.endswith(" xy") for row in coming(app)) == 39
     assert keys.count <= 40
 
 
@@ -169,6 +169,18 @@ def test_lines_are_ticked_and_moved_by_keys_and_found_again_after_echap(
     assert plan.lines[0].wish.title == "Petit déjeuner a b"
     hands.click(dialog().drop)
     assert not window.context.drafts.names()
+
+
+def test_neither_entree_nor_the_box_of_all_makes_twice_what_is_planned(
+    window: MainWindow, app: Application, hands: Hands
+) -> None:
+    ids = add(app, *breakfasts(), details(date(2027, 10, 21), "Petit déjeuner Paie", EventKind.BREAKFAST))
+    at_event(window, hands, ids[8])
+    hands.press("Ctrl+D", "Return")
+    assert dialog().table.current_row().day.month == 11
+    dialog().table.selectAll()
+    assert dialog().record.text() == "Créer 11 événements"
+    hands.press("Esc")
 
 
 def test_nothing_is_created_without_a_tick_or_at_an_hour_that_is_none(

@@ -127,7 +127,12 @@ class Line:
     @property
     def needs_a_look(self) -> bool:
         """Whether something is said of it, other than that it is there already."""
-        return bool(self.remarks) and all(each.trouble is not Trouble.PLANNED for each in self.remarks)
+        return bool(self.remarks) and self.twin is None
+
+    @property
+    def twin(self) -> Occasion | None:
+        """The like of it that is there already."""
+        return next((each.other for each in self.remarks if each.trouble is Trouble.PLANNED), None)
 
     @property
     def occasion(self) -> Occasion:

@@ -38,6 +38,7 @@ class Occasion:
     city: str = ""
     capacity: int | None = None
     present_count: int = 0
+    is_online: bool = False
     is_assembly: bool = False
     copied_from: str = ""
 

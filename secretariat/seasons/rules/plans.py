@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import enum
 import re
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, time
@@ -43,9 +44,15 @@ def suggested_way(ground: Ground, model: Occasion) -> Way:
     return Way.ONCE if habit_of(ground, model).rank is None else Way.SERIES
 
 
-def season_after(calendar: Calendar, day: date) -> Season:
-    """The season to plan from that of a day: the next one, and none that is over."""
-    return max(calendar.season(day).after(1), calendar.season(calendar.today))
+def season_to_plan(ground: Ground, day: date, only: Sequence[Occasion] = ()) -> Season:
+    """The season after that of a day, or of the last of ``only`` some; none that is over.
+
+    That of the day itself while it holds less than half of what the one before did.
+    """
+    calendar = ground.calendar
+    season, first = calendar.season(max((each.day for each in only), default=day)), calendar.season(calendar.today)
+    is_bare = not only and 2 * len(held_in(ground, season)) < len(held_in(ground, season.after(-1)))
+    return max(season if is_bare else season.after(1), first)
 
 
 def season_of_series(ground: Ground, model: Occasion, rank: Rank) -> Season:
@@ -95,12 +102,12 @@ def whole_season(ground: Ground, season: Season, only: Sequence[Occasion] = ()) 
     known: dict[str, Habit] = {}
     for past in {calendar.season(model.day) for model in models}:
         known |= habits(list({each.key: each for each in (*held_in(ground, past), *only) if each.day in past}.values()))
-    there = held_in(ground, season)
+    there, beginnings = held_in(ground, season), Counter(each.beginning for each in known.values())
     wishes = []
     for model in models:
         habit = known[model.key]
         day = _same_day(calendar, model, habit, season)
-        is_new = habit.has_theme and model.family is not EventGroup.TRAINING and _is_one_of_many(model, habit, known)
+        is_new = habit.has_theme and model.family is not EventGroup.TRAINING and beginnings[habit.beginning] >= SERIES
         wish = Wish(id=model.key, model=model, habit=habit, asked=day, hour=model.starts.time())
         wish = _themed(wish, "" if is_new else habit.theme(model.title))
         if twin := _twin(wish, there):
@@ -109,10 +116,6 @@ def whole_season(ground: Ground, season: Season, only: Sequence[Occasion] = ()) 
         if day >= calendar.today:
             wishes.append(wish)
     return sorted(wishes, key=lambda wish: (wish.asked, wish.hour))
-
-
-def _is_one_of_many(model: Occasion, habit: Habit, known: dict[str, Habit]) -> bool:
-    return sum(each.beginning == habit.beginning for each in known.values()) >= SERIES and not model.is_meeting
 
 
 def _same_day(calendar: Calendar, model: Occasion, habit: Habit, season: Season) -> date:
@@ -142,7 +145,12 @@ def _alike(occasions: Sequence[Occasion], model: Occasion, habit: Habit) -> list
 
 
 def _themed(wish: Wish, theme: str) -> Wish:
-    """With a theme; the years that its title names go on with it: « Vœux 2028 »."""
+    """With a theme; the years that its title names go on with it: « Vœux 2028 ».
+
+    What told one meeting of a body from the others was its date: it has the name of its kind.
+    """
+    if wish.model.is_meeting and wish.habit.has_theme and not wish.model.is_assembly:
+        return replace(wish, habit=replace(wish.habit, beginning=wish.model.kind_name, has_theme=False))
     years, near = wish.asked.year - wish.model.day.year, range(wish.model.day.year - 1, wish.model.day.year + 2)
 
     def later(text: str) -> str:

@@ -62,7 +62,9 @@ class EventsBar(Toolbar):
         self.add_left(self.segment, 4, self.previous, self.month, self.next, 4, self.today, 10, self.chips, self.family)
         self.add_left(self.search)
         self.repeat = icon_button("copy", _("Do again…"), on=self.repeat_asked.emit, kind="secondary", key="Ctrl+D")
-        self.add_right(self.year, self.repeat, self.new)
+        self.repeat_in_words = button(_("Do again…"), icon="copy", on=self.repeat_asked.emit, tip=self.repeat.toolTip())
+        self.repeat_in_words.hide()
+        self.add_right(self.year, self.repeat, self.repeat_in_words, self.new)
         self.family.hide()
         self.segment.chosen.connect(self.view_chosen)
         self.chips.chosen.connect(self._chosen)
@@ -130,6 +132,9 @@ class EventsBar(Toolbar):
         wanted = dict.fromkeys(months, not self._is_searching)
         wanted |= {self.search: self._is_searching, self.chips: has_chips, self.family: not has_chips}
         wanted[self.year] = has_year
+        spare = room - (chips if has_chips else self.family.sizeHint().width() + 8) - year * has_year
+        has_words = spare >= self.repeat_in_words.sizeHint().width() - self.repeat.sizeHint().width()
+        wanted |= {self.repeat: not has_words, self.repeat_in_words: has_words}
         # What leaves goes first, so that the bar never asks for more than the window has.
         for widget, is_shown in sorted(wanted.items(), key=lambda each: each[1]):
             widget.setVisible(is_shown)

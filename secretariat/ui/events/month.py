@@ -233,6 +233,8 @@ class MonthView(QWidget):
             painter.setFont(look.font("caption"))
             painter.setPen(look.color("text2"))
             text = _("+ {count} more", count=len(found) - len(shown)) if room else ""
+            if room and not shown:
+                text = ngettext("{count} event", "{count} events", len(found))
             painter.drawText(box.adjusted(6, 0, 0, 0), int(Qt.AlignmentFlag.AlignVCenter), text)
             self._more.append((box, day))
 

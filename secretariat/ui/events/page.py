@@ -286,7 +286,7 @@ class EventsPage(EventSides, TakesScans):
         dialog.open()
 
     def _show_made(self, first: Occasion) -> None:
-        if first.is_meeting:
+        if first.is_meeting or self._split.is_narrow:  # there its panel would cover the month
             self.month.set_day(first.day)
         else:
             self._find(int(first.key.partition(":")[2]))

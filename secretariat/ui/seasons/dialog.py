@@ -109,6 +109,7 @@ class RepeatDialog(SheetDialog):
         self.record = self.add_button(words.verb(1), "primary", icon="check", on=self.submit)
         self.record.setEnabled(False)
         self.footer.addWidget(KeyCap("Ctrl+Return"))
+        self.setTabOrder(self.record, self.drop)  # never on the way from the themes to the button
 
     def _connect(self) -> None:
         self.rule.begun.connect(self._begin)
@@ -140,6 +141,7 @@ class RepeatDialog(SheetDialog):
 
     def _begin(self) -> None:
         assert self.plan is not None
+        self._overtaken = 0
         self.table.begin(self.plan)
         self._show()
         if self.rule.ways.underMouse():  # who clicked goes on typing; the arrows go on among the ways

@@ -41,9 +41,7 @@ class Plan:
         self._edits: dict[str, Edit] = {}
         self._made: set[str] = set()
         self._first_days: dict[str, date] = {}  # a line that is moved keeps its place in the list
-        coming = plans.season_after(ground.calendar, max((each.day for each in models), default=day))
-        if not models and not plans.held_in(ground, coming.after(-1)) and coming > self.first_season:
-            coming = coming.after(-1)
+        coming = plans.season_to_plan(ground, self.model.day if self.model else day, self.only)
         self._seasons = dict.fromkeys(Way, coming)
         self.has_season = bool(plans.whole_season(ground, coming, self.only))
         if self.model is not None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
@@ -49,7 +50,7 @@ class DatesView(TickedRowsView):
         self.field.hide()
         self._beginning = label("", "muted")
         self._beginning.setParent(self.field)
-        self._typed_in = ""
+        self._typed_in, self._is_filling = "", False
         self.field.installEventFilter(self)
         self.field.textEdited.connect(self._typed_theme)
         self.ticked.connect(self._set_ticks)
@@ -73,6 +74,8 @@ class DatesView(TickedRowsView):
     def _said(self, line: Line) -> str:
         assert self.plan is not None
         theme = self.plan.theme(line).strip()
+        if line.twin is not None and not line.is_ticked:
+            return line.twin.title if self.plan.way is Way.SEASON else line.wish.habit.theme(line.twin.title)
         if self.plan.way is Way.SEASON:
             return line.wish.habit.title(theme) + ("…" if line.wish.lacks_theme else "")
         return theme or (words.lacking(line) if line.is_ticked else NOTHING)
@@ -98,6 +101,9 @@ class DatesView(TickedRowsView):
         shown = [(at, line) for at in range(model.rowCount()) if (line := model.row_at(at)) is not None]
         lacking = [at for at, line in shown if line.is_ticked and line.wish.lacks_theme]
         self._go_to(next(iter(lacking or [at for at, _line in shown]), 0))
+        if not lacking and plan.draft():  # who comes back goes on, and does not type over a theme
+            left = (line.id for line in self._in_order() if line.is_ticked and line.wish.lacks_theme)
+            self._reach(next(left, ""))
         self.horizontalHeader().viewport().update()
 
     def show_lines(self) -> None:
@@ -106,11 +112,13 @@ class DatesView(TickedRowsView):
         current, model = self.current_row(), self.rows_model()
         closed = {_name(model.heading_at(at)) for at in model.heading_lines() if self._is_closed(at)}
         self._headings_of = words.headings(self.plan)
+        self._is_filling = True
         model.replace(self.plan.lines)
         for at in reversed(model.heading_lines()):  # a heading whose count changed is another one
             model.fold_group(at, _name(model.heading_at(at)) in closed)
         if current is not None:
             self._reach(current.id)
+        self._is_filling = False
         self._show_field()
         self.horizontalHeader().viewport().update()
 
@@ -118,11 +126,11 @@ class DatesView(TickedRowsView):
         """Into the theme of the current line, where there is one."""
         (self if self.field.isHidden() else self.field).setFocus(Qt.FocusReason.OtherFocusReason)
 
-    def move_to(self, day: object) -> None:
+    def move_to(self, day: date) -> None:
         """Put the current line on another day."""
         line = self.current_row()
         if self.plan is not None and line is not None and not line.wish.model.is_assembly:
-            self.plan.move(line, day)  # type: ignore[arg-type]
+            self.plan.move(line, day)
             self._changed()
 
     # Changes
@@ -136,13 +144,10 @@ class DatesView(TickedRowsView):
             self.plan.tick(list(lines), is_ticked)
             self._changed()
 
-    def is_all_selected(self) -> bool:
-        lines = [line for line in self.shown_rows() if not line.wish.model.is_assembly]
-        return bool(lines) and all(map(_is_ticked, lines))
-
     def shown_rows(self) -> tuple[Line, ...]:
-        """Those under a closed heading too: the box of the header is for all."""
-        return self.rows_model().rows
+        """What the box of the header is for: lines under a closed heading too, none that would be made twice."""
+        lines: tuple[Line, ...] = self.rows_model().rows
+        return tuple(line for line in lines if line.is_ticked or not (line.twin or line.wish.model.is_assembly))
 
     def _typed_theme(self, text: str) -> None:
         line = self.current_row()
@@ -154,6 +159,8 @@ class DatesView(TickedRowsView):
     # The field
 
     def _show_field(self, _line: object = None) -> None:
+        if self._is_filling:  # the current line is none for a moment, and the cursor stays where it is
+            return
         line = self.current_row()
         if self.plan is None or line is None or line.wish.model.is_assembly:
             if self.field.hasFocus():
@@ -212,13 +219,17 @@ class DatesView(TickedRowsView):
         if (at := model.line_of(line_id)) >= 0:
             self._go_to(at)
 
+    def _in_order(self) -> list[Line]:
+        """All lines as they stand once every heading is open."""
+        assert self.plan is not None
+        is_season = self.plan.way is Way.SEASON
+        return sorted(self.plan.lines, key=lambda line: self._headings_of[line.id][0] if is_season else 0)
+
     def _next(self) -> Line | None:
-        """Where Entrée leads; in a season, over what is neither to be looked at nor to be typed."""
+        """Where Entrée leads: over what is there already; in a season, to what is to be looked at or typed."""
         assert self.plan is not None
         plan, model, current = self.plan, self.rows_model(), self.current_row()
-        lines = list(plan.lines)
-        if plan.way is Way.SEASON:
-            lines.sort(key=lambda line: self._headings_of[line.id][0])
+        lines = self._in_order()
         if current is not None:
             lines = lines[[line.id for line in lines].index(current.id) + 1 :]
         elif lines:
@@ -226,7 +237,7 @@ class DatesView(TickedRowsView):
             lines = lines[next((at for at, line in enumerate(lines) if self._headings_of[line.id][1] == title), 0) :]
         if plan.way is Way.SEASON:
             lines = [line for line in lines if line.id in plan.watched or (line.is_ticked and line.wish.lacks_theme)]
-        return next(iter(lines), None)
+        return next((line for line in lines if line.is_ticked or line.twin is None), None)
 
     def _answer(self, event: QKeyEvent) -> bool:
         """The keys that mean the same on the date and in the theme."""
@@ -275,9 +286,9 @@ class DatesView(TickedRowsView):
         if self._answer(event):
             return
         is_letter = event.text().isprintable() and bool(event.text().strip())
-        if is_letter and self.current_row() is None and self._next() is not None:
-            self._go_on()  # what is typed on a heading is the first theme below it
-        if event.key() in _ENTER or event.key() == Qt.Key.Key_Delete:
+        if is_letter and self.plan is not None and self.field.isHidden() and self._next() is not None:
+            self._go_on()  # what is typed on a heading or an assembly is the first theme below it
+        if event.key() in _ENTER or event.key() == Qt.Key.Key_Delete:  # Ctrl+Entrée is the dialog's; Suppr nobody's
             event.ignore()
         elif not self.field.isHidden() and (is_letter or event.key() in (Qt.Key.Key_Right, Qt.Key.Key_F2)):
             self.field.setFocus()

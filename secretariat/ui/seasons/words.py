@@ -85,7 +85,7 @@ def headings(plan: Plan) -> dict[str, tuple[int, str]]:
         model = line.wish.model
         name = pgettext("events", "Bodies") if model.is_meeting else model.kind_name
         groups.setdefault("" if line.id in plan.watched else name, []).append(line)
-    told = {}
+    told: dict[str, tuple[int, str]] = {}
     for order, (name, lines) in enumerate(groups.items()):
         title = f"{name or _look()} · {len(lines)}{_rule(lines) if name else ''}"
         told |= {line.id: (order, title) for line in lines}
@@ -127,9 +127,10 @@ def verb(count: int) -> str:
 def promise(plan: Plan) -> str:
     """What creating does, and does not do."""
     drafts = sum(line.wish.lacks_theme for line in plan.ticked)
+    left = (
+        ngettext("{count} has no theme: it stays “To prepare”.", "{count} have no theme: they stay “To prepare”.",
+                 drafts) if drafts else "",
+        _("No video link is taken over.") if any(line.wish.model.is_online for line in plan.ticked) else "",
+    )  # fmt: skip
     said = _("Place, seats, prices and text are taken over. Nobody is told.")
-    if drafts:
-        return said + "\n" + ngettext(
-            "{count} has no theme: it stays “To prepare”.", "{count} have no theme: they stay “To prepare”.", drafts
-        )
-    return said
+    return "\n".join(filter(None, (said, " ".join(filter(None, left)))))
