@@ -68,6 +68,16 @@ def give_to_groups(services: Any, bodies: Mapping[BodyKind, int], today: date) -
             services.events.give_events(ids, bodies[body])
 
 
+def sign_last_training(services: Any, today: date) -> None:
+    """Who came to the last training of the year attended all of it, but one who left at noon."""
+    held = [row for row in services.events.year_rows(today.year) if row.starts_on < today and row.counts.present > 1]
+    for event in [row for row in held if row.kind is EventKind.TRAINING][-1:]:
+        sheet = services.attendance.sheet(event.id)
+        came = [row.id for row in sheet.people if row.state is RegistrationState.PRESENT]
+        for rank, hours in enumerate(sheet.begun):
+            services.attendance.note_presence(event.id, came[bool(rank) :], [hours], is_present=True)
+
+
 def _next_year(today: date) -> list[date]:
     """In December the programme goes on behind the end of the year."""
     coming = (today + timedelta(days=ahead) for ahead in _AHEAD)

@@ -27,6 +27,7 @@ from secretariat.events.commands.half_days import SaveHalfDay
 from secretariat.events.rules import EventKind, RegistrationState
 from secretariat.events.rules.half_days import Hours, day_count, likely, minutes
 from secretariat.events.service.attendance import HalfDayStays, NoCertificate, NotHeldYet
+from tests.documents.hearing import hear
 from tests.documents.papers import image, ink_box, texts
 from tests.helpers.tables import assert_undoable
 from tests.services.test_events import PARIS, TODAY, draft, edited
@@ -155,6 +156,7 @@ def test_a_certificate_tells_the_hours_that_each_attended(
     service.note_presence(training, [zoe], ALL, is_present=True)
     assert service.write_certificates(training, file) == 2
     of_zoe, of_paul = pages(file)
+    assert hear(file.read_bytes())
     for said in ("Certificat de réalisation", "Zoé Aubert", "Quai Libre", "Le RGPD", "14 h (4 demi-journées)"):
         assert said in of_zoe
     assert "3 h 30 de présence, sur 14 h au programme (1 demi-journée)" in of_paul
@@ -167,6 +169,7 @@ def test_a_long_training_is_signed_on_one_sheet_for_two_days(app: Application, t
     app.events.edit_event(ending(app, training, date(2027, 6, 3)))
     assert app.events.write_attendance_sheet(training, tmp_path / "feuille.pdf") == 2
     found = pages(tmp_path / "feuille.pdf")
+    assert hear((tmp_path / "feuille.pdf").read_bytes())
     assert [page.count("13 h 30 – 17 h") for page in found] == [2, 1]
     assert all("Zoé Aubert" in page and "Formateur" in page for page in found)
 
@@ -174,6 +177,7 @@ def test_a_long_training_is_signed_on_one_sheet_for_two_days(app: Application, t
 def test_a_printed_badge_names_its_wearer_at_its_own_event_only(app: Application, training: int) -> None:
     paper, (paul, zoe) = io.BytesIO(), ids(app, training)
     assert write_badges(paper, app.attendance.badges(training, blank=7)) == 2
+    assert hear(paper.getvalue())
     codes = sorted(code.text for code in zxingcpp.read_barcodes(image(paper.getvalue())))
     assert [app.events.bearer(training, code).registration_ids for code in codes] == [(paul,), (zoe,)]
     with pytest.raises(CodeRefused, match="autre événement"):
