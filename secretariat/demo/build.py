@@ -15,7 +15,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
 from secretariat.demo.bodies import is_woman
 from secretariat.demo.dues import call_and_pay, save_scale
-from secretariat.demo.events import Guest, give_to_groups, make_events
+from secretariat.demo.events import Guest, give_to_groups, make_events, sign_last_training
 from secretariat.demo.figures import PROFILES, Profile
 from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
@@ -112,6 +112,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     ]
     city = "Niort" if figures.territory is Territory.METROPOLE else "Nouméa"
     services.events.add_events_in_bulk(make_events(random, figures, today, guests, city))
+    sign_last_training(services, today)
     _report(progress, 3)
     place = {"street": "2, allée des Tilleuls", "postcode": "79000" if city == "Niort" else "98800", "city": city}
     seated = _distinct(people, figures.board)
