@@ -129,13 +129,13 @@ class RegistrationPayment(Record):
 
 
 class HalfDay(Record):
-    """One session of an event, at local hours; ``day`` counts from its first day (0), so that it moves with it."""
+    """One session of an event, at local hours; ``days_after`` its first day, so that it moves with it."""
 
     __tablename__ = "half_day"
     __repeated__ = True
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)
-    day: Mapped[int]
+    days_after: Mapped[int]
     starts: Mapped[time]
     ends: Mapped[time]
 

@@ -115,8 +115,12 @@ class Browser:
         self.ask("Network.emulateNetworkConditions", offline=not is_there, **speeds)
 
     def close(self) -> None:
-        """End the browser and all that it started."""
-        with suppress(ProcessLookupError):
+        """End the browser and all that it started; it ends by itself, and tidily, once its pipe is closed."""
+        assert self._process.stdin is not None
+        self._process.stdin.close()
+        with suppress(subprocess.TimeoutExpired):
+            self._process.wait(20)
+        with suppress(ProcessLookupError, PermissionError):
             os.killpg(self._process.pid, signal.SIGKILL)
         with self._process:
             pass

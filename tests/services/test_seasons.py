@@ -58,7 +58,7 @@ def test_a_copy_has_what_the_event_offers_and_nothing_of_its_people(app: Applica
     app.events.register(Register(event_id=model, name="Hugo Delmas"))
     with app.store.write("Parts") as unit:
         unit.add(EventOption(event_id=model, name="Repas", price=Decimal(18)))
-        unit.add(HalfDay(event_id=model, day=0, starts=time(8, 30), ends=time(10)))
+        unit.add(HalfDay(event_id=model, days_after=0, starts=time(8, 30), ends=time(10)))
     assert_undoable(app, lambda: app.seasons.repeat(once(f"event:{model}")))
     (row,) = app.events.rows(AUTUMN, AUTUMN)
     copy = app.events.sheet(row.id)

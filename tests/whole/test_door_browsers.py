@@ -116,8 +116,7 @@ def test_three_telephones_and_the_laptop_check_in_400_people_nobody_twice_nobody
             phone.network(is_there=at == 0)
             phone.value(TOUCH_ALL.format(json.dumps(shares[at][50:])))
             if at:
-                phone.until("!document.querySelector('#network').hidden")
-                assert "pointages attendent ici" in phone.text("#network")
+                phone.until("part('network').innerText.includes('pointages attendent ici')")
             if at == 2:
                 phone.open(door.link)
             phone.network(is_there=True)

@@ -17,8 +17,8 @@ from secretariat.events.rules.half_days import Hours, likely
 
 def recorded(session: Session, event_id: int) -> dict[Hours, HalfDay]:
     """The half-days that were recorded for an event, in order, by their hours."""
-    query = select(HalfDay).where(HalfDay.event_id == event_id).order_by(HalfDay.day, HalfDay.starts)
-    return {Hours(row.day, row.starts, row.ends): row for row in session.scalars(query)}
+    query = select(HalfDay).where(HalfDay.event_id == event_id).order_by(HalfDay.days_after, HalfDay.starts)
+    return {Hours(row.days_after, row.starts, row.ends): row for row in session.scalars(query)}
 
 
 def presences(session: Session, event_id: int) -> list[Presence]:

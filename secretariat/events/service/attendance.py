@@ -67,7 +67,7 @@ class AttendanceService(Actions):
                 taken = N_("Another half-day has these hours ({hours}): change that one first.")
                 raise Invalid({"starts": Refusal(taken, hours=time_range(other.starts, other.ends))})
             row = HalfDay(event_id=event.id) if command.replaces is None else rows[command.replaces]
-            row.day, row.starts, row.ends = hours.day, hours.starts, hours.ends
+            row.days_after, row.starts, row.ends = hours.day, hours.starts, hours.ends
             unit.add(row)
 
     def drop_half_day(self, event_id: int, hours: Hours) -> None:
@@ -151,7 +151,8 @@ def _recorded(unit: WriteUnit, event_id: int) -> tuple[HalfDaysSheet, dict[Hours
     unit.session.get(Event, event_id, with_for_update=True)
     sheet = half_days_sheet(unit.session, event_id, now=unit.now)
     rows = recorded(unit.session, event_id) or {
-        each: unit.add(HalfDay(event_id=event_id, **HalfDay.told_by(each))) for each in sheet.half_days
+        each: unit.add(HalfDay(event_id=event_id, days_after=each.day, starts=each.starts, ends=each.ends))
+        for each in sheet.half_days
     }
     missing = {(person, rows[each].id) for person, attended in sheet.attended.items() for each in attended}
     for presence in presences(unit.session, event_id):

@@ -138,7 +138,8 @@ class HalfDaysDialog(SheetDialog):
 
 def open_half_day(page: Page, sheet: HalfDaysSheet, hours: Hours | None, *, over: SheetDialog | None = None) -> None:
     """The form of one half-day; a new one starts from the first morning or afternoon that is free."""
-    event, form = sheet.event, Form()
+    event = sheet.event
+    form = Form()
     form.add("starts_on", _("Date"), DateEdit(Tense.EITHER, today=page.context.today), 6, required=True)
     form.add("starts", _("Start"), TimeEdit(), 3, required=True)
     form.add("ends", _("End"), TimeEdit(), 3, required=True)

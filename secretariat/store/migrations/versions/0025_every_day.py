@@ -217,7 +217,7 @@ def _sessions() -> None:
         sa.Column("id", _ID, primary_key=True),
         sa.Column("version", sa.Integer(), nullable=False),
         sa.Column("event_id", _ID, sa.ForeignKey("event.id"), nullable=False, index=True),
-        sa.Column("day", sa.Integer(), nullable=False),
+        sa.Column("days_after", sa.Integer(), nullable=False),
         *(sa.Column(name, sa.Time(), nullable=False) for name in ("starts", "ends")),
         sqlite_autoincrement=True,
     )
