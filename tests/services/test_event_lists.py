@@ -120,7 +120,7 @@ def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
     event_id = workshop(app)
     old = of_file(
         event_id, EVENTBRITE,
-        f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,1,,Member,501,,{DONE},47.50,2.50,2.5,0,Attending,Lyon,",
+        f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,3,,Member,501,,{DONE},47.50,2.50,2.5,0,Attending,Lyon,",
         f"11,5/27/27 22:28,Julien,Marchand,nadia@cobalt.example,1,,Member,502,,{DONE},45.00,0,0,0,Attending,,",
         f"11,5/27/27 22:28,{UNNAMED},1,,Guest,503,,{DONE},90.00,0,0,0,Attending,,",
         f"12,5/28/27 09:00,Sam,Ortiz,sam@courriel.example,1,,Guest,504,,{DONE},90.00,0,0,0,Not Attending,,",

@@ -66,7 +66,7 @@ def for_caterer(sheet: EventSheet) -> ShownList:
     asking = [row for row in coming if any(is_taken(_answer(question, row)) for question in asked)]
     return ShownList(
         title=_("For the caterer: {title}", title=sheet.row.title),
-        notes=(when, " · ".join(filter(None, (count, more))), *totals),
+        notes=(words.answer_text((_("Event"), when)), " · ".join(filter(None, (count, more))), *totals),
         columns=(Column(key="name", title=lambda: _("Name"), width=200), *map(_asked, asked)),
         rows=sorted(asking or coming, key=lambda row: row.sort_key or row.search_key),
     )

@@ -83,6 +83,7 @@ class _Reader:
         self._is_sold = Held.ORDER in self._at
         self._tells_who_came = self._is_sold and any(_says(cell, _CAME) for cell in column(Held.STATUS))
         self._family_first = lists_family_first(column(Held.NAME, Held.LAST_NAME), unless_told=False)
+        self._rows = Counter(column(Held.ORDER))
         self._buyers: dict[str, str] = {}
         self._companions: Counter[str] = Counter()
 
@@ -95,7 +96,9 @@ class _Reader:
         if bare(line.name) in (_UNNAMED, _UNNAMED * 2):
             line = self._companion(line, self._buyers.get(line.reference, line.reference))
         self._buyers.setdefault(line.reference, line.name)
-        quantity = self.cell(row, Held.QUANTITY)
+        # Where each place of an order has its row, the number is that of the whole order.
+        is_listed = Held.TICKET in self._at and self._rows[line.reference] > 1
+        quantity = "" if is_listed else self.cell(row, Held.QUANTITY)
         count = int(quantity) if quantity.isdecimal() and 0 < int(quantity) <= _MOST_PLACES else 1
         share = line.amount
         if line.amount is not None and Held.AMOUNT not in self._at:  # what was paid is for all of them

@@ -122,7 +122,7 @@ class ListDialog(ListFrame):
         self._say_button()
 
     def _show_sheet(self, asked: TakeList, sheet: ListSheet) -> None:
-        is_first = self.sheet is None or (self.is_of_file and asked != self._shown)
+        is_first = self.sheet is None or (self.is_of_file and asked is not self._shown)
         self.sheet, self._shown, self.table.currency = sheet, asked, sheet.currency
         self.busy.hide()
         self.say_problem(" ".join(asked.file.table.warnings) if asked.file and asked.file.is_told else "", "warn")
@@ -212,7 +212,7 @@ class ListDialog(ListFrame):
 
     def _answer(self, answers: Answers) -> None:
         if self.sheet is not None and self._shown is not None:
-            self._asked, self._shown = replace(self._asked, answers=answers), replace(self._shown, answers=answers)
+            self._asked = replace(self._asked, answers=answers)
             self.plan = plan(self.sheet.ground, answers)
             self._show_plan()
 
