@@ -130,7 +130,7 @@ _EVENTS = (
     Holding(RegistrationPayment, N_("Places paid"), (
         stays(RegistrationPayment.paid_on, _DAY), stays(Event.title, _EVENT),
         stays(RegistrationPayment.amount, _AMOUNT), erased(RegistrationPayment.reference, _REFERENCE),
-        erased(RegistrationPayment.payer_email, _EMAIL),
+        erased(RegistrationPayment.payer_email, _EMAIL), erased(RegistrationPayment.ticket, N_("Ticket")),
     ), whose=(RegistrationPayment.registration_id,)),
     Holding(events.Presence, N_("Half-days signed"), (
         stays(Event.title, _EVENT), stays(events.HalfDay.starts, N_("Hour")),
