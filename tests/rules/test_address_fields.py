@@ -5,6 +5,7 @@ from __future__ import annotations
 import dataclasses
 import importlib
 import pkgutil
+from datetime import date
 from typing import Any
 
 import pytest
@@ -16,9 +17,11 @@ from secretariat.events.rules.lists.known import Directory
 from secretariat.events.rules.lists.texts import lines_of_text
 from secretariat.members.commands import AddMember, NewContact
 
+_DAY = date(2027, 6, 1)
 _NEEDED: dict[str, Any] = {
     "name": "Arvenne", "version": 1, "territory": Territory.METROPOLE, "contact_id": 1, "category_id": 1,
-    "party_id": 1, "event_id": 1,
+    "party_id": 1, "event_id": 1, "registration_id": 1, "person_id": 1, "organisation_id": 1, "since": _DAY,
+    "received_on": _DAY, "kind": "access",
 }  # fmt: skip
 # Checked by what takes them; taken over as it stands.
 _ELSEWHERE = {"NewContact", "NewMember", "BulkRegistration"}
@@ -42,7 +45,7 @@ def _commands() -> list[type]:
 @pytest.mark.parametrize("command", _commands(), ids=lambda each: each.__name__)
 def test_every_address_field_offers_the_address_without_accents(command: type) -> None:
     """MAIL-02."""
-    names = {each.name for each in dataclasses.fields(command)}
+    names = {each.name for each in dataclasses.fields(command) if each.name != "kind" or each.type == "Right"}
     given = {name: value for name, value in _NEEDED.items() if name in names}
     with pytest.raises(Invalid) as refused:
         command(**given, email="hélène.martin@example.org")
