@@ -18,7 +18,7 @@ from secretariat.mailing.rows import File
 from secretariat.privacy.rows import Dossier, Part
 
 _COLUMNS = 5
-_NARROW, _WIDE = 8, 48  # letters
+_NARROW, _WIDE, _LINE = 12, 48, 105  # letters
 
 
 def title_of(dossier: Dossier) -> str:
@@ -70,7 +70,9 @@ def _table(part: Part) -> summary.Part:
         titles = (*titles[:last], _("Details"))
     rows = [tuple(cell or NOTHING for cell in row) for row in rows]
     longest = [max(len(line) for row in (titles, *rows) for line in row[at].splitlines()) for at in range(len(titles))]
-    columns = [Column(title=title, width=min(max(longest[at], _NARROW), _WIDE)) for at, title in enumerate(titles)]
+    widths = [min(max(each, _NARROW), _WIDE) + 3 for each in longest]
+    widths[-1:] = [max(widths[-1], _LINE - sum(widths[:-1]))] if widths else []  # days stand below each other
+    columns = [Column(title=title, width=width) for title, width in zip(titles, widths, strict=True)]
     return summary.Part(title=part.title, columns=roomy(columns, rows, wide=TEXT_WIDTH), rows=rows if titles else ())
 
 

@@ -70,7 +70,7 @@ def test_echap_goes_back_to_the_list_and_a_contact_who_is_still_one_is_not_erase
     assert front(opened) is dialog
     hands.press("Esc")
     assert dialog.section("people").view.isVisible()
-    hands.press("Esc")
+    hands.press("Esc", "Esc")  # the first one empties the search
     assert QApplication.activeModalWidget() is None
 
 

@@ -123,7 +123,7 @@ class _Reading:
         return sorted(rows, key=lambda row: row["id"])
 
     def _fields(self, row: Values) -> Iterator[tuple[str, str]]:
-        for name in (each for each in (*PARTY_FACTS, *row) if row.get(each)):
+        for name in (each for each in (*PARTY_FACTS, *row) if row.get(each) and each != Party.kind.key):
             if name == Party.extra.key:
                 yield from ((extra_title(title), extra_text(value)) for title, value in row[name].items())
             elif name in self._facts:

@@ -62,7 +62,8 @@ def open_consent(
     page: Any, party_id: int, name: str, purpose: str, *, is_refused: bool, then: Callable[[], Any] | None = None
 ) -> FormDialog:
     """Ask for the day of an agreement and for its words; of a refusal, for its day and how it was said."""
-    context, form = page.context, Form()
+    context = page.context
+    form = Form()
     form.add("given_on", _("Day"), DateEdit(Tense.PAST, today=context.today), 5, required=True)
     if not is_refused:
         form.add("wording", _("In these words"), QPlainTextEdit(), required=True,

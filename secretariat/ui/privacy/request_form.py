@@ -58,7 +58,8 @@ def open_request(
     page: Any, people: Sequence[PersonRow], *, person: PersonRow | None = None, row: RequestRow | None = None
 ) -> FormDialog:
     """Note a request, of a ``person`` or of somebody who is chosen among the ``people``; or change a ``row``."""
-    context, form = page.context, Form()
+    context = page.context
+    form = Form()
     privacy, asker = context.opened.privacy, AskerField(people)
 
     def deadline(day: Any) -> tuple[str, str] | None:
