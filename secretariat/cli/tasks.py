@@ -106,8 +106,8 @@ def add_note(context: CommandContext, arguments: Any) -> None:
 
 def keep_files(context: CommandContext, arguments: Any) -> None:
     """``notes keep``."""
-    count = context.app.notes.keep_files(member_numbered(context.app, arguments.member), arguments.files)
-    _say_done(context, arguments, {"kept": count})
+    ids = context.app.notes.keep_files(member_numbered(context.app, arguments.member), arguments.files)
+    _say_done(context, arguments, {"kept": len(ids)})
 
 
 def journal(context: CommandContext, arguments: Any) -> None:

@@ -130,7 +130,7 @@ def test_a_file_is_kept_once_and_given_back_as_it_came(app: Application, member:
     assert_undoable(app, lambda: app.notes.keep_files(member, [plan]))
     with pytest.raises(KeptAlready):
         app.notes.keep_files(member, [plan])
-    assert app.notes.keep_files(member, [plan, saved(tmp_path, "abîmé.eml", b"\0\xff rien")]) == 1
+    assert len(app.notes.keep_files(member, [plan, saved(tmp_path, "abîmé.eml", b"\0\xff rien")])) == 1
     lines = [each for each in app.directory.record(member).journal if each.topic is Topic.FILES]
     assert [each.title for each in lines] == ["abîmé.eml", "plan.pdf"]
     assert app.notes.file_content(lines[1].files[0].id) == b"%PDF plan"

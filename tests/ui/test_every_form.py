@@ -154,7 +154,9 @@ def instalments(window: MainWindow) -> None:
 def a_note(window: MainWindow) -> None:
     page = members(window)
     note = page.app.notes.notes_of(next(each.party_id for each in page.app.notes.tasks() if each.party_id))[0]
-    open_note(page, page.app.members.member(note.party_id), note).form.set_values({"text": ""})
+    form = open_note(page, page.app.members.member(note.party_id), note).form
+    if not form.edited():  # left as it is, it records nothing
+        write(form.fields["text"].control, f"{note.text}.")
 
 
 def an_exchange(window: MainWindow) -> None:

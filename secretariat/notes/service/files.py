@@ -35,8 +35,8 @@ class KeptAlready(Refusal):
 class FileActions(Actions):
     """Keeps, gives back and removes the files of records."""
 
-    def keep_files(self, party_id: int, paths: Sequence[Path], progress: Progress | None = None) -> int:
-        """Keep files with a record, all or none, but those that it has already; how many. A saved e-mail becomes a
+    def keep_files(self, party_id: int, paths: Sequence[Path], progress: Progress | None = None) -> list[int]:
+        """Keep files with a record, all or none, but those that it has already; their ids. A saved e-mail becomes a
         note, with its attachments as files.
 
         Raises ``AttachmentTooLarge`` before anything is read, ``KeptAlready``, ``Archived``, ``Refusal``,
@@ -61,15 +61,17 @@ class FileActions(Actions):
             new = [each for digest, each in read.items() if digest not in held]
             if paths and not new:
                 raise KeptAlready(N_("“{file}” is kept with {name} already."), file=paths[0].name, name=party.name)
+            ids = []
             for name, content, email in new:
                 note_id = None if email is None else self._note_email(unit, party, email)
-                for each in ((name, content), *(email.files if email else ())):
+                ids.append(_keep(unit, party, note_id, name, content))
+                for each in email.files if email else ():
                     _keep(unit, party, note_id, *each)
             if len(new) == 1:
                 unit.label(N_("“{file}” kept with {name}"), file=new[0][0], name=party.name)
             else:
                 unit.label(N_("{count} files kept with {name}"), count=len(new), name=party.name)
-            return len(new)
+            return ids
 
     def _note_email(self, unit: WriteUnit, party: Party, email: Email) -> int:
         """Dated when it was sent; who wrote it is a contact, else is named above its text."""
@@ -95,10 +97,10 @@ class FileActions(Actions):
             unit.delete(file)
 
 
-def _keep(unit: WriteUnit, party: Party, note_id: int | None, name: str, content: bytes) -> None:
+def _keep(unit: WriteUnit, party: Party, note_id: int | None, name: str, content: bytes) -> int:
     from mimetypes import guess_type
 
     digest = keep(unit.session, content, file_name=name, media_type=guess_type(name)[0] or "application/octet-stream")
-    unit.add(
+    return unit.add(
         PartyFile(party_id=party.id, note_id=note_id, digest=digest, name=name, added_at=unit.now, author=unit.actor)
-    )
+    ).id

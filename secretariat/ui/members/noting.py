@@ -206,11 +206,18 @@ class Noting(QObject):
             self.keep((path,))
 
     def keep(self, paths: Sequence[Path]) -> None:
-        """Keep files with the record that is shown."""
-        notes, party_id = self._page.app.notes, self._inspector.composer.party_id
-        if party_id is not None:
-            act(self._context, lambda progress: notes.keep_files(party_id, paths, progress),
-                title=_("Keeping the files"))  # fmt: skip
+        """Keep files with the record that is shown; its journal goes to the first, which may be of another day."""
+        notes, composer = self._page.app.notes, self._inspector.composer
+        if (party_id := composer.party_id) is None:
+            return
+
+        def show(ids: list[int]) -> None:
+            is_read = self._inspector.is_large and self._inspector.isVisible() and not composer.text.hasFocus()
+            if is_read and composer.party_id == party_id:
+                self.go_to(InJournal(party_id, file_id=ids[0]))
+
+        act(self._context, lambda progress: notes.keep_files(party_id, paths, progress), on_done=show, owner=self,
+            title=_("Keeping the files"))  # fmt: skip
 
     def _open_file(self, file: FileRow) -> None:
         notes = self._page.app.notes

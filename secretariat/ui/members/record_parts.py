@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.directory.rows import NewPhone
+from secretariat.ui.notes.tasks import ask_task
 from secretariat.ui.widgets.basics import Picture, boxed, button, clear, column, label, row, show_added, spaced
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Panel
@@ -35,6 +36,7 @@ def unfinished(page: MembersPage) -> list[Offer]:
         f"payment:{detail.id}": (_("Draft: payment"), asked.record_payment),
         f"state:{detail.id}": (_("Draft: change of state"), asked.change_state),
         f"readmission:{detail.id}": (_("Draft: readmission"), asked.readmit),
+        f"task:new:{detail.id}": (_("Draft: task"), partial(ask_task, page, party=(detail.id, detail.name))),
         f"headcount:{detail.id}": (_("Draft: headcount"), asked.record_headcount),
     }
     for contact in detail.contacts:

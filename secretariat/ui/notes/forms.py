@@ -54,7 +54,8 @@ def open_task(
     page: Page, colleagues: Sequence[str], task: TaskRow | None, party: tuple[int, str] | None, text: str
 ) -> FormDialog:
     """Type a task or change one. While its day is empty, one that its words name is proposed below them."""
-    context, form = page.context, Form()
+    context = page.context
+    form = Form()
     app, today = context.opened, context.today()
     day = DateEdit(Tense.COMING, today=lambda: today)
     party_id, name = (task.party_id, task.party) if task else party or (None, "")
@@ -86,7 +87,7 @@ def open_task(
     form.changed.connect(lambda _key: form.value("text") and form.validate("text"))
     dialog = FormDialog(
         page, form, title=_("Change the task") if task else _("New task"), subtitle=name, verb=_("Save"), make=make,
-        send=app.notes.save_task, size=QSize(600, 360),
+        send=app.notes.save_task, size=QSize(600, 330),
         draft_name=f"task:{task.id}" if task else f"task:new:{party_id or ''}",
     )  # fmt: skip
     if task is not None:
@@ -104,7 +105,8 @@ def open_task(
 
 def open_note(page: Page, detail: MemberDetail, note: NoteRow | None) -> FormDialog:
     """Correct a note; without one, the notes that stand in the record itself."""
-    app, form, text = page.context.opened, Form(), QPlainTextEdit()
+    app, text = page.context.opened, QPlainTextEdit()
+    form = Form()
     if note is None:
         form.add("notes", _("Notes"), text)
         dialog = FormDialog(

@@ -70,6 +70,7 @@ class JournalPane(QWidget):
         """In a low window the strip gives its room to the lines."""
         self.strip.setVisible(not is_low)
         self.bring.setVisible(is_low)
+        self.view.setProperty("is_needed", not is_low)  # a notice goes over the list of members instead
 
     def show_whole(self) -> None:
         """Leave the chip and the search."""
