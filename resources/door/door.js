@@ -64,7 +64,7 @@ function lineOf(person) {
   if (button.className !== look) button.className = look;
   write(name, person.name);
   write(from, person.from);
-  write(remark, person.here ? "" : person.remark);
+  write(remark, person.remark || "");
   write(button.lastChild, !person.here ? words.checkIn : isLate ? words.toSend : person.hour || words.here);
   return line;
 }

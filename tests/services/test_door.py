@@ -6,6 +6,7 @@ import json
 from collections.abc import Iterator
 from contextlib import closing
 from datetime import date, datetime, time, timedelta
+from decimal import Decimal
 from http.client import HTTPConnection
 from typing import Any
 from urllib.parse import urlsplit
@@ -131,6 +132,17 @@ def test_a_guest_is_added_once_and_nobody_of_another_event_is_touched(
     app.events.register(Register(event_id=other, name="Zoé Aubert"))
     assert told(door, gesture("in", person=zoe(app, other).id))["is_missed"]
     assert zoe(app, other).state is RegistrationState.REGISTERED
+
+
+def test_who_has_still_to_pay_is_told_before_and_after_the_touch(app: Application, event_id: int) -> None:
+    dinner = app.events.create_event(draft("Dîner", guest_price=Decimal(15)))
+    app.events.register(Register(event_id=dinner, name="Zoé Aubert"))
+    with closing(OpenDoor(app, dinner, "127.0.0.1", port=0)) as door:
+        (listed,) = exchange(door)["people"]
+        said = told(door, gesture("in", person=listed["id"]))
+    assert (listed["remark"].split(), said["detail"], said["tone"]) == (
+        ["15,00", "€", "à", "payer"], listed["remark"], "warn"
+    )  # fmt: skip
 
 
 def test_each_code_gets_its_verdict(app: Application, event_id: int, door: OpenDoor, person: tuple[int, int]) -> None:

@@ -11,7 +11,7 @@ from secretariat.application.door.gestures import Act, Gesture
 from secretariat.association.rules.codes import NOT_OURS, CodeRefused, is_code
 from secretariat.base.errors import EnvironmentFault, NotFound, Refusal, StaleRecord
 from secretariat.base.fields import made_from
-from secretariat.base.formats import time_text
+from secretariat.base.formats import money, time_text
 from secretariat.base.i18n import N_, _
 from secretariat.events.commands import Register
 from secretariat.events.rows import CheckIn, EventSheet
@@ -92,10 +92,10 @@ class PhoneDesk:
         return self._scan(gesture, at)
 
     def _check_in(self, registration_id: int, at: datetime | None) -> Told:
-        return _arrived(self._app.events.check_in(registration_id, at))
+        return _arrived(self._app.events.check_in(registration_id, at), self.sheet.currency)
 
     def _add(self, who: Register, at: datetime | None) -> Told:
-        return _arrived(self._app.events.add_walk_in(who, at))
+        return _arrived(self._app.events.add_walk_in(who, at), self.sheet.currency)
 
     def _take_back(self, gesture: Gesture) -> Told:
         """Only the check-in that the telephone saw: the same person may have come in at another door since."""
@@ -127,14 +127,19 @@ class PhoneDesk:
         return replace(told, verdict=_("Genuine code"))
 
 
-def _arrived(found: CheckIn) -> Told:
-    detail = found.organisation_name
-    if found.had_waited:
-        detail = _("Was on the waiting list: this is one place more. “Undo” if there is none.")
-    elif found.arrived_at is not None:
-        detail = " · ".join(filter(None, (detail, time_text(found.arrived_at.time()))))
-    said = _("{name} checked in", name=found.name)
-    return Told("warn" if found.had_waited else "ok", said, detail, person=found.registration_id, version=found.version)
+def _arrived(found: CheckIn, currency: str) -> Told:
+    to_mind = (
+        _("{amount} to pay", amount=money(found.left, currency)) if found.left else "",
+        _("Was on the waiting list: this is one place more. “Undo” if there is none.") if found.had_waited else "",
+    )
+    usual = (found.organisation_name, time_text(found.arrived_at.time()) if found.arrived_at else "")
+    return Told(
+        "warn" if any(to_mind) else "ok",
+        _("{name} checked in", name=found.name),
+        " · ".join(filter(None, to_mind if any(to_mind) else usual)),
+        person=found.registration_id,
+        version=found.version,
+    )
 
 
 def _refused(refusal: Refusal) -> Told:

@@ -11,7 +11,7 @@ from string import Template
 from typing import Any
 
 from secretariat.application.door.gestures import LONGEST_TEXT, MOST_GESTURES
-from secretariat.base.formats import time_text
+from secretariat.base.formats import money, time_text
 from secretariat.base.i18n import _, language, ngettext, pgettext
 from secretariat.base.resources import resource
 from secretariat.base.text import search_key
@@ -45,14 +45,15 @@ def door_page(sheet: EventSheet) -> Answer:
 
 
 def list_of(sheet: EventSheet) -> dict[str, Any]:
-    """What a telephone is told of an event: who is on its list, by family name; no address, no note, no price."""
+    """What a telephone is told of an event: who is on its list, by family name, and has still to pay; no address."""
     listed = (row for row in sheet.registrations if row.state is not RegistrationState.CANCELLED)
     people = sorted(listed, key=family_first)
     when = when_text(sheet.row)
-    return {"title": sheet.row.title, "when": when[:1].upper() + when[1:], "people": [_person(row) for row in people]}
+    told = [_person(row, sheet) for row in people]
+    return {"title": sheet.row.title, "when": when[:1].upper() + when[1:], "people": told}
 
 
-def _person(row: RegistrationRow) -> dict[str, Any]:
+def _person(row: RegistrationRow, sheet: EventSheet) -> dict[str, Any]:
     return {
         "id": row.id,
         "version": row.version,
@@ -62,16 +63,16 @@ def _person(row: RegistrationRow) -> dict[str, Any]:
         "here": row.state is RegistrationState.PRESENT,
         "expected": row.state in EXPECTED,
         "hour": time_text(row.arrived_at.time()) if row.arrived_at else "",
-        "remark": _remark(row),
+        "remark": _remark(row, sheet),
     }
 
 
-def _remark(row: RegistrationRow) -> str:
+def _remark(row: RegistrationRow, sheet: EventSheet) -> str:
     if row.state is RegistrationState.WAITING:
         return _("On the waiting list")
     if row.state is RegistrationState.EXCUSED:
         return pgettext("she", "excused") if row.is_feminine else pgettext("he", "excused")
-    return ""
+    return _("{amount} to pay", amount=money(row.left, sheet.currency)) if row.left > 0 and sheet.follows_money else ""
 
 
 def _labels() -> dict[str, str]:

@@ -105,7 +105,7 @@ class EventForm(Form):
             key = self._keys.get(watched)
             if key in ("starts_on", "starts"):
                 self._move_end()
-            if key in ("starts_on", "starts", "ends_on", "ends"):
+            if key and key.removesuffix("_on") in ("starts", "ends"):
                 self.validate("place")
         return super().eventFilter(watched, event)
 
