@@ -6,9 +6,10 @@ It knows no accents, endings or synonyms, shows no sentence in its place, and do
 from __future__ import annotations
 
 import sqlite3
-import time
 
 from PySide6.QtWidgets import QListWidget
+
+from benchmarks.measure import processor_seconds
 
 _SEARCHED = {
     "party": "name short_name city postcode siret ridet email phone mobile notes",
@@ -38,8 +39,8 @@ class PlainSearch:
         self._list.show()
 
     def search(self, text: str) -> float:
-        """Seconds until the answers are painted."""
-        start = time.perf_counter()
+        """Seconds of the processor until the answers are painted."""
+        start = processor_seconds()
         words = {f"w{at}": f"%{word}%" for at, word in enumerate(text.split())}
         self._list.clear()
         for table, names in _SEARCHED.items():
@@ -50,4 +51,4 @@ class PlainSearch:
                 self._list.addItems([f"{table} {len(found)}", *(str(row[0]) for row in found[:5])])
         self._list.doItemsLayout()
         self._list.viewport().repaint()
-        return time.perf_counter() - start
+        return processor_seconds() - start
