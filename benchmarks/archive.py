@@ -85,7 +85,7 @@ def write_archive(file: Path, *, members: int, years: int) -> None:
     app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
     try:
         app.association.create_association(CreateAssociation(name="Arvenne Numérique", city="Niort"))
-        with app.store.write("") as unit:
+        with app.store.write("Archive") as unit:
             archive = _Archive(unit, members)
             archive.add_members()
             archive.add_meetings(years)

@@ -160,6 +160,17 @@ def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: Main
     assert titles(sheet)[0] == debtor.name
 
 
+def test_a_call_is_noted_on_the_record_with_who_called(opened: MainWindow, hands: Hands) -> None:
+    app, sheet = an_app(opened), ask(opened, "gérant")
+    caller = sheet.lines.hits[0].member
+    assert caller is not None
+    hands.press("Ctrl+Return")
+    hands.type("Stand")
+    hands.press("Ctrl+Return")
+    note = app.notes.notes_of(caller.party_id)[0]
+    assert (note.text, note.kind, note.person_id) == ("Stand", "call", caller.person_id)
+
+
 def test_arrows_choose_tab_filters_and_a_line_stays_while_answers_arrive(opened: MainWindow, hands: Hands) -> None:
     app, sheet = an_app(opened), ask(opened, "conseil")
     first = sheet.lines.current

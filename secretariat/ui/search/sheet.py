@@ -36,6 +36,19 @@ _ALL = "all"
 _STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_PageDown: 8, Qt.Key.Key_PageUp: -8}
 
 
+class _Opaque(QWidget):
+    """What changes in it at each key has neither the page below nor its veil painted again."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        painter = QPainter(self)
+        painter.fillRect(event.rect(), theme.current().color("surface"))
+        painter.end()
+
+
 class SearchSheet(QWidget):
     """Lies over the whole window, which it dims; no window of its own, so that no key typed after Ctrl+K is lost."""
 
@@ -69,7 +82,9 @@ class SearchSheet(QWidget):
         self.lines, self.reading, self.keys = Lines(context.today), Reading(context), Keys()
         self._list = boxed(column(self.said, (self.lines, 1), spacing=0))
         self._rule = line(vertical=True)
-        self._head = boxed(column(self.field, row(self.chips, None, self._tab), spacing=10, margins=(16, 16, 16, 12)))
+        asking = _Opaque()
+        asking.setLayout(column(self.field, row(self.chips, None, self._tab), spacing=10))
+        self._head = boxed(column(asking, margins=(16, 16, 16, 12)))
         self.frame = Panel("dialog", margins=(0,), spacing=0, parent=self)
         self.frame.setAccessibleName(_("Search everywhere"))
         middle = row((self._list, 1), self._rule, self.reading, spacing=0)
