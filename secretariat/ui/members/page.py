@@ -293,7 +293,7 @@ class MembersPage(Page):
                 self._follow.start()
         self.offer_unfinished()
         self._shown()
-        if first and self.view.isVisible():
+        if first and self.view.isVisible() and not self.inspector.isAncestorOf(self.window().focusWidget()):
             self.view.setFocus()
 
     def _changed(self, changes: Any) -> None:
