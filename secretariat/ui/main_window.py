@@ -304,6 +304,7 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
                 self.menuBar().hide()
             elif self.header.search.hasFocus():
                 self.current_page().setFocus()
+                self.current_page().activate()
             elif self.overlay.notice.isVisible():
                 self.overlay.notice.dismiss()
             else:
