@@ -16,6 +16,7 @@ from secretariat.base.progress import Progress
 from secretariat.base.text import squeeze
 from secretariat.privacy import reads
 from secretariat.privacy.commands import SaveRequest, SaveYears
+from secretariat.privacy.reads.waiting import waiting
 from secretariat.privacy.records import DataRequest, Reprieve, Retention
 from secretariat.privacy.rows import Dossier, Erased, ErasurePlan, PersonRow, Waiting
 from secretariat.privacy.rules import years_after
@@ -30,7 +31,7 @@ class PrivacyService(Actions):
     def waiting(self) -> Waiting:
         """The requests to answer, and how many are on the list of this year."""
         with self._store.read() as unit:
-            return reads.waiting(unit.session, self._today(unit))
+            return waiting(unit.session, self._today(unit))
 
     def people(self) -> tuple[PersonRow, ...]:
         """Every person whom the file knows, by name: members, contacts, guests, deleted records."""
