@@ -95,7 +95,7 @@ KNOWN = (
     Known(title=N_("New event"), words=N_("events breakfast training conference invitations"), icon="calendar",
           place=NewEvent()),
     Known(title=N_("Do the season again"), words=N_("events copy duplicate repeat series programme year"),
-          icon="refresh", place=NextSeason()),
+          icon="copy", place=NextSeason()),
     Known(title=N_("Door and badges of an event"), icon="door", place=Events(),
           words=N_("check in telephones registered participants certificate half-days")),
     Known(title=N_("Kinds of event"), words=N_("sorts closings holidays season"), icon="settings",
