@@ -92,7 +92,7 @@ def _today(app: Application) -> date:
 
 
 # No action above concerns them.
-UNTOUCHED = {"scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours"}
+UNTOUCHED = {"scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours", "club"}
 
 
 def shown(screen: QWidget) -> list[str]:

@@ -28,12 +28,9 @@ class RoomField(QObject):
         place = self._field("place")
         if tuple(rooms) != self._rooms:
             self._rooms = tuple(rooms)
-            before, completer = place.completer(), completion([*dict.fromkeys(room.name for room in rooms)], place,
-                                                              place.accessibleName())  # fmt: skip
-            place.setCompleter(completer)
+            completer = completion([*dict.fromkeys(room.name for room in rooms)], place, place.accessibleName())
+            place.setCompleter(completer)  # the field deletes the one before
             completer.activated[str].connect(self._follow)  # type: ignore[index]
-            if before is not None:
-                before.deleteLater()
         self._brought = _of(self._named(place.text()))
 
     def _field(self, key: str) -> QLineEdit:
