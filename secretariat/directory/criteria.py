@@ -98,7 +98,7 @@ def subjects(extra_fields: Sequence[ExtraField]) -> dict[str, Subject]:
         Subject("representative", _("Representative"), Sort.TEXT, get("representative")),
         Subject(SEARCH, _("The whole record"), Sort.WORDS, get("search_key")),
     ]
-    facts = {name: get(name) for name in MemberRow.__dataclass_fields__ if name in BY_KEY}
+    facts: dict[str, Any] = {name: get(name) for name in MemberRow.__dataclass_fields__ if name in BY_KEY}
     facts |= {name: partial(_other, at) for at, name in enumerate(OTHER_FACTS)}
     said = {each.key for each in found}
     for name in (each for each in facts if each not in said and MemberRow.__annotations__.get(each, "str") in _SIMPLE):

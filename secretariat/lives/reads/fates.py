@@ -45,7 +45,7 @@ class Fate(enum.Enum):
     STAYS = "goes on naming the absorbed record"
 
 
-SEALED = frozenset(kind.__tablename__ for kind in (*(each[0] for each in OF_MEETING), BallotMark))
+SEALED = frozenset((*(kind.__tablename__ for kind, _column, _through in OF_MEETING), BallotMark.__tablename__))
 """The tables that the seal of a meeting holds."""
 
 _SAID: dict[Fate, tuple[Any, ...]] = {

@@ -17,6 +17,7 @@ from secretariat.lives.rows import Comparison
 from secretariat.lives.rules import OtherKinds
 from secretariat.members.rows import TwinsRow
 from secretariat.members.rules import PartyKind
+from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.gestures import press
@@ -47,6 +48,7 @@ if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
 
 Then = Callable[[int], object]
+_NARROW = 1100
 
 
 class MergeDialog(SheetDialog):
@@ -77,11 +79,11 @@ class MergeDialog(SheetDialog):
     def _build_body(self) -> None:
         self._heads = column(margins=(26, 12, 20, 8))
         self._left = Panel("surface", margins=(26, 2, 20, 12))
-        self._right = Panel("surface", margins=(20, 14, 22, 12))
+        self._right = Panel("surface", margins=(16, 14, 14, 12))
         left, right = boxed(column(self._heads, (ScrollColumn(self._left), 1), spacing=0)), ScrollColumn(self._right)
         for part in (left, right):
             part.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Expanding)
-        right.setMinimumWidth(318)
+        right.setMinimumWidth(theme.current().px(326))
         self.problems = Problems()
         self.body.setContentsMargins(0, 0, 0, 0)
         self.body.setSpacing(0)
@@ -114,7 +116,7 @@ class MergeDialog(SheetDialog):
         self.doubles = [DoubleBox(each, seen.currency, staying) for each in seen.doubles]
         before.deleteLater()
         for layout, parts in (
-            (self._heads, (heads(seen),)),
+            (self._heads, (heads(seen, is_narrow=self._page.window().width() < theme.current().px(_NARROW)),)),
             (self._left.content, (self.sides,)),
             (self._right.content, (label(_("What goes with the kept record"), "sub"), *self.doubles,
                                    *map(ConsequenceLine, seen.consequences), None)),

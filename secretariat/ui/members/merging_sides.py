@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QAbstractButton, QGridLayout, QHBoxLayout, QSizePolicy, QWidget
+from PySide6.QtWidgets import QAbstractButton, QGridLayout, QSizePolicy, QWidget
 
 from secretariat.base.formats import NOTHING
 from secretariat.base.i18n import _, ngettext
@@ -33,7 +33,7 @@ class Side(QAbstractButton):
         super().__init__()
         self.setCheckable(True)
         self.setAccessibleName(" ".join((name, value.text or _("Not filled in"), value.note)))
-        self.said = label(value.text or NOTHING, wrap=True)
+        self.said = label(value.text.replace("@", "\u200b@") or NOTHING, wrap=True)  # a long e-mail may be broken
         parts = [self.said, *([label(value.note, "small", wrap=True)] if value.note else [])]
         for part in parts:
             part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
@@ -142,21 +142,23 @@ class Sides(QWidget):
         self.unfold.setText(_("Hide them") if is_shown else _("See them"))
 
 
-def heads(seen: Comparison) -> QWidget:
-    """The two records, above their columns."""
+def heads(seen: Comparison, *, is_narrow: bool) -> QWidget:
+    """The two records, above their columns; where it ``is_narrow`` their names need the room of the initials."""
     grid = _grid()
     grid.addWidget(QWidget(), 0, 0)
-    grid.addLayout(_head(seen.kept, Pill(_("Kept record"), "accent", small=True), seen.is_person), 0, 1)
-    grid.addLayout(_head(seen.absorbed, Pill(_("Absorbed record"), "neutral", small=True), seen.is_person), 0, 2)
+    both = ((seen.kept, _("Kept record"), "accent"), (seen.absorbed, _("Absorbed record"), "neutral"))
+    for at, (card, word, tone) in enumerate(both, 1):
+        initials = [] if is_narrow else [Avatar(card.name, 36, square=not seen.is_person)]
+        grid.addLayout(row(*initials, (_head(card, Pill(word, tone, small=True)), 1), spacing=10), 0, at)
     return boxed(grid)
 
 
-def _head(card: RecordCard, pill: Pill, is_person: bool) -> QHBoxLayout:
+def _head(card: RecordCard, pill: Pill) -> QWidget:
     name = ElidedLabel(card.name, "strong")
     name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
     words = boxed(column(row(name, pill, None), ElidedLabel(card.detail, "small"), spacing=1))
     words.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
-    return row(Avatar(card.name, 36, square=not is_person), (words, 1), spacing=10)
+    return words
 
 
 def _same(seen: Comparison) -> QGridLayout:

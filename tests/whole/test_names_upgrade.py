@@ -1,0 +1,27 @@
+"""The former names of older files get their table."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from secretariat.store.plain import raw_connection
+from secretariat.store.store import Store
+from tests.helpers.revisions import of_revision
+from tests.whole.test_migrations import _insert
+
+
+def test_the_former_names_of_an_older_file_are_kept_one_by_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    file = tmp_path / "old.secretariat"
+    of_revision("0024", file, tmp_path, monkeypatch)
+    monkeypatch.undo()
+    with raw_connection(file, mode="rw") as connection:
+        extra = '{"formerly": "Bocage ; Au Bon Pain", "sponsor": "Léa"}'
+        _insert(connection, "party", id=1, kind="organisation", channel="email", extra=extra, parent_id=None)
+        connection.commit()
+    Store.open(file).close()
+    with raw_connection(file) as connection:
+        names = connection.execute("SELECT party_id, name FROM party_name").fetchall()
+        assert names == [(1, "Bocage"), (1, "Au Bon Pain")]
+        assert connection.execute("SELECT extra FROM party").fetchall() == [('{"sponsor": "Léa"}',)]
