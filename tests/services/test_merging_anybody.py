@@ -11,6 +11,7 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.association.commands import CreateAssociation
 from secretariat.books.rules.periods import Span
 from secretariat.lives.reads.fates import Fate, fates
 from secretariat.lives.rules import is_same_person
@@ -19,7 +20,6 @@ from secretariat.members.records import Party
 from secretariat.store.reverting import kind_of
 from secretariat.store.store import Store
 from tests.helpers.tables import tables_of
-from tests.services.meetings_sample import prepare
 from tests.services.test_undo_used import make
 from tests.services.twins_sample import merge
 
@@ -33,16 +33,16 @@ def test_a_merge_knows_what_to_do_with_every_column_that_names_a_record() -> Non
 
 
 def test_a_row_of_every_table_that_follows_goes_to_the_kept_record_and_back(app: Application) -> None:
-    members = prepare(app).members
-    kept, absorbed = members["Doyenne"], members["Amie"]
+    app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
     following = [column for column, fate in fates().items() if fate in (Fate.FOLLOWS, Fate.UNTIL_HELD)]
     with app.store.write("One of each") as unit:
-        for column in (each for each in following if each.table.name not in ("party_address", "headcount")):  # points
+        kept, absorbed = make(unit, Party), make(unit, Party)
+        for column in following:
             make(unit, kind_of(column.table.name), **{column.name: absorbed})
     before, made = tables_of(app.store), merge(app, kept, absorbed)
     with app.store.read() as unit:
         left = [each for each in following if unit.session.scalar(select(each).where(each == absorbed)) is not None]
-    assert [str(each) for each in left] == ["headcount.party_id"]  # both were counted on one day
+    assert not left
     app.lives.separate(made)
     assert tables_of(app.store) == before
 
