@@ -34,7 +34,7 @@ def test_a_record_and_a_payment_go_through_no_whole_table(demonstration: Path, t
     due = next(row for row in sheet.rows if row.balance > 0)
     asked: dict[str, Any] = {}
     event.listen(app.store.engine, "before_cursor_execute", lambda *told: asked.setdefault(told[2], told[3]))
-    app.directory.sheet(due.party_id)
+    app.directory.record(due.party_id)
     app.dues.payment_draft(due.party_id)
     app.dues.record_payment(
         RecordPayment(party_id=due.party_id, amount=due.balance, paid_on=sheet.on, method=PaymentMethod.TRANSFER)

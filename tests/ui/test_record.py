@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat.directory.places import Home, InJournal, Members, NewTask, NotingCall
 from secretariat.directory.rows import JournalLine
+from secretariat.members.commands import EditMember
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
@@ -142,6 +143,21 @@ def test_files_dropped_on_a_record_stay_with_it(page: MembersPage, hands: Hands,
     hands.wait()
     assert not page.noting.veil.isVisible()
     assert "liste.csv" in [line.text() for line in page.inspector.history.lines()]
+
+
+def test_neither_a_change_of_the_list_nor_the_editor_disturbs_what_is_noted(page: MembersPage, hands: Hands) -> None:
+    first, text = page.view.shown_rows()[0], page.inspector.composer.text
+    hands.press("Return", "Ctrl+J")
+    hands.type("Un ")
+    page.app.members.edit_member(EditMember(party_id=first.id, version=first.version, name="Zèbre"))
+    hands.wait(300)
+    hands.type("stand")
+    assert (text.toPlainText(), text.hasFocus()) == ("Un stand", True)
+    hands.press("F2")
+    assert page.editing.is_open
+    hands.press("Esc")
+    assert (text.toPlainText(), page.inspector.journal.isVisible()) == ("Un stand", True)
+    assert [each.key for each in page.view.shown_columns()] == ["number", "name", "status"]
 
 
 def test_an_archived_record_takes_no_note(page: MembersPage, hands: Hands) -> None:

@@ -128,13 +128,16 @@ def payments_rows(
         .where(Allocation.ends_on.is_(None) | Payment.cancelled_on.is_not(None))
     )
     numbers = select(Membership.party_id, func.max(Membership.number)).group_by(Membership.party_id)
+    refunded = select(Refund).order_by(Refund.refunded_on, Refund.id)
     if since is not None:
         query = query.where(Payment.paid_on >= since)
         parts = parts.where(Payment.paid_on >= since)
     if ids is not None:
         query, parts = query.where(Payment.id.in_(ids)), parts.where(Allocation.payment_id.in_(ids))
+        numbers = numbers.where(Membership.party_id.in_(select(Payment.party_id).where(Payment.id.in_(ids))))
+        refunded = refunded.where(Refund.payment_id.in_(ids))
     refunds: dict[int, tuple[RefundRow, ...]] = {}
-    for refund in session.scalars(select(Refund).order_by(Refund.refunded_on, Refund.id)):
+    for refund in session.scalars(refunded):
         refunds[refund.payment_id] = (*refunds.get(refund.payment_id, ()), made_from(RefundRow, refund))
     references: dict[int, dict[str, None]] = {}
     credits: dict[int, Decimal] = {}
