@@ -55,6 +55,7 @@ OPENERS = {
     "interchange/writers.py": "a new file, made by replacing",
     "meetings/register/reads/seen.py": "what the seat remembers of fingerprints",
     "meetings/register/service/afterwards.py": "new files, made by replacing",
+    "privacy/service/answers.py": "a new file, made by replacing",
     "selftest.py": "files of its own",
     "store/backup.py": "the notes beside backups",
     "store/copying.py": "a file that does not exist yet",

@@ -57,8 +57,8 @@ class Eraser:
         """Raises ``StaleRecord`` when another seat wrote the row meanwhile."""
         table = holding.table
         if changes := {name: value for name, value in values.items() if value != row[name]}:
-            is_same = (table.c.id == row["id"]) & (table.c.version == row["version"])
-            statement = update(table).where(is_same).values(changes | {"version": row["version"] + 1})
+            as_read = update(table).filter_by(id=row["id"], version=row["version"])  # as the mapper writes a record
+            statement = as_read.values(changes | {"version": row["version"] + 1})
             done: Any = self.unit.session.execute(statement)
             if done.rowcount != 1:
                 raise StaleRecord
