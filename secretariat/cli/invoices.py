@@ -43,6 +43,7 @@ def add_commands(commands: Any) -> None:
     for each in (crediting, printing, charging):
         each.add_argument("number", metavar="FAC-…")
     printing.add_argument("target", metavar="TARGET.pdf")
+    printing.add_argument("--updated", action="store_true", help=_("with the payments received since it was issued"))
 
 
 def list_invoices(context: CommandContext, arguments: Any) -> None:
@@ -76,8 +77,8 @@ def credit(context: CommandContext, arguments: Any) -> None:
 def print_invoice(context: CommandContext, arguments: Any) -> None:
     """``invoices print``."""
     target = document(arguments.target, ending=".pdf")
-    letters = context.app.dues_letters.invoices((_invoice(context.app, arguments.number).id,))
-    letters.write_pages(target, letters.addressees, (), ConsoleProgress())
+    invoice = _invoice(context.app, arguments.number)
+    context.app.dues_letters.write_invoice(invoice.id, target, ConsoleProgress(), is_updated=arguments.updated)
     say_saved(target, as_json=arguments.json)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 from decimal import Decimal
+from pathlib import Path
 
 import pytest
 from hypothesis import given
@@ -15,6 +16,7 @@ from secretariat.association.rules import Territory
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid
 from secretariat.base.money import currency
+from secretariat.base.progress import Progress
 from secretariat.dues.commands import AddLines, AdjustDue, CancelDue, CreditInvoice, IssueInvoices
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import LineKind
@@ -253,6 +255,35 @@ def test_an_invoice_printed_months_later_reads_the_same(
     before = read(app.dues_letters.invoices(ids), members["Horizon"])
     clock.instant += timedelta(days=400)
     assert read(app.dues_letters.invoices(ids), members["Horizon"]) == before
+
+
+def printed(app: Application, invoice_id: int, file: Path, *, is_updated: bool = False) -> str:
+    app.dues_letters.write_invoice(invoice_id, file, Progress(), is_updated=is_updated)
+    return flat(pages_of(file.read_bytes()))
+
+
+def test_an_invoice_is_printed_again_as_it_was_issued_or_on_demand_with_its_payments(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    (invoice_id,), file = issue(app, members["Horizon"]), tmp_path / "facture.pdf"
+    before = printed(app, invoice_id, file)
+    pay(app, members["Horizon"], "1200")
+    assert printed(app, invoice_id, file) == before
+    assert ("acquittée" in before, "acquittée" in printed(app, invoice_id, file, is_updated=True)) == (False, True)
+
+
+def test_an_invoice_that_was_sent_is_printed_again_byte_for_byte_until_it_is_cancelled(
+    app: Application, members: dict[str, int], tmp_path: Path
+) -> None:
+    party_id, file = members["Écume"], tmp_path / "facture.pdf"
+    (invoice_id,) = issue(app, party_id)
+    send(app, app.dues_letters.invoices((invoice_id,)), party_id)
+    (sent,) = accept(app)
+    settle(app, street="2 rue Neuve")
+    printed(app, invoice_id, file)
+    assert file.read_bytes() == sent
+    app.dues.credit_invoice(CreditInvoice(id=invoice_id, reason="erreur"))
+    assert "AV-2027-0001" in printed(app, invoice_id, file)
 
 
 def test_a_reminder_carries_the_very_invoice_that_was_sent_while_it_stands(

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import ColumnElement, exists, select
@@ -41,10 +42,14 @@ def invoice_rows(
             InvoiceRow, each, name=each.particulars["name"], parties=tuple(map(tuple, each.particulars["parties"])),
             lines=tuple((text, Decimal(amount)) for text, amount in each.particulars["lines"]),
             cancels=cancels or "", cancelled_issue_on=day, cancelled_by=credited or "",
-            traders=tuple(each.particulars.get("traders", ())),
+            traders=tuple(each.particulars.get("traders", ())), received=_received(each.particulars.get("received")),
         )
         for each, cancels, day, credited in session.execute(query)
     )  # fmt: skip
+
+
+def _received(kept: Sequence[str] | None) -> tuple[Decimal, date | None] | None:
+    return (Decimal(kept[0]), date.fromisoformat(kept[1]) if kept[1] else None) if kept else None
 
 
 def invoice_book(session: Session) -> InvoiceBook:

@@ -34,6 +34,7 @@ class InvoiceRow:
     cancelled_issue_on: date | None  # the day of the invoice that it cancels
     cancelled_by: str
     traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
+    received: tuple[Decimal, date | None] | None = None  # when it was issued, and on which day last; not kept at first
 
     @property
     def total(self) -> Decimal:

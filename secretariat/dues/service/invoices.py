@@ -146,6 +146,7 @@ def _issue(
         "parties": _parties(association, command.taxation, party),
         "traders": _traders(association, party) if command.taxation.is_vat else [],
         "lines": [[text, str(net)] for text, net in zip(texts, nets, strict=True)],
+        "received": [str(due.paid), due.last_paid_on.isoformat() if due.last_paid_on else None],
     }
     unit.touch(unit.get(Due, due.id))  # what changed it before is no longer undone
     return unit.add(

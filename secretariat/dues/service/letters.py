@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import date
+from pathlib import Path
 from typing import Any
 
 from sqlalchemy import select
@@ -15,6 +16,8 @@ from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import NotFound
 from secretariat.base.formats import date_text, money
 from secretariat.base.i18n import N_, Reason, _
+from secretariat.base.progress import Progress
+from secretariat.base.writing import replacing
 from secretariat.dues import reads
 from secretariat.dues.phrases.wordings import (
     CERTIFICATE,
@@ -55,7 +58,7 @@ from secretariat.dues.rows.debtors import Debtor
 from secretariat.dues.rules import ZERO, Standing
 from secretariat.dues.rules.headcounts import Outcome
 from secretariat.mailing.phrases.wordings import WordingKind
-from secretariat.mailing.reads import already, bearing
+from secretariat.mailing.reads import already, bearing, own_paper
 from secretariat.mailing.records import Mailing
 from secretariat.mailing.rows import Addressee, MessageRow, addressee, had_already
 from secretariat.mailing.rules import NEVER_ARRIVED
@@ -247,6 +250,26 @@ class DuesLettersService(WritingActions):
                 dues={due.party_id: due for due in dues},
                 addressees=tuple(map(listed, people)),
             )
+
+    def write_invoice(self, invoice_id: int, target: Path, progress: Progress, *, is_updated: bool = False) -> None:
+        """One invoice again: the very file that its member was sent, else its page with what was paid at its issue.
+
+        ``is_updated`` asks for the payments of today; a cancelled one always says so. Raises ``NotFound``.
+        """
+        letters = self.invoices((invoice_id,))
+        ((party_id, invoice),) = letters.invoices.items()
+        if not (is_updated or invoice.cancelled_by):
+            with self._store.read() as unit:
+                message = bearing(unit.session, (invoice.number,), self._today(unit)).get(invoice.number)
+                sent = own_paper(unit.session, message.id) if message else None
+            if sent is not None:
+                with replacing(target) as file:
+                    file.write_bytes(sent.content)
+                return
+            if invoice.received is not None:
+                then = replace(letters.dues[party_id], paid=invoice.received[0], last_paid_on=invoice.received[1])
+                letters = replace(letters, dues={party_id: then})
+        letters.write_pages(target, letters.addressees, (), progress)
 
     def _late(self, unit: ReadUnit, kind: WordingKind, party_ids: Collection[int]) -> dict[str, Any]:
         """What a letter about late dues is made from."""

@@ -11,7 +11,6 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.association.rules import Territory
 from secretariat.base.formats import money
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.base.progress import Progress
 from secretariat.directory.places import Invoicing
 from secretariat.dues.commands import CreditInvoice, IssueInvoices
 from secretariat.dues.phrases.invoices import unaddressed_text
@@ -50,20 +49,18 @@ def invoice_offers(
     for row in papers:
         offers.append((_("Send {number}", number=row.number), partial(context.go_to, Invoicing((row.id,)))))
         offers.append((_("Print {number}…", number=row.number), partial(_print, owner, context, row)))
+        if row.stands and dues[0].paid:
+            said = _("Print {number} with what was paid…", number=row.number)
+            offers.append((said, partial(_print, owner, context, row, is_updated=True)))
     for row in standing:
         offers.append((_("Cancel the invoice by a credit note…"),
                        lambda row=row: open_form(credit_form(row, book.currency, context.drafts))))  # type: ignore[misc]
     return offers
 
 
-def _print(owner: QWidget, context: UiContext, invoice: InvoiceRow) -> None:
-    """Its page, as the desk would send it; nothing is noted as sent."""
-    app = context.opened
-
-    def write(target: Any, progress: Progress) -> None:
-        letters = app.dues_letters.invoices((invoice.id,))
-        letters.write_pages(target, letters.addressees, (), progress)
-
+def _print(owner: QWidget, context: UiContext, invoice: InvoiceRow, *, is_updated: bool = False) -> None:
+    """Its page once more; nothing is noted as sent."""
+    write = partial(context.opened.dues_letters.write_invoice, invoice.id, is_updated=is_updated)
     preview_print(context, owner, write, title=invoice.number,
                   file_name=f"{invoice.number}.pdf", waiting=_("Writing the messages"))  # fmt: skip
 
