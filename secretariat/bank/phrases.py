@@ -88,6 +88,9 @@ def taken_text(taken: TakenFile) -> str:
     said = ngettext("{count} new line", "{count} new lines", taken.added_count)
     if known:
         said += ngettext(", {count} was there already", ", {count} were there already", known)
+    if taken.stale_on is not None:
+        doubt = _("This file ends on {day}: if it is the wrong one, undo.", day=date_text(taken.stale_on))
+        return f"{said}. {doubt}"
     return f"{said}."
 
 

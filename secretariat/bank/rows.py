@@ -100,6 +100,7 @@ class TakenFile:
     is_doubled: bool
     is_written: bool
     findings: tuple[AccountFinding, ...] = ()
+    stale_on: date | None = None  # its last day, when that is so long ago that the file may be the wrong one
 
     @property
     def added_count(self) -> int:

@@ -171,6 +171,8 @@ def test_nine_lines_in_ten_are_right_at_first_sight_and_none_is_certain_and_wron
 def test_a_transfer_of_helloasso_is_known_before_its_file_and_a_tie_is_a_guess() -> None:
     (paid_out,) = propose([Movement(1, date(2027, 5, 3), Decimal(600), "VIR SEPA RECU HELLOASSO")], Known())[1]
     assert (paid_out.shares[0].heading, paid_out.is_certain) == (Heading.TRANSFER, False)
+    assert is_guess([paid_out]), "those who paid there would stay late"
+    paid_out = first(line("VIR HELLOASSO", 300), online=[(MAY, Decimal(300))])
     assert (is_guess([paid_out]), is_guess([paid_out, paid_out])) == (False, True)
 
 

@@ -225,6 +225,12 @@ def test_an_answer_is_remembered_for_the_next_file_of_the_same_layout(bank: Appl
     assert take(bank, text.replace("02/03", "09/03")).statements[0].total == 12
 
 
+def test_a_statement_of_years_ago_is_doubted_as_it_comes_in(bank: Application) -> None:
+    old = APRIL.replace("/2026", "/2019")
+    assert "Ce fichier s’arrête au 27 avril 2019" in plain(taken_text(take(bank, old)))
+    assert "2019" not in taken_text(take(bank, old)), "nothing came in: nothing is to be undone"
+
+
 def test_a_dry_run_tells_and_writes_nothing(bank: Application) -> None:
     before = tables_of(bank.store)
     taken = take(bank, MUTUEL, dry_run=True)

@@ -85,11 +85,17 @@ class Proposal(NamedTuple):
     def is_certain(self) -> bool:
         return self.score >= CERTAIN
 
+    @property
+    def lacks_payments(self) -> bool:
+        """Money that HelloAsso pays out, while the payments that it is made of were not imported."""
+        return self.shares[0].heading is Heading.TRANSFER and any(each.verdict == "against" for each in self.clues)
+
 
 def is_guess(proposals: Sequence[Proposal]) -> bool:
-    """Whether the first of them is to be chosen on purpose: only an amount speaks for it, or as much for the next."""
+    """Whether the first of them is to be chosen on purpose: only an amount speaks for it, as much speaks for the next,
+    or it would leave members who paid among those who owe."""
     scores = [each.score for each in proposals[:2]]
-    return bool(scores) and (scores[0] < NAMED or scores[1:] == scores[:1])
+    return bool(scores) and (scores[0] < NAMED or scores[1:] == scores[:1] or proposals[0].lacks_payments)
 
 
 def named_clue(name: str) -> Clue:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 
@@ -19,6 +20,8 @@ from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
 from secretariat.interchange.foreign import open_statement
 from secretariat.store.undo import UndoLog
+
+_STALE = timedelta(days=548)  # the accounts of a year are closed within six months of its end
 
 
 class _OnlyTried(Cancelled):
@@ -92,11 +95,13 @@ class BankService(MatchActions):
                 arrival.keep(content)
                 arrival.remember(answers or {})
                 write.session.flush()
-                found = tuple(reads.missing(write.session))
+                found, long_ago = tuple(reads.missing(write.session)), write.now.date() - _STALE
                 if dry_run:
                     raise _OnlyTried
         except _OnlyTried:
             pass
+        last_on = max((each.last_on for each in taken if each.last_on and each.added_count), default=date.max)
         return TakenFile(
-            file_name=name, statements=taken, is_doubled=file.is_doubled, is_written=not dry_run, findings=found
-        )
+            file_name=name, statements=taken, is_doubled=file.is_doubled, is_written=not dry_run, findings=found,
+            stale_on=last_on if last_on < long_ago else None,
+        )  # fmt: skip

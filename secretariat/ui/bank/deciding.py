@@ -170,6 +170,9 @@ class LinePane(Panel):
             cards.insert(len(cards) if self.row.shares else 0, ResultStrip("neutral", said))
         if rank is None and self._is_open:
             said = _("Nothing tells enough what this line is: choose with its key, or say something else below.")
+            if proposals and proposals[0].lacks_payments:
+                said = _("Import the payments of HelloAsso first (Ctrl+I): without them, whoever paid there is still "
+                         "shown as owing. To go on without them, press 1.")  # fmt: skip
             cards.insert(0, ResultStrip("warn", said))
         self._put(*cards)
         self._else.setVisible(self._is_open)
