@@ -301,6 +301,20 @@ def test_enter_takes_no_guess_until_it_is_chosen(opened: MainWindow, hands: Hand
     assert not app.bank.waiting()
 
 
+def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
+    opened: MainWindow, hands: Hands, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    app, asked = an_app(opened), []
+    monkeypatch.setattr(opened.context, "ask_open", lambda _owner, title, *_kinds: asked.append(title))
+    arrive(app, f"{app.today:%d/%m/%Y};VIR SEPA RECU HELLOASSO;;613,00")
+    opened.go_to(BankLines())
+    hands.wait(READ_MS)
+    press(hands, "Return", "Ctrl+I")
+    assert (len(app.bank.waiting()), asked) == (1, ["Importer un relevé"])
+    press(hands, "1", "Return")
+    assert not app.bank.waiting()
+
+
 def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: Hands) -> None:
     app = an_app(opened)
     arrive(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;17,00")

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cached_property
 from typing import TypeVar
 
-from PySide6.QtCore import QSignalBlocker
+from PySide6.QtCore import QEvent, QKeyCombination, QSignalBlocker, Qt
+from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.base.formats import number
@@ -43,6 +45,7 @@ from secretariat.ui.widgets.subtabs import SubTabs
 
 _Part = DebtsView | CampaignView | PaymentsView | BankView | ScaleView | PileView | AccountsView | HeadcountsView
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
+_IMPORT = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_I)
 
 
 class DuesPage(Page):
@@ -139,7 +142,7 @@ class DuesPage(Page):
 
     def _leave_pile(self, sought: str = "") -> None:
         self._show_part()
-        self.payments.list.clear_filters()
+        self.payments.show_all()
         self.payments.list.search.setText(sought)
         self.payments.list.table.setFocus()
 
@@ -208,6 +211,23 @@ class DuesPage(Page):
             view.export_rows()
         else:
             super().export_rows()
+
+    def event(self, event: QEvent) -> bool:
+        """Where a part imports something of its own, Ctrl+I is that, and not the members."""
+        if isinstance(event, QKeyEvent) and event.keyCombination() == _IMPORT and (bring := self._importing()):
+            event.accept()
+            if event.type() == QEvent.Type.KeyPress and not event.isAutoRepeat():
+                bring()
+            return True
+        return super().event(event)
+
+    def _importing(self) -> Callable[[], None] | None:
+        view = self._current()
+        if self.context.opened.store.is_read_only:
+            return None
+        if isinstance(view, BankView):
+            return view.bringing.choose
+        return view.import_answers if isinstance(view, HeadcountsView) else None
 
     def print_rows(self) -> None:
         """Of a pile of cheques, its slip; of a scale, its page for the assembly."""

@@ -27,7 +27,8 @@ from secretariat.ui.dues.payment import WIDTH
 from secretariat.ui.dues.side import ListWithSide, SideForm, assign_form, cancel_payment_form, refund_form
 from secretariat.ui.dues.slips import print_slip
 from secretariat.ui.live import Live
-from secretariat.ui.widgets.basics import Pill, button, column, fill, icon_button, label, row
+from secretariat.ui.widgets.basics import Pill, button, column, fill, icon_button, label, named, row
+from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.panels import EmptyState, Panel, SidePanel
 from secretariat.ui.widgets.plain import PlainMenu
 
@@ -142,6 +143,8 @@ class PaymentsView(QWidget):
             nothing=_("No payment in this state"),
             many_chips=True,
         )
+        self.year = named(ComboField(), _("Year of the payments"), width=168)
+        self._rows: Sequence[PaymentRow] = ()
         self.sheet = PaymentSheet()
         self.live = Live(self, context, self._read, self._show)
         self._build()
@@ -154,6 +157,7 @@ class PaymentsView(QWidget):
         empty.set_actions([first])
         for each in (self.type, first, *self.sheet.recording):
             each.setEnabled(not self._app.store.is_read_only)
+        self.list.bar.insertWidget(1, self.year)
         fill(self.list.bar, icon_button("download", _("Export"), on=self.export_asked.emit),
              icon_button("printer", _("Print the list"), on=self.print_asked.emit), self.type)
         self._split = ListWithSide(self.list, empty=empty, record=self.sheet)
@@ -165,7 +169,8 @@ class PaymentsView(QWidget):
         self._split.follow(table)
         table.remove_asked.connect(lambda _rows: self.cancel_current())
         table.menu_asked.connect(self._show_menu)
-        table.notes = lambda rows: self.list.notes(self._received(rows))
+        table.notes = lambda rows: self.list.notes(*self._of_year(), self._received(rows))
+        self.year.activated.connect(lambda _at: self._show_rows())
         self.list.shown_changed.connect(self._say_totals)
         self.sheet.cancel_asked.connect(self.cancel_current)
         self.sheet.assign_asked.connect(self.assign_current)
@@ -183,10 +188,28 @@ class PaymentsView(QWidget):
     def _show(self, loaded: tuple[tuple[PaymentRow, ...], ScaleSheet, date]) -> None:
         rows, scale, today = loaded
         self.setting.currency, self.setting.today = scale.currency, today
-        self.list.set_rows(rows)
+        self._rows, years = rows, sorted({each.paid_on.year for each in rows}, reverse=True)
+        self.year.set_options([(0, _("Every year")), *((year, _("Paid in {year}", year=year)) for year in years)])
+        self.year.set_value(self.year.value() or 0)
+        self.year.setVisible(len(years) > 1)
+        self._show_rows()
+        self._split.set_empty(not rows)
+
+    def _show_rows(self) -> None:
+        year = self.year.value()
+        self.list.set_rows([each for each in self._rows if each.paid_on.year == year] if year else self._rows)
         self.list.hide_unused([*(str(method) for method in PaymentMethod), "held", "credit", "cancelled"])
         self._say_row(self.list.table.current_row())
-        self._split.set_empty(not rows)
+
+    def _of_year(self) -> tuple[str, ...]:
+        return (self.year.currentText(),) if self.year.value() else ()
+
+    def show_all(self) -> None:
+        """Every payment of every year."""
+        self.list.clear_filters()
+        if self.year.value():
+            self.year.set_value(0)
+            self._show_rows()
 
     def areas(self) -> list[QWidget]:
         """Where F6 goes."""
