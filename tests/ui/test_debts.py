@@ -11,8 +11,8 @@ from secretariat.application import Application
 from secretariat.base.errors import Refusal
 from secretariat.base.fields import made_from
 from secretariat.base.formats import money
-from secretariat.directory.places import LateDues
-from secretariat.dues.commands import CallDues, CancelDue, FollowDue, IssueInvoices, RecordPayment
+from secretariat.directory.places import LateDues, Payments
+from secretariat.dues.commands import CallDues, CancelDue, CancelPayment, FollowDue, IssueInvoices, RecordPayment
 from secretariat.dues.rows.debts import Course
 from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.rules.invoices import Taxation
@@ -21,6 +21,7 @@ from secretariat.mailing.rules import MessageState
 from secretariat.members.rules import Channel
 from secretariat.ui.dues.debts import DebtsView
 from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.dues.payment import PaymentPanel
 from secretariat.ui.mailing.desk import WritingPage
 from secretariat.ui.main_window import MainWindow
 from tests.ui.hands import Hands
@@ -231,6 +232,39 @@ def test_on_a_narrow_window_a_key_shows_the_debtor(opened: MainWindow, hands: Ha
     assert not view.sheet.isVisible()
     hands.press("Alt+Return")
     assert view.sheet.isVisible()
+
+
+def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settles(
+    opened: MainWindow, hands: Hands, view: DebtsView
+) -> None:
+    app, row = an_app(opened), view.list.table.current_row()
+    for each in app.dues.payments_for(row.id):
+        app.dues.cancel_payment(CancelPayment(id=each.id, version=each.version, reason="Essai"))
+    opened.resize(911, 485)
+    hands.wait(200)
+    assert view.list.table.select_id(row.id)
+    assert len(view.list.table.current_row().dues) == 3
+    hands.press("Return")
+    hands.wait(200)
+    panel = next(each for each in view.findChildren(PaymentPanel) if each.isVisible())
+    for part in (panel.record, panel.amount, panel.allocation):
+        assert part.visibleRegion().boundingRect() == part.rect()
+
+
+def test_payments_are_totalled_by_year(opened: MainWindow, hands: Hands) -> None:
+    opened.go_to(Payments())
+    hands.wait(200)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    view, everything = page.payments, an_app(opened).dues.payments()
+    view.year.setFocus()
+    hands.press("Down")
+    latest = [each for each in everything if each.paid_on.year == max(one.paid_on.year for one in everything)]
+    assert 0 < len(latest) < len(everything)
+    assert {each.id for each in view.list.model.shown_rows()} == {each.id for each in latest}
+    assert money(sum(each.received for each in latest), "EUR") in " ".join(view.list.table.notes(latest))
+    opened.go_to(Payments())
+    assert view.list.model.shown_count() == len(everything)
 
 
 def test_an_invoice_is_printed_from_its_menu(view: DebtsView, opened: MainWindow, hands: Hands) -> None:

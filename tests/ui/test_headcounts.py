@@ -19,6 +19,7 @@ from secretariat.dues.commands import NoteHeadcounts, SaveScale
 from secretariat.dues.rules.headcounts import Outcome
 from secretariat.ui.dues.headcounts import HeadcountsView
 from secretariat.ui.home.page import Gathering
+from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.setting import dues_sentence, read_editor
 from tests.documents.papers import flat
 from tests.services.dues_sample import COMPANIES, add_member, brackets, terms
@@ -193,3 +194,11 @@ def test_a_narrow_window_corrects_by_keys_and_blames_no_empty_field(
     hands.press("Ctrl+Return")
     hands.wait()
     assert app.dues.headcount_sheet().to_correct == ()
+
+
+def test_a_low_window_leaves_the_list_five_rows(opened: MainWindow, hands: Hands) -> None:
+    opened.resize(911, 485)
+    opened.go_to(Headcounts())
+    hands.wait(200)
+    table = opened.current_page().findChild(HeadcountsView).list.table
+    assert table.viewport().height() >= 5 * table.rowHeight(0)

@@ -7,6 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
+from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat.association.records import Association
@@ -236,6 +237,7 @@ def test_on_a_narrow_window_the_figures_are_one_line_and_missing_days_are_one_cl
     hands.press("Ctrl+N")
     assert (view.frame.total.isVisible(), view.frame.panel.isVisible(), view.record.isVisible()) == (True, False, True)
     assert_within_reach(opened)
+    assert view.amounts.mapTo(view, QPoint()).y() < view.name.mapTo(view, QPoint()).y(), "the amounts come first"
     hands.click(view.frame.detail)
     assert view.frame.panel.isVisible()
     hands.press("Esc")

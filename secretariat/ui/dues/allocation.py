@@ -51,13 +51,13 @@ class AllocationCard(Panel):
     changed = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__("soft", margins=(12, 8, 12, 8), spacing=6, parent=parent)
+        super().__init__("soft", margins=(12, 6, 12, 6), spacing=4, parent=parent)
         self._draft: PaymentDraft | None = None
         self._amount: Decimal | None = None
         self._lines: list[_Line] = []
         self._after: QLabel = label(_("Left after"), "small")
         self.add(row(label(_("Allocated to"), "small"), None, self._after))
-        self._box = column(spacing=6)
+        self._box = column(spacing=0)
         self.add(self._box)
         self.nothing = label("", "small", wrap=True)
         self.add(self.nothing)

@@ -28,6 +28,7 @@ from secretariat.ui.dues.headcounts_words import headcount_columns
 from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.side import LOW, ListWithSide
 from secretariat.ui.live import Live
+from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import button, column, icon_button, row
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided import ElidedLabel
@@ -35,6 +36,7 @@ from secretariat.ui.widgets.panels import Card, EmptyState
 from secretariat.ui.widgets.plain import PlainMenu
 
 _TABLES = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
+_MARGINS = (12, 10, 16, 10)
 
 
 class HeadcountsView(QWidget):
@@ -70,7 +72,7 @@ class HeadcountsView(QWidget):
 
     def _make_card(self) -> Card:
         go = self._context.go_to
-        self.card = Card(margins=(12, 10, 16, 10), spacing=8)
+        self.card = Card(margins=_MARGINS, spacing=8)
         self.title, self.detail = ElidedLabel("", "title"), ElidedLabel("", "small")
         self.back = icon_button("back", _("Back to the campaign"), on=lambda: go(Dues()), key="Esc")
         self.bring = button(_("Import answers"), icon="upload", on=self.import_answers)
@@ -98,8 +100,12 @@ class HeadcountsView(QWidget):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        for each in (self.detail, self.bar, self.legend):
-            each.setVisible(self.height() >= LOW)
+        is_low = self.height() < LOW  # the list has the room: its totals are on the chips and in the panel
+        for each in (self.detail, self.bar, self.legend, self.list.footer):
+            each.setVisible(not is_low)
+        set_prop(self.card, panel="window" if is_low else "card")
+        self.card.content.setContentsMargins(*((0, 0, 0, 0) if is_low else _MARGINS))
+        self._split.set_tight(is_low)
 
     def _review(self) -> None:
         """The panel covers its button, and takes the keys from it."""

@@ -9,7 +9,7 @@ from typing import Any
 from uuid import uuid4
 
 from PySide6.QtCore import QStringListModel, Qt, Signal
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QVBoxLayout, QWidget
 
 from secretariat.base.dates import Tense
@@ -34,6 +34,7 @@ from secretariat.ui.widgets.recording import point_at, recorded_command, records
 from secretariat.ui.widgets.values import MoneyEdit
 
 WIDTH = 360
+_LOW = 480
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +90,9 @@ class PaymentPanel(SidePanel):
         self._touched: set[str] = set()
         self._today = date.today()
         self._operation = uuid4().hex  # of the payment that is typed: however often it is sent, it is recorded once
-        self.set_head(4, label(_("Record a payment"), "sub"), None)
+        self._title = label(_("Record a payment"), "sub")
+        self._heading = row(4, self._title, None, spacing=4)
+        self.set_head((self._heading, 1))
         self.payer = PayerEdit()
         self.amount = MoneyEdit()
         self.paid_on = DateEdit(Tense.PAST, today=lambda: self._today)
@@ -123,9 +126,10 @@ class PaymentPanel(SidePanel):
         return form
 
     def _build(self) -> None:
-        entry = Panel("surface", margins=(16, 4, 16, 14), spacing=12)
+        entry = self._entry = Panel("surface", margins=(16, 4, 16, 14), spacing=12)
+        self._recording = boxed(row(self.record, KeyCap("Ctrl+Return"), None, spacing=8))
         # Where the button is does not depend on what the member owes: the mouse stays there for a pile of cheques.
-        entry.add(self.form, row(self.record, KeyCap("Ctrl+Return"), None, spacing=8), self.strip, self.allocation)
+        entry.add(self.form, self._recording, self.strip, self.allocation)
         self.add_section(entry, rule=False)
         tasks = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
         tasks.add(label(_("To do for the treasurer"), "strong"))
@@ -283,6 +287,17 @@ class PaymentPanel(SidePanel):
             keep_credit=self.allocation.keep.isChecked(),
             owed=self._draft.owed if self._draft is not None else None,
         )
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """In a low window the button stands beside the title, so that the dues that are paid stay in sight."""
+        super().resizeEvent(event)
+        if (is_low := self.height() < _LOW) != (self._heading.indexOf(self._recording) >= 0):
+            self._title.setText(_("Payment") if is_low else _("Record a payment"))
+            if is_low:
+                self._heading.addWidget(self._recording)
+            else:
+                self._entry.content.insertWidget(1, self._recording)
+            spaced(self._entry.content, 16, 0 if is_low else 4, 16, 14, spacing=6 if is_low else 12)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if records(event):

@@ -81,7 +81,7 @@ class ScaleView(QWidget):
         head.add(self.form)
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
         body.add(self.strip, head, self.amounts, None)
-        self.frame = ScaleFrame(body, self.vote)
+        self.frame = ScaleFrame(body, head, self.vote)
         self.setLayout(column(self.frame, spacing=0))
 
     def _connect(self) -> None:

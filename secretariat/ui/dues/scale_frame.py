@@ -24,7 +24,10 @@ _WITH_LIST = 1340
 
 
 class ScaleFrame(QWidget):
-    """Lays out the ``body`` of a scale. ``chosen`` gives a scale that is picked, the others what a button is for."""
+    """Lays out the ``body`` of a scale, in which its ``head`` (name, day, prorata) stands second.
+
+    ``chosen`` gives a scale that is picked, the other signals what a button is for.
+    """
 
     chosen = Signal(object)
     new_asked = Signal()
@@ -33,9 +36,9 @@ class ScaleFrame(QWidget):
     copy_asked = Signal()
     print_asked = Signal()
 
-    def __init__(self, body: Panel, vote: QWidget) -> None:
+    def __init__(self, body: Panel, head: QWidget, vote: QWidget) -> None:
         super().__init__()
-        self._body, self._is_narrow, self.may_record = body, False, False
+        self._body, self._head, self._is_narrow, self.may_record = body, head, False, False
         self._scales: Sequence[ScaleRow] = ()
         self._group, self._list = QButtonGroup(self), column(spacing=2)
         self.new = button(_("New scale"), icon="plus", on=self.new_asked.emit)
@@ -147,6 +150,8 @@ class ScaleFrame(QWidget):
         if is_narrow != self._is_narrow:
             self._is_narrow = is_narrow
             (self._body.content if is_narrow else self._middle).addWidget(self._foot)  # the amounts have the room
+            self._body.content.removeWidget(self._head)
+            self._body.content.insertWidget(2 if is_narrow else 1, self._head)  # and come first
             self._show_record()
             if is_narrow:
                 self.split.hide_panel()

@@ -34,7 +34,7 @@ from secretariat.ui.drafts import Drafts
 from secretariat.ui.dues.columns import ending_text
 from secretariat.ui.dues.payer import PayerEdit
 from secretariat.ui.dues.payment import WIDTH, MethodSegment
-from secretariat.ui.widgets.basics import KeyCap, button, label, row, stacked
+from secretariat.ui.widgets.basics import KeyCap, button, label, row, spaced, stacked
 from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.draft_pill import DraftPill
@@ -256,13 +256,18 @@ class ListWithSide(PanelSplit):
     """At the left ``parts`` from top to bottom, the last one taking the room; ``record`` at the right when asked."""
 
     def __init__(self, *parts: QWidget, empty: EmptyState, record: QWidget) -> None:
-        shown = Panel("window", margins=(16, 12, 16, 16), spacing=12)
+        shown = self._shown = Panel("window")
+        self.set_tight(False)
         for part in parts:
             shown.add((part, 1 if part is parts[-1] else 0))
         lists = stacked(shown, centred(empty, "window"))
         side = stacked(record)
         super().__init__(lists, side)
         self._lists, self.side, self._record = lists, side, record
+
+    def set_tight(self, is_tight: bool) -> None:
+        """Leave less room around the parts, for a low window."""
+        spaced(self._shown.content, *((16, 8, 16, 8) if is_tight else (16, 12, 16, 16)), spacing=8 if is_tight else 12)
 
     def follow(self, table: RowsView, is_record: Callable[[], bool] = lambda: True) -> None:
         """The panel is never about a row that the list has left out: it goes to the first one that is shown, or closes.
