@@ -251,6 +251,12 @@ def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settle
         assert part.visibleRegion().boundingRect() == part.rect()
 
 
+def test_ctrl_n_types_payments_in_a_row_whoever_is_chosen(opened: MainWindow, hands: Hands, view: DebtsView) -> None:
+    assert view.list.table.current_row() is not None
+    hands.press("Ctrl+N")
+    assert opened.current_page().pile.isVisible()  # type: ignore[attr-defined]
+
+
 def test_payments_are_totalled_by_year(opened: MainWindow, hands: Hands) -> None:
     opened.go_to(Payments())
     hands.wait(200)

@@ -290,7 +290,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("members/bulk.py", of_many),
     ],
     "dues": [
-        ("dues/payment.py", lambda window: window.new_record()),
+        ("dues/payment.py", lambda window: window.current_page().debts.collect()),
     ],
     "dues, campaign": [
         ("dues/payment.py", in_campaign(lambda page: page.new_record())),

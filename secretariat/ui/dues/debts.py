@@ -207,11 +207,8 @@ class DebtsView(QWidget):
             self.paying.begin(row.id)
 
     def new_record(self) -> None:
-        """Ctrl+N: a payment, of the chosen member if there is one."""
-        if self.list.table.current_row() is None:
-            self._context.go_to(NewPayment())
-        else:
-            self.collect()
+        """Ctrl+N: payments in a row. That of the chosen member is Entrée."""
+        self._context.go_to(NewPayment())
 
     def edit_record(self) -> None:
         """Note a promise or a dispute: on the due that has one, else on the oldest of those that are late."""
