@@ -31,7 +31,7 @@ def form(opened: MainWindow, request: pytest.FixtureRequest) -> Iterator[Form]:
         tab = {"member": "members", "payment": "dues", "event": "events", "meeting": "meetings"}[name]
         opened.show_tab(tab)
         settle(opened)
-        opened.new_record()
+        (opened.current_page().debts.collect if name == "payment" else opened.new_record)()  # type: ignore[attr-defined]
     settle(opened)
     found = next(each for each in opened.findChildren(Form) if each.isVisible() and len(each.fields) > 2)
     if name != "seat":  # each of its changes holds at once

@@ -86,7 +86,7 @@ def editors(window: MainWindow) -> Iterator[None]:
     for key in ("members", "dues", "events", "meetings"):
         window.show_tab(key)
         settle(window)
-        window.new_record()
+        (window.current_page().debts.collect if key == "dues" else window.new_record)()  # type: ignore[attr-defined]
         yield
         window.current_page().step_back()  # type: ignore[union-attr]
         settle(window)
