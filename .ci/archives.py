@@ -15,6 +15,8 @@ from pathlib import Path
 
 from secretariat.__main__ import main as secretariat
 from secretariat.application import Application
+from secretariat.meetings.rules import MinutesState
+from secretariat.meetings.writing.commands import AddAnnex
 from secretariat.store.store import Store
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -45,6 +47,10 @@ def write_papers(folder: Path) -> list[Path]:
         app.print_attendance_sheet(app.next_assembly_reference(), folder / "attendance-to-sign.pdf")
         for meeting in app.meetings.meetings():
             numbers = [each.number for each in app.voting.resolutions(meeting.id) if each.figures]
+            if numbers and app.register.approval(meeting.id).next_step is MinutesState.SIGNED:
+                annex = AddAnnex(meeting_id=meeting.id, title="Budget", file_name="budget.csv", content=b"Poste;Euros")
+                app.writing.add_annex(annex)
+                (folder / "signed-annexed.pdf").write_bytes(app.register.paper_pdf(app.register.sign(meeting.id)))
             if numbers:
                 app.print_minutes(meeting.reference, folder / f"minutes-{meeting.reference}.pdf")
                 app.print_attendance_sheet(meeting.reference, folder / f"attendance-{meeting.reference}.pdf")
@@ -54,7 +60,7 @@ def write_papers(folder: Path) -> list[Path]:
         app.store.close()
     papers = sorted(folder.glob("*.pdf"))
     kinds = {paper.stem.partition("-")[0] for paper in papers}
-    assert kinds == {"cards", "convocations", "attendance", "minutes", "extract"}, kinds
+    assert kinds == {"cards", "convocations", "attendance", "minutes", "extract", "signed"}, kinds
     return papers
 
 

@@ -82,7 +82,8 @@ class Application:
     """An open association. Services do the work; each of their calls is one action."""
 
     association: AssociationService = _service(
-        "association.service:AssociationService", has_amounts="dues.reads.scales:has_amounts"
+        "association.service:AssociationService", has_amounts="dues.reads.scales:has_amounts",
+        followed="meetings.statutes.service:followed",
     )
     members: MembersService = _service(
         "members.service:MembersService", cancel_dues="dues.service.single:cancel_dues"
@@ -117,6 +118,7 @@ class Application:
         proxies="meetings.proxies.reads:held_proxies",
         begin_agenda="meetings.preparing.service:begin_agenda",
         mark="meetings.register.reads:latest_mark",
+        elections="meetings.voting.reads.elections:announced",
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import fields
 from datetime import date
 from typing import Any
@@ -26,6 +26,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.documents.pictures import clean_picture
 from secretariat.store.attachments import keep
 from secretariat.store.store import Store
+from secretariat.store.units import WriteUnit
 
 
 class AssociationExists(Refusal):
@@ -39,7 +40,8 @@ class CurrencyInUse(Refusal):
 class AssociationService(Actions):
     """Reads and changes the association's identity, statutes, signatories and wordings.
 
-    ``has_amounts`` tells whether the file holds any amount: the features that keep amounts stand above this one.
+    ``has_amounts`` tells whether the file holds any amount; ``followed`` stands around a change of the statutes, so
+    that the resolutions that wait follow it: the features that know stand above this one.
     """
 
     sheet = reading(reads.association_sheet)
@@ -52,9 +54,12 @@ class AssociationService(Actions):
     wording_changed = reading(reads.wording_changed)
     changed_wordings = reading(reads.changed_wordings)
 
-    def __init__(self, store: Store, *, has_amounts: Callable[[Session], bool] = lambda _session: False) -> None:
+    def __init__(
+        self, store: Store, *, has_amounts: Callable[[Session], bool] = lambda _session: False,
+        followed: Callable[[WriteUnit], AbstractContextManager[object]] = nullcontext,
+    ) -> None:  # fmt: skip
         super().__init__(store)
-        self._has_amounts = has_amounts
+        self._has_amounts, self._followed = has_amounts, followed
 
     def exists(self) -> bool:
         """Whether the file holds its association yet."""
@@ -102,12 +107,13 @@ class AssociationService(Actions):
 
     def set_statute(self, command: SetStatute, *others: SetStatute) -> None:
         """Record a rule from a day on, or several at once; the same rule of the same day is corrected."""
-        with self._store.write(N_("Statutes changed: {rule}"), rule=_(PARAMETER_OF[command.name].label)) as unit:
+        rule = _(PARAMETER_OF[command.name].label)
+        with self._store.write(N_("Statutes changed: {rule}"), rule=rule) as unit, self._followed(unit):
             record_rules(unit, (command, *others))
 
     def remove_statute(self, statute_id: int) -> None:
         """Take a recorded rule away; the one before it, or the law, holds again."""
-        with self._store.write(N_("Rule of the statutes removed")) as unit:
+        with self._store.write(N_("Rule of the statutes removed")) as unit, self._followed(unit):
             unit.delete(unit.load(StatuteParameter, statute_id))
 
     def save_signatory(self, command: SaveSignatory) -> int:

@@ -26,7 +26,9 @@ from secretariat.meetings.voting.commands import (
 )
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
+from secretariat.meetings.writing.commands import TellConvocation
 from secretariat.meetings.writing.rules.entries import woven
+from secretariat.members.rules import Channel
 
 SECRETARY = "Camille Morel"
 _ROOM, _REMOTE, _PROXIES, _EXCUSED = 48, 12, 8, 9
@@ -67,6 +69,10 @@ class Sitting:
         text = woven("", self.services.writing.page(self.meeting_id).entries)
         self.services.meetings.save_minutes(
             SaveMinutes(meeting_id=self.meeting_id, body=text, chaired_by=chaired_by, secretary=SECRETARY)
+        )
+        sent_on = self.services.meetings.sheet(self.meeting_id).convened_on
+        self.services.writing.tell_convocation(
+            TellConvocation(meeting_id=self.meeting_id, sent_on=sent_on, channel=Channel.EMAIL)
         )
 
 

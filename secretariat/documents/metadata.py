@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import cache
 from html import escape  # of XML too, without what reads the web
 from typing import TYPE_CHECKING, NamedTuple
@@ -26,12 +27,14 @@ xmlns:pdf="http://ns.adobe.com/pdf/1.3/" xmlns:pdfuaid="http://www.aiim.org/pdfu
 <?xpacket end="r"?>"""
 
 _FACTUR_X = "factur-x.xml"
+ANNEXED = "Supplement"
 
 
 class Held(NamedTuple):
     """Data that a paper holds beside what it shows (PDF/A-3); ``name`` is a file's name in ASCII.
 
-    ``relation`` is ``Data`` for what a table is made from, ``Alternative`` for the whole paper in another form.
+    ``relation`` is ``Data`` for what a table is made from, ``Alternative`` for the whole paper in another form,
+    ``ANNEXED`` for a document that goes with it.
     """
 
     name: str
@@ -73,7 +76,7 @@ def colours() -> bytes:
     return resource("colours", "srgb.icc").read_bytes()
 
 
-def xmp(info: PDFInfo, made: TimeStamp, held: Held | None) -> bytes:
+def xmp(info: PDFInfo, made: TimeStamp, held: Sequence[Held]) -> bytes:
     """The packet that says the same as the information of the document.
 
     And that it can be read aloud (PDF/UA-1), that it can be kept (PDF/A-3a), and whether it holds Factur-X.
@@ -85,7 +88,7 @@ def xmp(info: PDFInfo, made: TimeStamp, held: Held | None) -> bytes:
         "producer": info.producer,
     }  # fmt: skip
     told = {name: escape(text, quote=False) for name, text in texts.items()}
-    return _PACKET.format(**told, date=date, archive=_archive(held is not None and held.name == _FACTUR_X)).encode()
+    return _PACKET.format(**told, date=date, archive=_archive(any(each.name == _FACTUR_X for each in held))).encode()
 
 
 def _archive(is_invoice: bool) -> str:

@@ -32,6 +32,7 @@ class Mode(Enum):
     PRESENT = N_("Attending in the room")
     REMOTE = N_("Attending remotely")
     REPRESENTED = N_("Attending by proxy")
+    ADVANCE = N_("Voted online or by post")
     EXCUSED = N_("Sent apologies")
     ABSENT = N_("Did not attend")
 
@@ -64,6 +65,7 @@ class Minutes:
     signatories: tuple[Signatory, ...] = ()
     mark: str = ""
     votes: Held | None = None
+    annexes: tuple[Held, ...] = ()  # held inside too
 
 
 def write_minutes(
@@ -71,8 +73,9 @@ def write_minutes(
 ) -> int:
     """Write the minutes and return their number of pages; raises ``CannotWrite`` and ``Cancelled``."""
     with new_paper(
-        target, title=minutes.title, author=minutes.letterhead.name, invariant=invariant, held=minutes.votes
-    ) as paper:
+        target, title=minutes.title, author=minutes.letterhead.name, invariant=invariant, held=minutes.votes,
+        annexes=minutes.annexes,
+    ) as paper:  # fmt: skip
         lines = tuple(text for text in (minutes.subtitle, minutes.state) if text)
         start = heading_strips(minutes.title, lines, wide=TEXT_WIDTH)
         start += _facts(minutes.facts) + _agenda(minutes.agenda)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from types import TracebackType
 from typing import Any, BinaryIO
@@ -36,7 +36,7 @@ class NothingToPrint(Refusal):
 class Paper:
     """One PDF document of A4 pages, upright or ``is_landscape``; nothing reaches the file before :meth:`save`.
 
-    It can be read aloud (PDF/UA-1) and kept for good (PDF/A-3a), with the data that are ``held`` inside it.
+    It can be read aloud (PDF/UA-1) and kept for good (PDF/A-3a), with ``held`` data and ``annexes`` inside it.
     ``invariant`` makes the same bytes in two runs (tests).
     Of a paper that ``is_cut`` each section is a file of its own, given by :meth:`files`.
     Once ``is_brief`` is set, what is drawn anew tells only titles, pictures and links apart: that is faster.
@@ -53,13 +53,14 @@ class Paper:
         is_landscape: bool = False,
         is_cut: bool = False,
         held: Held | None = None,
+        annexes: Sequence[Held] = (),
     ) -> None:
         from reportlab.pdfbase import pdfdoc
 
         from secretariat.documents.ready_objects import PagesDocument
 
         self._file = file
-        self._held = held
+        self._held = (*([held] if held else ()), *annexes)
         self._width, self._height = (PAGE_HEIGHT, PAGE_WIDTH) if is_landscape else (PAGE_WIDTH, PAGE_HEIGHT)
         self._pdfdoc = pdfdoc
         self._document = PagesDocument(lang="fr-FR" if language() == "fr" else "en-GB", invariant=invariant)

@@ -62,6 +62,8 @@ class Participation:
     return_before: str = ""
     candidacy_title: str = ""
     candidacy_text: tuple[str, ...] = ()
+    advance_title: str = ""
+    advance_text: tuple[str, ...] = ()
     allows_proxies: bool = True
     scope: str = ""
     return_text: str = ""
@@ -152,19 +154,18 @@ class ParticipationPages:
         return max(31.0, 16.75 + most * 4.75)
 
     def _candidacy_pages(self) -> list[list[Strip]]:
-        """The strips on candidacies for each page of information; the first page may have none."""
-        if not self._what.candidacy_text:
+        """The strips on voting in advance and on candidacies, by page of information; the first may have none."""
+        what, strips = self._what, list[Strip]()
+        for title, texts in ((what.advance_title, what.advance_text), (what.candidacy_title, what.candidacy_text)):
+            if texts:
+                strips.append(gap(2.4 if strips else 5.6))
+                strips += paragraph(title, size=11.0, pitch=6.4, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)
+            for rank, text in enumerate(texts):
+                if rank:
+                    strips.append(gap(1.4))
+                strips += paragraph(text, size=9.6, pitch=4.8)
+        if not strips:
             return [[]]
-        strips = [
-            gap(5.6),
-            *paragraph(
-                self._what.candidacy_title, size=11.0, pitch=6.4, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER
-            ),
-        ]
-        for rank, text in enumerate(self._what.candidacy_text):
-            if rank:
-                strips.append(gap(1.4))
-            strips += paragraph(text, size=9.6, pitch=4.8)
         block = Block(tuple(strips))
         pages = paginate((block,), first_top=self._cards_bottom, next_top=_NEXT_TOP, bottom=_BOTTOM)
         return [[strip for run in page for strip in block.strips[run.start : run.end]] for page in pages]

@@ -11,7 +11,7 @@ from typing import Any
 from reportlab import rl_config
 from reportlab.pdfbase.pdfdoc import PDFArray, PDFDocument, PDFObject, PDFTrueTypeFont, format
 
-from secretariat.documents.metadata import Held, colours, xmp
+from secretariat.documents.metadata import ANNEXED, Held, colours, xmp
 from secretariat.documents.structure import (
     DOCUMENT,
     MOST_PACKED,
@@ -137,7 +137,7 @@ class PagesDocument(PDFDocument):
             yield self.finish(**about)
             self.objectcounter = self.objectcounter if is_first else first
 
-    def finish(self, *, width: float, height: float, resources: PDFObject, held: Held | None) -> bytes:
+    def finish(self, *, width: float, height: float, resources: PDFObject, held: Sequence[Held]) -> bytes:
         """The file, its pages of this size in points."""
         self._flush()
         if not self._common:
@@ -184,8 +184,17 @@ class PagesDocument(PDFDocument):
             self.write(number, data)
         return self._closed(b"/Root %d 0 R/Info %b" % (root, info))
 
-    def _embedded(self, held: Held) -> bytes:
-        """Write the data that the paper holds; what the catalogue says of them."""
+    def _embedded(self, held: Sequence[Held]) -> bytes:
+        """Write the files that the paper holds; what the catalogue says of them. Annexes are shown at its opening."""
+        files = sorted((each.name.encode("ascii"), self._held_file(each)) for each in held)
+        names = b" ".join(b"(%b) %d 0 R" % each for each in files)
+        shown = b"/PageMode/UseAttachments" if any(each.relation == ANNEXED for each in held) else b""
+        return b"/AF[%b]/Names<</EmbeddedFiles<</Names[%b]>>>>%b" % (
+            _references([number for _name, number in files]), names, shown,
+        )  # fmt: skip
+
+    def _held_file(self, held: Held) -> int:
+        """Write one of them; the number of its description."""
         stream, file, name = self.number(), self.number(), held.name.encode("ascii")
         made = self._timeStamp
         day = b"D:%04d%02d%02d%02d%02d%02d%+03d'%02d'" % (*made.YMDhms, made.dhh, made.dmm)
@@ -197,7 +206,7 @@ class PagesDocument(PDFDocument):
             b"<</Type/Filespec/F(%b)/UF(%b)/Desc%b/AFRelationship/%b/EF<</F %d 0 R/UF %d 0 R>>>>"
             % (name, name, spelled(held.description).encode("ascii"), held.relation.encode("ascii"), stream, stream),
         )
-        return b"/AF[%d 0 R]/Names<</EmbeddedFiles<</Names[(%b) %d 0 R]>>>>" % (file, name, file)
+        return file
 
     def _closed(self, entries: bytes) -> bytes:
         """The file with the table of where its objects lie; each line of it is written less the one above."""

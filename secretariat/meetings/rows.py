@@ -278,6 +278,15 @@ def in_envelopes(rows: Sequence[RecipientRow]) -> tuple[tuple[RecipientRow, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ElectionAnnounced:
+    """Seats to fill, and the names of those who stand so far."""
+
+    title: str
+    seats: int
+    candidates: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ConvocationDraft:
     """All that convocations are made from, frozen at one moment; ``stamp`` changes with the meeting or its agenda.
 
@@ -300,6 +309,7 @@ class ConvocationDraft:
     failed_on: date | None = None  # the day of the first meeting, of which this is the second
     leaving: tuple[Addressee, ...] = ()
     mark: str = ""  # quotes the last fingerprint of the register
+    elections: tuple[ElectionAnnounced, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect, QSize, Qt, QTimer
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
 MARGIN = 12
 WIDEST, _WRAPPED = 720, 560
+_HIGHEST_ASIDE = 84
 _LOOK_MS = 200
 _NEEDED = (QAbstractButton, QLineEdit, QComboBox, QAbstractSpinBox, StatusFooter, BulkBar)
 
@@ -132,6 +133,9 @@ class Overlay(QObject):
         taken, room = self._needed(host), host.rect()
         widest = min(room.width() - 2 * MARGIN, WIDEST)
         for bar in shown:
+            if bar is self.notice and self._place_aside(host):
+                taken.append(bar.geometry())
+                continue
             width = min(widest, self.notice.whole_width()) if bar is self.notice else widest
             widths = (width, min(width, _WRAPPED)) if bar is self.notice else (width,)  # on two lines it may fit lower
             sizes = [QSize(each, max(bar.minimumHeight(), bar.heightForWidth(each))) for each in dict.fromkeys(widths)]
@@ -145,6 +149,20 @@ class Overlay(QObject):
             bar.raise_()
             taken.append(now.adjusted(0, -8, 0, 8))
 
+    def _place_aside(self, host: QWidget) -> bool:
+        """A page may keep a column for short notices, where all the rest is read; whether the notice stands there."""
+        side = next((each for each in _shown_in(host) if each.property("holds_notices")), None)
+        self.notice.set_brief(side is not None)
+        if side is not None:
+            width = side.width() - MARGIN
+            height = max(self.notice.minimumHeight(), self.notice.heightForWidth(width))
+            if height <= _HIGHEST_ASIDE and self.notice.minimumSizeHint().width() <= width:
+                corner = side.mapTo(host, QPoint(MARGIN // 2, side.height() - MARGIN // 2 - height))
+                self.notice.setGeometry(QRect(corner, QSize(width, height)))
+                self.notice.raise_()
+                return True
+        return False
+
     def _needed(self, host: QWidget) -> list[QRect]:
         """Where the page has what may be needed next."""
         found, below = [], host.children()
@@ -157,6 +175,14 @@ class Overlay(QObject):
             elif not (seen := each.visibleRegion().boundingRect()).isEmpty():
                 found.append(seen.translated(each.mapTo(host, QPoint())))
         return found
+
+
+def _shown_in(host: QWidget, depth: int = 4) -> Iterator[QWidget]:
+    """The large parts of what is shown."""
+    for each in host.children() if depth else ():
+        if isinstance(each, QWidget) and not each.isHidden() and not each.isWindow():
+            yield each
+            yield from _shown_in(each, depth - 1)
 
 
 def _stands_before(dialog: QWidget, window: QWidget) -> bool:

@@ -32,7 +32,7 @@ def keep_in_sight(widget: QWidget) -> None:
 def _scroll_to(widget: QWidget) -> None:
     QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
     holder = widget.parentWidget()
-    while holder is not None:
+    while holder is not None and holder.window() is widget.window():  # a list that drops down scrolls nothing below
         if isinstance(holder, QScrollArea) and widget.height() < holder.viewport().height():
             _bring(widget, holder)
         holder = holder.parentWidget()

@@ -179,7 +179,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
         "secret": ("13", "du quart des présents"),
         "extraordinary_quorum": ("18", "la moitié plus un ; présents en personne"),
         "change": ("18", "la majorité des deux tiers ; membres présents ou représentés"),
-        "board": ("9", "11 membres au moins ; 16 au plus ; pour 3 ans ; par tiers"),
+        "board": ("9", "Le conseil compte ; 11 membres au moins ; 16 au plus ; pour 3 ans ; par tiers"),
         "board_meeting": ("10", "la moitié au moins"),
         "vacancy": ("9", "est pourvu par le conseil"),
     }, "the casting vote of the board is not taken for that of the assembly"

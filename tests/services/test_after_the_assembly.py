@@ -25,7 +25,8 @@ from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.voting.commands import Counted, RecordCounts
 from secretariat.meetings.voting.rules.majority import Tally
-from secretariat.meetings.writing.commands import CorrectVote
+from secretariat.meetings.writing.commands import CorrectVote, TellConvocation
+from secretariat.members.rules import Channel
 from secretariat.store.attachments import keep
 from secretariat.store.faults import ChangedSince
 from tests.documents.papers import flat, texts
@@ -68,6 +69,7 @@ def held(app: Application, clock: FixedClock) -> int:
         if each.id in (accounts, statutes):
             adopt(app, each.id)
     app.sitting.close_sitting(meeting)
+    app.writing.tell_convocation(TellConvocation(meeting_id=meeting, sent_on=date(2027, 5, 28), channel=Channel.EMAIL))
     with app.store.write("Annex") as unit:
         digest = keep(unit.session, b"Poste;Montant", file_name="budget.csv", media_type="text/csv")
         unit.add(Annex(meeting_id=meeting, title="Budget 2028", file_name="budget.csv", digest=digest))
@@ -239,6 +241,7 @@ def test_only_the_last_signature_is_undone(app: Application, clock: FixedClock) 
     following, resolution = first_vote(app, clock)
     app.voting.not_put(resolution, "Reporté")
     app.sitting.close_sitting(following)
+    app.writing.tell_convocation(TellConvocation(meeting_id=following, sent_on=date(2028, 5, 26), channel=None))
     seal_minutes(app, following)
     with pytest.raises(SignatureStays, match="d’autres procès-verbaux"):
         app.undo(signing)

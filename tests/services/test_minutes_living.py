@@ -28,11 +28,13 @@ from secretariat.meetings.writing.commands import (
     CorrectOpening,
     CorrectPause,
     CorrectVote,
+    TellConvocation,
     WriteResolution,
 )
 from secretariat.meetings.writing.rules.entries import typed_only, woven
 from secretariat.meetings.writing.rules.joining import paragraphs
 from secretariat.meetings.writing.service.restating import ResultStays
+from secretariat.members.rules import Channel
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.board_sample import at, prepare_board
@@ -136,6 +138,9 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
         assert_undoable(app, action) if "Annexe" not in told else action()
         assert told in flat(writing.plain_minutes(meeting))
     assert "**rejetée** : 6 voix pour et 10 contre" in flat(writing.plain_minutes(meeting))
+    sent_on = at(9, 0).date()
+    writing.tell_convocation(TellConvocation(meeting_id=meeting, sent_on=sent_on, channel=Channel.EMAIL))
+    writing.keep_text(meeting, kept := app.meetings.minutes(meeting).body, f"{kept}\n\nOrdre du jour : budget.")
     app.register.sign(meeting)
     for action in (*actions.values(), lambda: writing.keep_text(meeting, "", "Trop tard")):
         with pytest.raises(MinutesLocked):

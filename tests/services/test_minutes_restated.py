@@ -85,4 +85,5 @@ def test_of_an_election_the_minutes_ask_the_quorum_and_lead_to_the_member_for_wh
     forgotten(sample, 6, MovementKind.LEFT)
     lacking = [each for each in app.writing.checks(sample.meeting) if not each.is_met]
     assert any("quorum à l’élection" in each.text for each in lacking)
-    assert [each.subject_id for each in lacking if each.goal is Goal.PERSON] == [sample.members[1]]
+    of_her = [(each.subject_id, "éligibilité" in each.text) for each in lacking if each.goal is Goal.PERSON]
+    assert of_her == [(sample.members[1], True), (sample.members[1], False)], "she stood in her own name"

@@ -110,6 +110,8 @@ def test_votes_cast_on_a_text_that_changes_are_told_so(held: Online, is_early: b
     said = told(held, lambda: app.voting.save_resolution(replace(text, text="500 €.")))
     if not is_early:
         held.take(file)
+    for doubt in app.voting.doubts(held.meeting):
+        app.voting.settle_doubt(held.meeting, doubt, are_counted=True)
     app.voting.open_vote(held.first)
     app.voting.unanimous(held.first)
     app.voting.proclaim(held.first)

@@ -18,6 +18,8 @@ from tests.services.board_sample import at
 from tests.services.test_minutes_written import held
 from tests.ui.page_parts import Settle, hearing, meetings_page, new_file, settling
 
+CONVENED = "Convoqués le 1er mai par courriel. Ordre du jour : le budget."
+
 
 @pytest.fixture
 def clock() -> FixedClock:
@@ -73,11 +75,11 @@ def page(context: UiContext, meeting: int, settle: Settle) -> Iterator[MeetingsP
 
 
 def write_up(app: Application, meeting: int, body: str = "") -> None:
-    """Minutes with their two names."""
+    """Minutes with their two names, and what they must tell of the convocation."""
     app.meetings.save_minutes(
         SaveMinutes(
             meeting_id=meeting,
-            body=body or app.writing.draft_minutes(meeting),
+            body=f"{body or app.writing.draft_minutes(meeting)}\n\n{CONVENED}",
             chaired_by="Alix Renard",
             secretary="Inès Carlier",
         )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 from PySide6.QtWidgets import QWidget
 
@@ -25,11 +25,18 @@ from secretariat.directory.places import (
     NewSlip,
     OneMeeting,
     Scales,
+    Sitting,
     WeeklyLetter,
+    YourStatutes,
 )
+from secretariat.meetings.voting.rules.questions import Question
+from secretariat.meetings.voting.rules.words import ElectionKind
+from secretariat.meetings.voting.rules.words import Way as Voted
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.dialog import SettingsDialog, open_settings
+from secretariat.ui.sitting.page import SittingPage
+from secretariat.ui.statutes.dialog import StatutesDialog
 from tests.services.bank_sample import arrive
 from tests.ui.windows import settle
 
@@ -98,6 +105,7 @@ SCREENS: dict[str, Way] = {
     "seals": lambda window: window.go_to(MinutesRegister()),
     "signed minutes": _signed_minutes,
     **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
+    "your statutes": lambda window: window.go_to(YourStatutes()),
 }  # fmt: skip
 
 
@@ -107,4 +115,28 @@ def show(window: MainWindow, name: str) -> QWidget:
     settle(window)
     if name in SECTIONS:
         return next(each for each in window.findChildren(SettingsDialog) if each.isVisible()).section(name)
+    if name == "your statutes":
+        return next(each for each in window.findChildren(StatutesDialog) if each.isVisible())
     return window.current_page()
+
+
+def sitting(window: MainWindow) -> Iterator[None]:
+    """Each way to vote in the coming assembly; not among the others, for its clock."""
+    app = an_app(window)
+    coming = assembly(app)
+    app.voting.make_resolutions(coming)
+    _first, versions, mentions, *_others = (each.id for each in app.voting.resolutions(coming))
+    app.voting.set_question(versions, Question(way=Voted.VERSIONS, proposals=("Trois collèges.", "Deux collèges.")))
+    app.voting.set_question(mentions, Question(way=Voted.MENTIONS, proposals=("Le jour", "Le soir", "Toujours")))
+    window.go_to(Sitting(coming))
+    yield
+    page = window.current_page()
+    assert isinstance(page, SittingPage)
+    for resolution in (versions, mentions):
+        page.choose_point(f"resolution:{resolution}")
+        yield
+    election = app.voting.elections(coming)[0].id
+    for kind in (ElectionKind.APPROVAL, ElectionKind.TOGETHER):
+        app.voting.set_election_kind(election, kind)
+        page.choose_point(f"election:{election}")
+        yield

@@ -29,7 +29,19 @@ from tests.helpers.seats import elsewhere
 from tests.services.test_decisions import board
 from tests.services.test_minutes_written import flat
 from tests.ui.hands import Hands
-from tests.ui.held_board import Settle, app, asked, clock, context, meeting, page, said, settle, write_up  # noqa: F401
+from tests.ui.held_board import (  # noqa: F401
+    CONVENED,
+    Settle,
+    app,
+    asked,
+    clock,
+    context,
+    meeting,
+    page,
+    said,
+    settle,
+    write_up,
+)
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.signing import dialog, have_signed, words
 from tests.ui.writing import answer, click_below, look_at, name_officers, shown, write_below
@@ -186,7 +198,11 @@ def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
     assert view.plan.numbers["opening"] == (1, 2, 3)
     write_below(view, hands, HUGO, "Je m’arrête")
     hands.press("F4", "Space")
-    hands.type("Convoqués le 1er juin par courriel. Ordre du jour : le budget.")
+    assert "Choisissez" in answer(settle, sent_on=date(2027, 6, 1)).form.fields["way"].message
+    answer(settle, way="email")
+    assert "convoquée le 1er juin 2027, par courriel." in shown(view)
+    hands.press("F4")
+    hands.type("Ordre du jour : le budget.")
     hands.wait(600)
     hands.press("F4", "Space")
     assert "prénom" in answer(settle, secretary="personne").form.fields["secretary"].message
@@ -306,7 +322,7 @@ def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_
 ) -> None:
     """MEETINGS-03: one's own step is nobody else's change."""
     name_officers(view, settle, "Alix Renard", "Inès Carlier")
-    write_below(view, hands, HUGO, "Un")
+    write_below(view, hands, HUGO, f"{CONVENED} Un")
     before = shown(view)
     have_signed(page, settle)
     assert "{{" not in app.meetings.minutes(meeting).body
@@ -317,7 +333,7 @@ def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_
     hands.press("Right", "End")
     hands.type(" mot")
     hands.wait(600)
-    assert typed(app, meeting) == ["Un mot"]
+    assert typed(app, meeting) == [f"{CONVENED} Un mot"]
     app.undo()
     settle()
     assert "Un mot" not in shown(view)

@@ -64,7 +64,7 @@ def test_minutes_are_signed_then_approved_then_sealed(
     header.sign.click()
     settle()
     sign = dialog(SignDialog)
-    assert ("Alix Renard" in words(sign), sign.verb.text()) == (True, "Signer quand même")
+    assert ("Alix Renard" in words(sign), sign.verb.text()) == (True, "Signer")
     assert_accessible(sign)
     assert_no_cut_text(sign)
     sign.on.setText("quand ?")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,8 @@ from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.i18n import set_language
 from secretariat.directory.places import MeetingStep
+from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
+from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.online.sending import Tool
 from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
@@ -136,7 +139,7 @@ def test_the_result_file_fills_the_totals_of_a_secret_ballot(held: Held) -> None
     voted_online(held, VoteMethod.SECRET)
     desk = drop(held.page, held.settle, FILES / "belenios-emargement.txt")
     assert "qui a voté, pas comment" in texts(desk.taking.note)
-    assert desk.said.whole_text().startswith("Scrutin secret")
+    assert desk.said.text().startswith("Scrutin secret")
     drop(desk, held.settle, FILES / "belenios-resultat.json", FILES / "belenios-election.json")
     assert not desk.taking.totals.fields  # the room votes later
     assert record(desk, held.settle)
@@ -248,3 +251,22 @@ def test_the_voters_and_the_questions_leave_by_a_copy_or_a_file(held: Held, tmp_
     held.page.context.ask_save = lambda _parent, _title, name, _kinds: tmp_path / name
     assert not record(desk, held.settle)
     assert next(tmp_path.glob("*.csv")).read_text("utf-8").startswith("firstname,lastname,email,token,attribute_1\n")
+
+
+def test_the_chair_decides_on_votes_cast_on_a_text_that_changed(held: Held, tmp_path: Path) -> None:
+    voting = held.app.voting
+    first = voting.resolutions(held.meeting)[0]
+    text = SaveResolution(meeting_id=held.meeting, resolution_id=first.id, title=first.title, text="10 €.")
+    voting.save_resolution(text)
+    desk = drop(held.page, held.settle, written(tmp_path, "Numéro;Rapport moral", "1;Pour", "2;Pour"))
+    assert record(desk, held.settle)
+    held.app.sitting.check_in(CheckIn(meeting_id=held.meeting, party_id=held.people["3"]))
+    held.app.sitting.open_sitting(OpenSitting(meeting_id=held.meeting))
+    voting.save_resolution(replace(text, text="500 €."))
+    held.settle()
+    strip = held.page.centre.doubt
+    assert "La présidence" in texts(strip)
+    assert strip.isVisible()
+    strip.drop.click()
+    held.settle()
+    assert (strip.isVisible(), kept(held)) == (False, [])

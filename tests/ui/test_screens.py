@@ -18,7 +18,9 @@ from secretariat.ui.members.import_wizard import open_import
 from secretariat.ui.pages import TABS
 from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog
 from secretariat.ui.theme import Theme
+from tests.ui.interview import open_statutes
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.ui.screens import sitting
 from tests.ui.windows import preview_shown, settle
 
 pytestmark = pytest.mark.leaves_home
@@ -80,6 +82,15 @@ def meeting(window: MainWindow) -> Iterator[None]:
     page.show_decisions()  # type: ignore[attr-defined]
     page.new_record()  # type: ignore[attr-defined]
     yield
+
+
+def statutes(window: MainWindow) -> Iterator[None]:
+    dialog = open_statutes(window)
+    yield
+    for question in ("quorum", "board"):
+        dialog.choose(question)
+        yield
+    dialog.accept()
 
 
 def editors(window: MainWindow) -> Iterator[None]:
@@ -167,7 +178,9 @@ def test_the_first_screens_are_whole(looked: MainWindow) -> None:
     assistant.reject()
 
 
-@pytest.mark.parametrize("part", [tabs, meeting, editors, settings, convocations, papers, help_pages])
+@pytest.mark.parametrize(
+    "part", [tabs, meeting, statutes, sitting, editors, settings, convocations, papers, help_pages]
+)
 def test_every_screen_is_whole(
     looked: MainWindow, opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:

@@ -209,7 +209,7 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Han
         page.resize(*size)
         hands.wait()
         look(held)
-    hands.press("Return", "Return")
+    hands.press("Return")
     hands.wait()
     assert held.app.voting.election(election).is_closed
     assert [line[2] for line in room_of(held, hands).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
@@ -364,3 +364,12 @@ def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded
     hands.wait()
     (counted,) = held.app.voting.election(election).round_rows
     assert (sorted(counted.votes.values()), sorted(counted.against.values())) == ([9, 12], [3, 5])
+
+
+def test_the_result_stays_in_sight_in_a_low_window(held: Held, hands: Hands) -> None:
+    sit(held, hands, HOURS, (911, 485))
+    hands.type("a")
+    hands.wait(1000)
+    count_boxes(hands, 5, 5, 3, 2, "r", 4, 4, 4, 3, "r", 1, 1, 5, 5, "r")
+    proclaim = held.page.vote.proclaim
+    assert proclaim.visibleRegion().boundingRect() == proclaim.rect()

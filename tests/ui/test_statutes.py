@@ -153,14 +153,25 @@ def test_what_was_not_read_in_the_pdf_never_passes_for_its_words(new: MainWindow
     dialog = open_statutes(new)
     dialog.choose("tie")
     assert dialog.card is not None
-    assert "Aucun passage" in dialog.card.note.text()
+    assert "Rien trouvé dans votre PDF" in dialog.card.note.text()
     dialog.choose("change")
     card = dialog.card
     assert card.doubt.isVisibleTo(card)
-    assert "extraordinaire" in card.doubt.text()
-    assert "tiers" not in card.doubt.text()
+    assert "Une case n’a pas été lue" in card.doubt.text()
+    assert "extraordinaire" not in card.sentences["change"].blanks["where"].currentText()  # type: ignore[union-attr]
     card.sentences["change"].blanks["where"].fill((False,))  # type: ignore[union-attr]
     assert card.doubt.isHidden()
+
+
+def test_entree_records_no_blank_that_was_not_read(new: MainWindow, hands: Hands) -> None:
+    app = new.context.opened
+    app.statutes.attach(statutes_pdf(), "Statuts.pdf", SINCE)
+    dialog = open_statutes(new)
+    dialog.choose("change")
+    hands.wait(1000)
+    hands.press("Return")
+    hands.wait()
+    assert (asked(dialog), app.association.statute_rows()) == ("change", ())
 
 
 def to_a_third(window: MainWindow) -> tuple[StatutesDialog, date, Callable[[date], str]]:

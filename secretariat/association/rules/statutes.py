@@ -263,6 +263,8 @@ def resolve(parameters: Iterable[DatedParameter], kind: MeetingKind, on: date) -
         each.name: each.restore(found[each.name].value) if each.name in found else each.default_for(kind)
         for each in PARAMETERS
     }
+    if "remote_allowed" in found and "quorum_counts_remote" not in found:  # who may take part by video is present
+        values["quorum_counts_remote"] = values["remote_allowed"]
     articles = _articles({name: each.article for name, each in found.items()})
     return Statutes(**values, articles=articles, unsaid=frozenset(values.keys() - found.keys()))
 

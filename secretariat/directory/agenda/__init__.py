@@ -109,6 +109,17 @@ class AssemblyFigures:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ToDeclare:
+    """A change of which the prefecture was not told yet, and the last day to tell it."""
+
+    changed_on: date
+    due_on: date
+    is_late: bool
+    has_officers: bool
+    has_statutes: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Facts:
     """What the list of today is drawn from; ``now`` is aware, in the association's zone.
 
@@ -125,6 +136,7 @@ class Facts:
     drafts: tuple[MeetingSheet, ...] = ()
     plans: tuple[MeetingPlan, ...] = ()
     late_decisions: tuple[DecisionRow, ...] = ()
+    to_declare: ToDeclare | None = None
     recipient_counts: dict[int, int]
     campaign: CampaignSheet | None = None
     debts: DebtsSheet | None = None

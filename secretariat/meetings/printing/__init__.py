@@ -37,6 +37,7 @@ from secretariat.meetings.phrases import (
     when_text,
 )
 from secretariat.meetings.phrases.wordings import CONVOCATION, PROXY
+from secretariat.meetings.printing.voting import advance_text, candidacy_text
 from secretariat.meetings.rows import AgendaRow, ConvocationDraft, MeetingSheet, RecipientRow
 from secretariat.meetings.rules import DocumentState, Part, proxies_day
 from secretariat.meetings.rules.subjects import Subject, own_words
@@ -117,7 +118,7 @@ class Letters:
                 if each.is_default
             ),
             participation=self._participation(neutral),
-            mark=draft.mark,
+            mark=_("Fingerprint that vouches for our minutes: {mark}", mark=draft.mark) if draft.mark else "",
         )
 
     def letter(self, row: RecipientRow, *notes: str) -> Recipient:
@@ -179,7 +180,6 @@ class Letters:
         if self._allows_proxies:
             text = _("Fill in the proxy form and return it by {when}", when=due)
             ways.append(WayToTakePart(way=Way.PROXY, title=_("By proxy"), lines=(text,)))
-        candidacy = tuple(part.strip() for part in meeting.candidacy_text.split("\n") if part.strip())
         return Participation(
             meeting_label=short_label(meeting.kind, meeting.held_on),
             meeting_line=", ".join(
@@ -198,7 +198,9 @@ class Letters:
             video_link=meeting.video_link,
             return_before=due,
             candidacy_title=_("Standing for election"),
-            candidacy_text=candidacy,
+            candidacy_text=candidacy_text(self.draft),
+            advance_title=_("Voting before the sitting"),
+            advance_text=advance_text(meeting.statutes),
             allows_proxies=self._allows_proxies,
             scope="\n".join(self._proxy.paragraphs("scope", values)),
             return_text=" ".join(self._proxy.paragraphs("return", values)),

@@ -12,7 +12,7 @@ from secretariat.base.i18n import N_
 from secretariat.meetings import reads
 from secretariat.meetings.reads import electors
 from secretariat.meetings.records import Meeting
-from secretariat.meetings.rows import MeetingSheet, RollSheet
+from secretariat.meetings.rows import ElectionAnnounced, MeetingSheet, RollSheet
 from secretariat.meetings.rules import ENDINGS
 from secretariat.meetings.service.sealing import refuse_signed
 from secretariat.store.store import Store
@@ -28,7 +28,7 @@ class MeetingsPart(Actions):
 
     ``proxies`` reads who gave a proxy to whom at a meeting (giver → holder), ``begin_agenda`` gives a new meeting its
     usual agenda, ``drop_votes`` removes those prepared for an item, or for all, ``mark`` quotes the last fingerprint
-    of the register: the rooms that know stand above this one.
+    of the register, ``elections`` tells those of a meeting: the rooms that know stand above this one.
     """
 
     def __init__(
@@ -39,9 +39,10 @@ class MeetingsPart(Actions):
         begin_agenda: Callable[[WriteUnit, Meeting], None] = lambda _unit, _meeting: None,
         drop_votes: Callable[[WriteUnit, int, int | None], None] = lambda _unit, _meeting, _item: None,
         mark: Callable[[Session], str] = lambda _session: "",
+        elections: Callable[[Session, int], tuple[ElectionAnnounced, ...]] = lambda _session, _meeting: (),
     ) -> None:
         super().__init__(store)
-        self._proxies, self._mark = proxies, mark
+        self._proxies, self._mark, self._elections = proxies, mark, elections
         self._begin_agenda, self._drop_votes = begin_agenda, drop_votes
 
     def _sheet(self, unit: ReadUnit, meeting_id: int) -> MeetingSheet:

@@ -106,6 +106,7 @@ class ConvocationActions(MeetingsPart, WritingActions):
                 actor=self._store.person,
                 stamp=reads.stamp_of(sheet),
                 mark=self._mark(unit.session),
+                elections=self._elections(unit.session, meeting_id),
             )
 
     def convocation_letters(

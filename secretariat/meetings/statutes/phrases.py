@@ -7,13 +7,14 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from secretariat.association.rules import BlankProxies, Statutes, Territory, quorum_threshold
-from secretariat.base.formats import NO_BREAK, long_date
+from secretariat.base.formats import NO_BREAK, enumeration, long_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.phrases import bounds_text, clauses, majority_text, notice_text, quorum_share
 from secretariat.meetings.preparing.rules import earliest_second
 from secretariat.meetings.rules import RollEntry, quorum_figures, sending_limit
 from secretariat.meetings.statutes.rows import Effect
 from secretariat.meetings.statutes.rules import Answer, Question
+from secretariat.meetings.statutes.rules.blanks import ASKERS
 from secretariat.meetings.statutes.rules.sentences import BLANK_PROXY, CONVENER
 
 ALWAYS = ("notice", "voters", "quorum", "proxies", "majority")
@@ -45,9 +46,12 @@ def effects(case: Case) -> dict[str, Effect]:
         _second(case, second),
         _proxies(case.ordinary),
         _majority("majority", _("A decision is taken"), case.ordinary),
+        _secrecy(case.ordinary),
+        _advance(case.ordinary),
         _quorum("extraordinary", _("Quorum of the extraordinary assembly"), case.extraordinary_roll, extra),
         _majority("change", _("The statutes are changed"), extra),
         _board(case),
+        _vacancy(case.board),
     )
     return {each.key: each for each in found}
 
@@ -68,7 +72,7 @@ def _convener(case: Case) -> Effect:
         count = quorum_threshold(voters, asked.request_share, asked.request_plus_one)
         detail = ngettext("{count} member may demand one", "{count} members may demand one", count)
     who = CONVENER.blanks["organ"].word((rules.convening_organ,))
-    return _effect("convener", _("Convened by"), who, detail, rules, "convening_organ")
+    return _effect("convener", _("Who convenes"), who, detail, rules, "convening_organ")
 
 
 def _notice(case: Case) -> Effect:
@@ -142,6 +146,26 @@ def _board(case: Case) -> Effect:
     count = quorum_threshold(case.board_count, rules.quorum, rules.quorum_is_strict)
     value = ngettext("{count} member", "{count} members", count)
     return _effect("board", title, value, _("of {count} in office", count=case.board_count), rules, "quorum")
+
+
+def _secrecy(rules: Statutes) -> Effect:
+    value = _("as the chair decides")
+    if rules.secret_if_asked_by or rules.secret_if_asked_share:
+        share = rules.secret_if_asked_share
+        who = ASKERS.word((rules.secret_if_asked_by, None if share is None else str(share)))
+        value = _("at the request {who}", who=who)
+    return _effect("secret", _("Secret ballot"), value, "", rules, "secret_if_asked_by", "secret_if_asked_share")
+
+
+def _advance(rules: Statutes) -> Effect:
+    ways = [_("online")] * rules.electronic_vote_allowed + [_("by correspondence")] * rules.postal_vote_allowed
+    names, value = ("electronic_vote_allowed", "postal_vote_allowed"), enumeration(ways) or _("not provided for")
+    return _effect("advance", _("Voting before the sitting"), value, "", rules, *names)
+
+
+def _vacancy(rules: Statutes) -> Effect:
+    value = _("filled by the board") if rules.co_option_allowed else _("waits for the assembly")
+    return _effect("vacancy", _("Vacant seat"), value, "", rules, "co_option_allowed")
 
 
 def _day(day: date) -> str:

@@ -63,7 +63,7 @@ class StatutesService(Actions):
     def answer(self, command: AnswerQuestion) -> None:
         """Record an answer from its day on; one of the same day is corrected. Convened meetings keep their rules."""
         question = QUESTION_OF[command.question]
-        with self._store.write(N_("Statutes changed: {rule}"), rule=_(question.title)) as unit, _followed(unit):
+        with self._store.write(N_("Statutes changed: {rule}"), rule=_(question.title)) as unit, followed(unit):
             recorded = association_reads.statute_rows(unit.session)
             # Of a sentence that was never added, there is no silence to record.
             record_rules(
@@ -84,14 +84,14 @@ class StatutesService(Actions):
     def forget(self, question: str, effective_on: date) -> None:
         """Take away the answer of one day: the one before it, or the law, holds again."""
         slots = {(line.kind, name) for line in QUESTION_OF[question].lines for name in line.names}
-        with self._store.write(N_("Rule of the statutes removed")) as unit, _followed(unit):
+        with self._store.write(N_("Rule of the statutes removed")) as unit, followed(unit):
             for row in _rows(unit, effective_on):
                 if (row.meeting_kind, row.name) in slots:
                     unit.delete(row)
 
     def move(self, from_on: date, to_on: date) -> None:
         """Give the answers and the PDF of one day another day. Raises :class:`DayTaken`."""
-        with self._store.write(N_("Statutes in force since {day}"), day=date_text(to_on)) as unit, _followed(unit):
+        with self._store.write(N_("Statutes in force since {day}"), day=date_text(to_on)) as unit, followed(unit):
             moved = [row for row in _rows(unit, from_on) if (row.meeting_kind, row.name) in ASKED]
             slots = {(row.meeting_kind, row.name) for row in moved}
             first, last = sorted((from_on, to_on))
@@ -136,7 +136,7 @@ def _board(unit: WriteUnit) -> Body:
 
 
 @contextmanager
-def _followed(unit: WriteUnit) -> Iterator[None]:
+def followed(unit: WriteUnit) -> Iterator[None]:
     """The resolutions of meetings that are not convened follow the statutes, unless they were given another rule."""
 
     def proposed() -> dict[Resolution, MajorityRule]:

@@ -195,7 +195,8 @@ class OnlineVote(Record):
     """One file of votes cast online or by post, as it was taken in; ``digest`` names what is kept of the file.
 
     ``meanings`` is what the user said of the columns and words of that ``layout``; the hours are those of the first
-    and the last answer, ``aside_count`` the answers that were not counted.
+    and the last answer, ``aside_count`` the answers that were not counted. ``meanings`` also holds on which texts
+    and for which fallen pouvoirs its votes count (``reads/doubts.py``).
     """
 
     __tablename__ = "online_vote"

@@ -125,6 +125,22 @@ class VoteSheet:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Doubt:
+    """``votes`` cast in advance on a text that changed since, or for a ``giver`` whose pouvoir fell since.
+
+    ``poll`` is the key of their vote. ``set_aside`` are the votes that go if they are not counted: all that came in
+    files, where a choice cannot be taken out of its totals.
+    """
+
+    poll: str
+    title: str
+    votes: int
+    set_aside: int
+    giver_id: int | None = None
+    giver: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RoundRow:
     """One round with the votes by candidate; ``voted_count`` people put ``voted_votes`` into the box."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime, time
+from datetime import date, datetime, time
 
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.fields import FieldCheck
@@ -12,6 +12,7 @@ from secretariat.meetings.sitting.rules import Mode, MovementKind
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.words import Choice
 from secretariat.meetings.writing.rules.entries import Spot
+from secretariat.members.rules import Channel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,7 +63,7 @@ class CorrectPause:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CorrectVote:
-    """A vote for or against as it really was: on ``resolution_id``, else on a new text with this title on an item.
+    """A vote as it really was: on ``resolution_id``, else for or against a new text with this title on an item.
 
     ``counts`` are those of the sitting: what was cast in advance stays. ``casting`` is the chair's choice in a tie.
     """
@@ -80,6 +81,33 @@ class CorrectVote:
     def __post_init__(self) -> None:
         if self.resolution_id is None and not self.title.strip():
             raise Invalid({"title": Refusal(N_("Give the resolution a title."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectEarlierRound:
+    """What was really cast, in advance too, in a round between versions that another followed; ``number`` from 1."""
+
+    resolution_id: int
+    number: int
+    counts: tuple[Counted, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectCall:
+    """What a voter really answered in a roll call, for themselves or through who held their pouvoir."""
+
+    resolution_id: int
+    party_id: int
+    choice: Choice
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TellConvocation:
+    """The day and the way of a convocation that was not made here; a ``channel`` of None is by word of mouth."""
+
+    meeting_id: int
+    sent_on: date
+    channel: Channel | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -18,6 +18,7 @@ from secretariat.base.settings import Settings
 from secretariat.directory.agenda import AssemblyFigures, Facts, TodaySheet
 from secretariat.directory.agenda.figures import member_figures, next_assembly
 from secretariat.directory.agenda.lines import today_sheet
+from secretariat.directory.agenda.prefecture import to_declare
 from secretariat.directory.places import Events, History, NewEvent, NewMember, NewPayment
 from secretariat.meetings.proxies.rules import ANNOUNCED_STANDINGS
 from secretariat.meetings.rows import MeetingRow
@@ -87,7 +88,10 @@ class Gathering:
             },
         }
         self._facts |= {"plans": self._app.preparing.plans(), "late_decisions": self._app.decisions.late(self._today)}
-        self._facts["open_questions"] = len(self._app.statutes.interview().open_keys())
+        interview, territory = self._app.statutes.interview(), self._app.association.sheet().territory
+        amended = (each.held_on for each in interview.adoptions if each.number is not None)
+        self._facts["open_questions"] = len(interview.open_keys())
+        self._facts["to_declare"] = to_declare(self._app.bodies.declarations(), amended, territory, self._today)
         self._assembly = _assembly(self._app, meetings, self._today)
 
     def _read_members(self) -> None:

@@ -280,7 +280,9 @@ class QuorumCard(Card):
             BarPart(value=sheet.presences[Presence.REMOTE], token="accent", text=_("remotely")),
         ]
         if quorum.counts_represented:
-            parts.append(BarPart(value=sheet.presences[Presence.REPRESENTED], token="plum_fill", text=_("represented")))
+            count = sheet.presences[Presence.REPRESENTED]
+            word = ngettext("member represented", "members represented", count)
+            parts.append(BarPart(value=count, token="plum_fill", text=word))
         there = sum(int(part.value) for part in parts)
         said = [BarPart(value=part.value, token=part.token, text=f"{part.value:n} {part.text}") for part in parts]
         needed = quorum.threshold or 0

@@ -13,7 +13,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.directory.places import Sitting
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.rules.subjects import standard_text
-from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
+from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.writing.commands import WriteResolution
 from secretariat.meetings.writing.rows import MinutesPage
 from secretariat.meetings.writing.rules.checker import Check, Goal, is_for_or_against
@@ -21,6 +21,7 @@ from secretariat.meetings.writing.rules.entries import Entry, Told, spot_at
 from secretariat.meetings.writing.rules.facts import AnnexFact, ElectionFact, NoteFact, PauseFact, ResolutionFact
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.meetings import minutes_counts as counts
 from secretariat.ui.meetings import minutes_facts as facts
 from secretariat.ui.meetings import minutes_votes as votes
 from secretariat.ui.meetings.minutes_offers import Offer, TextOffers
@@ -164,11 +165,9 @@ class MinutesActions(QObject):
             ]
             if fact.text and not fact.presented_text:
                 ways.append((_("Text changed in the sitting"), partial(votes.ask_text, fact=fact, is_changed=True)))
-            if not is_open and is_for_or_against(fact) and fact.method is not VoteMethod.ROLL_CALL:
-                ways.append((_("Count of the vote"), partial(votes.ask_vote, fact=fact)))
-            return ways
-        if isinstance(fact, ElectionFact) and fact.elected:
-            return [("", partial(votes.ask_mandates, election_id=fact.id, ends_on=fact.mandate_ends_on))]
+            return ways if is_open else [*ways, *counts.of_resolution(fact)]
+        if isinstance(fact, ElectionFact):
+            return list(counts.of_election(fact))
         if isinstance(fact, NoteFact):
             return [("", partial(facts.ask_note, note_id=fact.id))]
         if isinstance(fact, AnnexFact):
@@ -193,6 +192,8 @@ class MinutesActions(QObject):
         found = (each for item in here.page.facts.all_items for each in item.resolutions if each.id == check.subject_id)
         if check.goal is Goal.OPENING:
             facts.ask_opening(here, _FIELDS.get(check.reason[0], ""))
+        elif check.goal is Goal.CONVOCATION:
+            facts.ask_convocation(here)
         elif check.goal is Goal.MANDATES:
             votes.ask_mandates(here, check.subject_id, check.usual if isinstance(check.usual, date) else None)
         elif check.goal is Goal.RESOLUTION:

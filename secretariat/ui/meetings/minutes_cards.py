@@ -115,7 +115,9 @@ def _vote(entry: Entry, fact: ResolutionFact) -> Shown:
     # The foot says in figures what the paper says in sentences.
     again = quorum_again(typed.quorum) if typed.quorum is not None and typed.quorum.is_reached else ""
     rule = rule_sentence(typed)
-    lines += _lines((each for each in remarks[:-1] if each != again and not each.startswith(rule)), small)
+    # Votes cast in advance are in the figures and not in the quorum beside them: their sentence stays.
+    kept = (each.removeprefix(rule).strip() for each in remarks[:-1] if fact.advance_count or not each.startswith(rule))
+    lines += _lines((each for each in kept if each != again), small)
     lines.append((Line(tuple(_counts(fact.tally))), inside._replace(top=16)))
     has_quorum = fact.quorum is not None and fact.quorum.threshold is not None
     foot = (

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.base.dates import nearest_hour
+from secretariat.base.dates import Tense, nearest_hour
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
@@ -21,16 +21,24 @@ from secretariat.meetings.commands import RecordPresence
 from secretariat.meetings.rules import Presence
 from secretariat.meetings.sitting.commands import TakeNote
 from secretariat.meetings.sitting.rules import Mode, MovementKind
-from secretariat.meetings.writing.commands import AddAnnex, CorrectMovement, CorrectOpening, CorrectPause
+from secretariat.meetings.writing.commands import (
+    AddAnnex,
+    CorrectMovement,
+    CorrectOpening,
+    CorrectPause,
+    TellConvocation,
+)
 from secretariat.meetings.writing.rows import MinutesPage
 from secretariat.meetings.writing.rules.entries import Spot
 from secretariat.meetings.writing.rules.facts import AnnexFact
+from secretariat.meetings.writing.rules.opening import BY_MOUTH, CHANNELS
+from secretariat.members.rules import Channel
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.meetings.meeting_actions import read_attached
 from secretariat.ui.meetings.minutes_dialog import FactDialog
 from secretariat.ui.widgets.completion import completion
-from secretariat.ui.widgets.dates import TimeEdit
+from secretariat.ui.widgets.dates import DateEdit, TimeEdit
 from secretariat.ui.widgets.fields import ComboField
 
 _STEPS = {
@@ -208,6 +216,24 @@ def ask_opening(here: Here, first: str = "") -> FactDialog:
     }  # fmt: skip
     call = here.context.opened.writing.correct_opening
     return dialog.ask(here.name("opening"), values, make, call, first if first in form.fields else "")
+
+
+def ask_convocation(here: Here) -> FactDialog:
+    """When and how a meeting was convened, where that was not done here."""
+    dialog = here.dialog(_("Convocation"), _("A sentence says it below the opening."), 270)
+    ways = [*((each.value, _(way)) for each, way in CHANNELS.items()), ("mouth", _(BY_MOUTH))]
+    way = ComboField([(None, _("To be chosen")), *ways])
+    dialog.form.add("sent_on", _("Convened on"), DateEdit(Tense.PAST, today=here.context.today), 6, required=True)
+    dialog.form.add("way", _("Way of sending"), way, 6)
+
+    def make(values: dict[str, Any]) -> TellConvocation:
+        if values["way"] is None:
+            raise Invalid({"way": Refusal(N_("Choose how the meeting was convened."))})
+        channel = None if values["way"] == "mouth" else Channel(values["way"])
+        return TellConvocation(meeting_id=here.meeting_id, sent_on=values["sent_on"], channel=channel)
+
+    day, call = min(here.page.facts.convened_on, default=None), here.context.opened.writing.tell_convocation
+    return dialog.ask(here.name("convocation"), {"sent_on": day}, make, call, "way" if day else "sent_on")
 
 
 def ask_observer(here: Here) -> FactDialog:

@@ -84,7 +84,10 @@ class MinutesGuide(QObject):
         view.missing.show_checks(self._checks, at)
         view.text.go_to_fact(check.key)
         view.open_beside(view.missing)
-        view.missing.show_first()
+        if check.goal is Goal.TEXT and not view.text.isReadOnly():  # what it says to write is typed at once
+            self.mend(check)
+        else:
+            view.missing.show_first()
 
     def mend(self, check: Check) -> None:
         """Go where a thing is put right."""

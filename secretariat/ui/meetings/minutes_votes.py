@@ -58,7 +58,7 @@ def ask_vote(here: Here, fact: ResolutionFact | None = None) -> FactDialog:
     said = called(fact) if fact is not None else ""
     if fact is not None and fact.advance_count:
         said = _("{resolution} · without the votes cast in advance, which stay", resolution=said)
-    has_text = fact is None or not fact.text
+    has_text = fact is None or (not fact.text and not fact.rounds)
     height = 290 + 70 * (len(colleges) + (fact is None)) + 130 * has_text
     dialog = here.dialog(_("Count of the vote") if is_voted else _("Forgotten vote"), said, min(height, 620))
     form, item = dialog.form, next((each for each in sheet.meeting.agenda if each.id == here.item_id), None)
@@ -72,12 +72,10 @@ def ask_vote(here: Here, fact: ResolutionFact | None = None) -> FactDialog:
         each.resolutions for each in here.page.facts.items if each.id == item.id
     ):
         values |= {"title": item.title, "text": standard_text(item.subject, sheet.meeting.kind)}
-    kept = (
-        {each.college: each.tally for each in fact.colleges} or {"": fact.tally or Tally()} if fact is not None else {}
-    )
-    tallies = {
-        college: Tally() if fact is None or fact.advance_count else kept.get(college) or Tally() for college in colleges
-    }
+    kept = {"": fact.in_room} if fact is not None else {}
+    if fact is not None and not fact.advance_count:  # the figures of a college do not tell its votes in advance apart
+        kept |= {each.college: each.tally for each in fact.colleges}
+    tallies = {college: kept.get(college) or Tally() for college in colleges}
     choices = [Choice.FOR, Choice.AGAINST, Choice.ABSTENTION]
     if any(each.blank_count or each.null_count for each in tallies.values()):
         choices += [Choice.BLANK, Choice.NULL]

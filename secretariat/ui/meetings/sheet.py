@@ -93,8 +93,6 @@ class MeetingView(QFrame):
         self.rules.show_sheet(sheet, plan if is_coming else None)
         self.quorum.show_roll(sheet, roll)
         self.quorum.roll.setVisible(sheet.kind in ASSEMBLIES)
-        count = len(sheet.documents)
-        self.papers.setText(_("Documents") + (f"  {count}" if count else ""))
         self._choose_main(sheet)
 
     def _choose_main(self, sheet: MeetingSheet) -> None:
@@ -159,6 +157,11 @@ class MeetingView(QFrame):
         if sheet is not None:
             title = words.short_title(sheet) if self._is_narrow else sheet.title
             self.header.set_texts(title, words.when_line(sheet, is_short=self._is_narrow))
+            count = str(len(sheet.documents) or "")
+            whole = "  ".join(filter(None, (_("Documents"), count)))
+            self.papers.setText(count if self._is_narrow else whole)  # the title needs the room
+            self.papers.setAccessibleName(whole)
+            self.papers.setToolTip(whole)
 
     def _share_room(self) -> None:
         """An editor covers the meeting on a small window, and stands beside it on a large one."""

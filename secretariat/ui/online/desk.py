@@ -21,7 +21,7 @@ from secretariat.interchange.shapes import VoteFile
 from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.voting.commands import TakeOnlineVotes
 from secretariat.meetings.voting.rules.online.polls import OVER, Ground, Taken
-from secretariat.meetings.voting.rules.online.reading import Hitch, keeps_original
+from secretariat.meetings.voting.rules.online.reading import keeps_original
 from secretariat.meetings.voting.rules.online.sending import Tool
 from secretariat.ui import theme
 from secretariat.ui.act import act
@@ -35,8 +35,20 @@ from secretariat.ui.online.drops import ENDINGS, VoteDrops
 from secretariat.ui.online.notes import taken_text
 from secretariat.ui.online.preparing import PreparingView
 from secretariat.ui.online.taking import TakingView
-from secretariat.ui.sitting.entry import said
-from secretariat.ui.widgets.basics import KeyCap, Picture, boxed, button, clear, column, line, row, show_added, stacked
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basics import (
+    KeyCap,
+    Picture,
+    boxed,
+    button,
+    clear,
+    column,
+    label,
+    line,
+    row,
+    show_added,
+    stacked,
+)
 from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.notices import ResultStrip
@@ -71,7 +83,7 @@ class OnlineDesk(SheetDialog):
         for part, share in ((line(), 0), (self._pages, 1), (self.progress, 0)):
             self.body.addWidget(part, share)
         self.flip = button("", icon="vote", on=lambda: self._show_cards(not self._shows_cards))
-        self._sign, self.said, self._key = Picture("info"), ElidedLabel("", "small"), KeyCap("Ctrl+Enter")
+        self._sign, self.said, self._key = Picture("info"), label("", "small", wrap=True), KeyCap("Ctrl+Enter")
         self.footer.takeAt(0)
         self.footer.addLayout(row(self.flip, self._sign, (self.said, 1), self._key), 1)
         self.main = self.add_button("", "primary", icon="check", on=self._act)
@@ -146,8 +158,11 @@ class OnlineDesk(SheetDialog):
         set_icon(self.main, "download" if prepares else "check")
         self.main.setEnabled(ground is not None if prepares else may_take and reading is not None)
         self._key.setVisible(not prepares and self.main.isEnabled())
-        sign, text = self._footnote(prepares, is_narrow=is_narrow)
-        self._sign.set_picture(sign, "text2")
+        self._say(*self._footnote(prepares, is_narrow=is_narrow))
+
+    def _say(self, sign: str, text: str, tone: str = "") -> None:
+        set_prop(self.said, tone=tone)
+        self._sign.set_picture(sign, tone or "text2")
         self._sign.setVisible(bool(text))
         self.said.setText(text)
 
@@ -242,8 +257,7 @@ class OnlineDesk(SheetDialog):
     def _say_saved(self, target: Path) -> str:
         """The notices of the window lie under the sheet."""
         text = _("“{name}” is saved.", name=target.name)
-        self._sign.show()
-        self.said.setText(text)
+        self._say("check", text)
         return text
 
     # Recording
@@ -253,9 +267,8 @@ class OnlineDesk(SheetDialog):
         if self.parts.current() == PREPARE:
             self._save_voters()
         elif reading is not None and reading.obstacle is not None:
-            if reading.hitch is Hitch.TOTALS:
-                self.said.setText(said(reading.obstacle))
             self.taking.take_focus()
+            self._say("alert", words.hindrance(reading), "warn")
         elif reading is not None and not self._is_recording:
             command = TakeOnlineVotes(meeting_id=self._meeting_id, files=self.taking.files, answers=self.taking.answers)
             self._is_recording = True

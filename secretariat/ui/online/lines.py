@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Sequence
 from functools import partial
+from itertools import islice
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QAbstractItemView, QWidget
+from PySide6.QtGui import QFontMetrics, QKeyEvent, QResizeEvent
+from PySide6.QtWidgets import QAbstractItemView, QLabel, QWidget
 
 from secretariat.base.i18n import _
 from secretariat.interchange.shapes import VoteFile
@@ -19,7 +20,6 @@ from secretariat.ui import theme
 from secretariat.ui.online import words
 from secretariat.ui.widgets.basics import label, line
 from secretariat.ui.widgets.columns import Column
-from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.recording import records
@@ -27,8 +27,9 @@ from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 from secretariat.ui.widgets.tabbing import set_tab_order
 
-_WIDTHS = {Role.EMAIL: 170, Role.NAME: 130, Role.TOPIC: 160, Role.NUMBER: 134, Role.TIME: 90, Role.WEIGHT: 84}
-_WIDE = (Role.EMAIL, Role.NAME, Role.TOPIC)
+_WIDEST = 260
+_PADDING, _SIGN, _ARROW = 16, 38, 36
+_SAMPLE = 500  # lines that are measured
 _SIGNS = {Standing.COUNTED: ("check", "text"), **dict.fromkeys(WAITING, ("alert", "warn"))}
 
 
@@ -55,6 +56,7 @@ class LinesTable(Card):
         self._shape: object = None
         self._places: list[int] = []
         self._titles: dict[int, str] = {}
+        self._names: dict[int, str] = {}  # what stands above each column
         self._ground: Ground
         self.model = RowsModel((), group=lambda each: (each.standing, self._titles.get(each.id, "")))
         self.table = _Table(self.model, row_height=32, lead=14, name=_("Lines of the file"))
@@ -68,7 +70,7 @@ class LinesTable(Card):
             each.setParent(self._heads)
         self._ends[1].setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.combos: list[ComboField] = []
-        self._headers: list[ElidedLabel] = []
+        self._headers: list[QLabel] = []
         self.add(self._heads, line(), (self.table, 1))
 
     def show_reading(self, reading: Reading, ground: Ground, unread: Collection[int]) -> None:
@@ -79,6 +81,7 @@ class LinesTable(Card):
         if file is not self._file:
             self._make_heads(file)
         self._places = [at for at, meaning in enumerate(meanings) if meaning or at in unread]
+        self._places.sort(key=lambda at: meanings[at] == Role.TIME)  # what scrolls out of a narrow window first
         options = column_options(ground.polls)
         for at, combo in enumerate(self.combos):
             combo.set_options(options)
@@ -89,7 +92,10 @@ class LinesTable(Card):
         if shape != self._shape:
             self._shape = shape
             self.model.replace(())
-            columns = (self._voter(), *(self._column(file, at, meanings[at]) for at in self._places), _votes())
+            self._name_columns(file, [at for at in self._places if _is_answer(meanings[at])])
+            own = (self._column(file, at, meanings[at], reading.lines) for at in self._places)
+            columns = (self._voter(reading.lines), _votes(), *own)
+            set_tab_order(self, (self.table, *(self.combos[at] for at in self._places)))
             self.model.set_columns(columns)
             self.table.layout_of_columns.follow(columns)
             self.table.layout_of_columns.reset()
@@ -108,50 +114,63 @@ class LinesTable(Card):
             combo.activated.connect(partial(self._choose, at))
             combo.installEventFilter(self)
             self.combos.append(combo)
-            self._headers.append(ElidedLabel(header_of(file, at), "small", self._heads))
-        set_tab_order(self, (self.table, *self.combos))
+            combo.setProperty("tight", True)
+            self._headers.append(heading := label("", "caption"))
+            heading.setParent(self._heads)
+            heading.setAlignment(Qt.AlignmentFlag.AlignBottom)
+            heading.setToolTip(header_of(file, at))
+
+    def _name_columns(self, file: VoteFile, answers: Sequence[int]) -> None:
+        """Questions that begin alike are told by how they end."""
+        self._names = {at: header_of(file, at) for at in self._places}
+        self._names |= zip(answers, words.telling_ends([header_of(file, at) for at in answers]), strict=True)
 
     def _choose(self, at: int, _index: int) -> None:
         self.meant.emit(at, self.combos[at].value())
 
-    def _voter(self) -> Column:
+    def _voter(self, lines: Sequence[Line]) -> Column:
+        width, least = _widths((words.voter_text(each, self._ground) for each in lines), _SIGN + 6, 130)
         return Column(
-            key="voter", title=lambda: _("Voter recognised"), kind="icon_text", width=170, min_width=130, stretch=1,
+            key="voter", title=lambda: _("Voter recognised"), kind="icon_text", width=width, min_width=least, stretch=1,
             text=lambda each: words.voter_text(each, self._ground), is_sortable=False,
             sign=lambda each: _SIGNS.get(each.standing, ("minus",))[0], tone=_tone,
         )  # fmt: skip
 
-    def _column(self, file: VoteFile, at: int, meaning: str) -> Column:
+    def _column(self, file: VoteFile, at: int, meaning: str, lines: Sequence[Line]) -> Column:
         made = partial(Column, key=str(at), title=lambda: header_of(file, at), is_sortable=False)
-        if meaning not in ROLES or meaning == Role.ANSWER:
+        least = min(_widths([self.combos[at].currentText()], _ARROW)[0], 170)  # its list is read whole
+        if _is_answer(meaning):
 
             def said(part: int, each: Line) -> str:
                 return words.answer_of(each, at, self._ground)[part]
 
             text, sign, tone = (partial(said, part) for part in range(3))
-            whole = 132 + 8 * (len(self._ground.polls) > 9)  # the number of the resolution is never cut
-            return made(kind="icon_text", width=whole, text=text, sign=sign, tone=tone)
-        role = Role(meaning)
-        width = _WIDTHS.get(role, 124)
-        if role is Role.TIME:
-            return made(kind="muted", width=width, min_width=width, stretch=1, max_width=130,
-                        text=lambda each: words.hour_text(each, self._ground, each.cells[at]))  # fmt: skip
-        return made(kind="muted", width=width, min_width=min(width, 130), stretch=2 * (role in _WIDE),
-                    text=lambda each: each.cells[at])  # fmt: skip
+            width = _widths(map(text, lines), _SIGN, least)[0]
+            return made(kind="icon_text", width=width, text=text, sign=sign, tone=tone)
+        with_day = len({each.at.date() for each in lines if each.at is not None}) > 1
+
+        def cell(each: Line) -> str:
+            return words.hour_text(each, each.cells[at], with_day=with_day) if meaning == Role.TIME else each.cells[at]
+
+        width, least = _widths(map(cell, lines), _PADDING, least)
+        return made(kind="muted", width=width, min_width=least, stretch=int(meaning != Role.TIME), text=cell)
 
     def _lay_out(self, *_changed: object) -> None:
         """Each list stands above its column, wherever that is scrolled to."""
         header = self.table.horizontalHeader()
         if not self.combos or header.count() != len(self._places) + 2:
             return
-        top, height = theme.current().px(24), self.combos[0].sizeHint().height()
-        self._heads.setFixedHeight(top + height + 6)
         spans = [(header.sectionViewportPosition(each), header.sectionSize(each)) for each in range(header.count())]
+        metrics, own = QFontMetrics(theme.current().font("caption")), dict(zip(self._places, spans[2:], strict=True))
+        is_long = any(metrics.horizontalAdvance(self._names[at]) > width - 8 for at, (_left, width) in own.items())
+        top, height = metrics.lineSpacing() * (1 + is_long) + 6, self.combos[0].sizeHint().height()
+        self._heads.setFixedHeight(top + height + 4)
         self._ends[0].setGeometry(spans[0][0] + 14, top, spans[0][1] - 16, height)
-        self._ends[1].setGeometry(spans[-1][0], top, spans[-1][1] - 8, height)
-        for at, (left, width) in zip(self._places, spans[1:], strict=False):
-            self._headers[at].setGeometry(left + 8, 4, width - 12, top - 6)
-            self.combos[at].setGeometry(left, top, width - 6, height)
+        self._ends[1].setGeometry(spans[1][0], top, spans[1][1] - 8, height)
+        for at, (left, width) in own.items():
+            self._headers[at].setText(_on_two_lines(self._names[at], metrics, width - 8))
+            self._headers[at].setGeometry(left + 4, 2, width - 6, top - 4)
+            self.combos[at].setGeometry(left, top, width - 4, height)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
@@ -164,12 +183,32 @@ class LinesTable(Card):
         return False
 
 
+def _widths(texts: Iterable[str], around: int, least: int = 0) -> tuple[int, int]:
+    """At 100 %, the width that leaves all texts whole, and the one that leaves nine in ten so."""
+    look = theme.current()
+    found = sorted(map(QFontMetrics(look.font("body")).horizontalAdvance, islice(texts, _SAMPLE))) or [0]
+    whole, most = (each * 100 // look.px(100) + around for each in (found[-1], found[len(found) * 9 // 10]))
+    return max(least, min(whole, _WIDEST)), max(least, min(most, _WIDEST))
+
+
+def _is_answer(meaning: str) -> bool:
+    return meaning not in ROLES or meaning == Role.ANSWER
+
+
+def _on_two_lines(text: str, metrics: QFontMetrics, width: int) -> str:
+    """As many words as fit one line, then the rest, shortened in its middle: its end tells most."""
+    said = text.replace(" ?", "\u202f?").split(" ")
+    count = max(1, sum(metrics.horizontalAdvance(" ".join(said[:at])) <= width for at in range(1, len(said) + 1)))
+    parts = filter(None, (" ".join(said[:count]), " ".join(said[count:])))
+    return "\n".join(metrics.elidedText(each, Qt.TextElideMode.ElideMiddle, width) for each in parts)
+
+
 def _tone(each: Line) -> str:
     return _SIGNS.get(each.standing, ("", "text2"))[1]
 
 
 def _votes() -> Column:
     return Column(
-        key="votes", title=lambda: _("Votes"), kind="number", width=52, is_sortable=False,
+        key="votes", title=lambda: _("Votes"), kind="number", width=40, is_sortable=False,
         text=lambda each: str(each.votes) if each.standing is Standing.COUNTED else "",
     )  # fmt: skip

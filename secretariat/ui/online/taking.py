@@ -29,6 +29,7 @@ from secretariat.ui.widgets.basics import Tile, boxed, button, column, label, na
 from secretariat.ui.widgets.chips import ChipBar
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.fields import ComboField
+from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card, EmptyState, centred
 
 
@@ -65,7 +66,8 @@ class TakingView(Sides):
         self._more = Card(_("File of results"), link=_("Choose…"), on_link=self.file_asked.emit, spacing=4)
         self._more_text = label("", "small", wrap=True)
         self._more.add(self._more_text)
-        self.cards.add(self._more, self.totals, self.result, self.quorum, self.minutes, None)
+        self.only_who = ResultStrip()
+        self.cards.add(self.only_who, self._more, self.totals, self.result, self.quorum, self.minutes, None)
         self._connect()
 
     def _connect(self) -> None:
@@ -173,6 +175,9 @@ class TakingView(Sides):
         has_filters = self.reading is not None and self.reading.table is not None and not self.reading.takes_totals
         self.chips.setVisible(has_filters and not self.is_narrow)
         self.filter.setVisible(has_filters and self.is_narrow)
+        # In a narrow window the totals stand alone, without what is said above the list.
+        is_list = self.is_narrow and self.reading is not None and self.reading.table is not None and not has_filters
+        self.only_who.set_result("info", _("This list says who voted, not how") if is_list else "")
 
     def _filter(self, key: str) -> None:
         self.filter.set_value(key)

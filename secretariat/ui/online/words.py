@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
+from itertools import takewhile
 
 from secretariat.base.formats import day_month, enumeration, time_text
 from secretariat.base.i18n import N_, _, ngettext
@@ -10,8 +12,9 @@ from secretariat.interchange.shapes import VoteFile
 from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.voting.rules.online.lines import WAITING, Line, Standing
 from secretariat.meetings.voting.rules.online.polls import AGAINST, FOR, Ground
-from secretariat.meetings.voting.rules.online.reading import Reading
+from secretariat.meetings.voting.rules.online.reading import Hitch, Reading
 from secretariat.meetings.voting.rules.online.telling import standing_text
+from secretariat.ui.sitting.entry import said
 
 FILTERS = {
     "all": (N_("All lines of votes"), frozenset(Standing)),
@@ -45,13 +48,21 @@ def voter_text(line: Line, ground: Ground) -> str:
     return _("Unknown") if line.alike is None else _("{name}?", name=ground.electors[line.alike].name)
 
 
-def hour_text(line: Line, ground: Ground, cell: str) -> str:
-    """The hour of a vote, with its day unless that is the meeting's."""
+def hour_text(line: Line, cell: str, *, with_day: bool) -> str:
+    """The hour of a vote."""
     if line.at is None:
         return cell
     hour = time_text(line.at.time())
-    day = ground.sitting.meeting.held_on
-    return hour if line.at.date() == day else f"{day_month(line.at.date(), day)} {hour}"
+    return f"{day_month(line.at.date(), line.at.date())} {hour}" if with_day else hour
+
+
+def telling_ends(headers: Sequence[str]) -> list[str]:
+    """Headings without the words with which several of them begin: « …rapport moral ? »."""
+    split = [each.split() for each in headers]
+    shared = sum(1 for _words in takewhile(lambda words: len(set(words)) == 1, zip(*split, strict=False)))
+    if shared < 1 or any(len(each) <= shared for each in split):
+        return list(headers)
+    return ["…" + " ".join(each[shared:]) for each in split]
 
 
 def answer_of(line: Line, at: int, ground: Ground) -> tuple[str, str, str]:
@@ -96,9 +107,9 @@ def question_of(line: Line, reading: Reading, ground: Ground) -> tuple[str, str,
         return _("{who} is nobody on the roll, or more than one.", who=who), sway_text(reading), ""
     name = voter_text(line, ground)
     if line.standing is Standing.WEIGHT:
-        said = _("The file gives {name} a weight of {written}, the roll {votes}.", name=name,
+        text = _("The file gives {name} a weight of {written}, the roll {votes}.", name=name,
                  written=line.written_votes, votes=votes_text(line.votes))  # fmt: skip
-        return said, sway_text(reading), _("Count {votes}", votes=votes_text(line.votes))
+        return text, sway_text(reading), _("Count {votes}", votes=votes_text(line.votes))
     if line.standing is Standing.REPLACED:
         return _("{name} answered more than once.", name=name), _("The last answer counts."), _("Count this one")
     return name if line.party_id else who, _heading(line, reading), ""
@@ -111,6 +122,13 @@ def sway_text(reading: Reading) -> str:
         return ngettext("This line changes no result.", "These {count} lines change no result.", count)
     names = enumeration([poll.name for poll in reading.swayed[:3]] + ["…"] * (len(reading.swayed) > 3))
     return ngettext("This line may change: {names}.", "These {count} lines may change: {names}.", count, names=names)
+
+
+def hindrance(reading: Reading) -> str:
+    """What is to be done before the votes can be recorded."""
+    if reading.hitch is Hitch.LINES:
+        return ngettext("{count} line to settle first", "{count} lines to settle first", len(reading.waiting))
+    return said(reading.obstacle) if reading.obstacle is not None else ""
 
 
 def record_text(reading: Reading | None) -> str:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, pgettext
 from secretariat.directory.places import MeetingStep, OneMeeting
-from secretariat.meetings.phrases import votes_text
+from secretariat.meetings.phrases import clauses, votes_text
 from secretariat.meetings.rules import Part
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut, CorrectRoll, OpenSitting, TakeNote
 from secretariat.meetings.sitting.rows import CheckedIn
@@ -50,7 +50,9 @@ class SittingActions(VoteActions):
                            votes=words.in_hand(live.moment, answer.party_id, givers))  # fmt: skip
                 entailed = words.arrival_entails(before, live.moment, answer.party_id)
                 detail = f"{detail}. {entailed}" if entailed else detail
-                page.presence.door.say("ok", answer.person or answer.name, detail, undoes=page.heard)
+                ahead = words.voted_already(live, answer.party_id)
+                page.presence.door.say("warn" if ahead else "ok", answer.person or answer.name,
+                                       clauses((detail, ahead)), undoes=page.heard)  # fmt: skip
 
         def refused(refusal: Refusal) -> None:
             page.presence.door.say("warn", str(refusal))
@@ -203,11 +205,7 @@ class SittingActions(VoteActions):
             return
         meeting_id = page.meeting_id
         page.current = "end"
-        self._do(lambda: self._app.sitting.close_sitting(meeting_id), then=self._closed)
-
-    def _closed(self, answer: object) -> None:
-        self._focus_again(answer)
-        self.write_minutes()
+        self._do(lambda: self._app.sitting.close_sitting(meeting_id), then=lambda _none: self.write_minutes())
 
     def convene_again(self) -> None:
         """Go and prepare the second convocation."""

@@ -16,6 +16,7 @@ from secretariat.meetings.sitting.rows import NoteRow
 from secretariat.meetings.voting.phrases.proposals import way_text
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.rules.online.polls import poll_key
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState
 from secretariat.ui import theme
 from secretariat.ui.home.cards import RowButton
@@ -50,6 +51,12 @@ class Point:
         if self.election is not None:
             return f"election:{self.election.id}"
         return f"item:{self.item.id if self.item is not None else 0}"
+
+    @property
+    def poll(self) -> str:
+        """The key by which files of votes know it; empty where nothing is voted."""
+        held = self.resolution or self.election
+        return poll_key(held.id, is_election=self.resolution is None) if held is not None else ""
 
     @property
     def title(self) -> str:

@@ -193,7 +193,8 @@ class CountsPanel(QWidget):
         self._main = QGridLayout()
         spaced(self._main, spacing=12)
         self._paper = row(spacing=12)
-        self.setLayout(column(self._main, self._paper, row(self.counted, None, self.needed), self.bar, spacing=12))
+        self._all = column(self._main, self._paper, row(self.counted, None, self.needed), self.bar, spacing=12)
+        self.setLayout(self._all)
 
     def show_counts(self, entry: VoteEntry, outlook: Outlook, *, is_locked: bool, has_paper: bool) -> None:
         """The proclaimed figures where there are some, else what the counts come to now."""
@@ -255,6 +256,7 @@ class CountsPanel(QWidget):
             self._main.addWidget(box, *divmod(at, across))
         for at in range(_ACROSS):
             self._main.setColumnStretch(at, int(at < across))
+        self._all.setSpacing(6 if is_compact else 12)
         self._main.setSpacing(4 if across == 1 else 8 if is_compact else 12)
         for box in self.boxes.values():
             box.set_compact(is_compact)

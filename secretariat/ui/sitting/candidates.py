@@ -8,6 +8,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.meetings.phrases import clauses, reasons_text
 from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
 from secretariat.meetings.voting.rules.elections import keeps_seat
 from secretariat.meetings.voting.rules.words import ElectionKind
@@ -27,7 +28,7 @@ _FIELD, _BARS, _RESULT, _LEAVE = 60, 96, 140, 28
 class _Line(QWidget):
     """One candidate, or one list, below a hairline."""
 
-    def __init__(self, name: str, detail: str, *, is_approved: bool) -> None:
+    def __init__(self, name: str, detail: str, warning: str, *, is_approved: bool) -> None:
         super().__init__()
         self.rule, self.state = line(), Pill(small=True)
         yes = _("Yes to {name}", name=name) if is_approved else _("Votes of {name}", name=name)
@@ -37,6 +38,9 @@ class _Line(QWidget):
             self.fields.append(CountField(no := _("No to {name}", name=name), _FIELD))
             self.bars.append(StackBar(thickness=6, sentence=no))
         said = [label(name, "medium", wrap=True), *([label(detail, "small", wrap=True)] if detail else [])]
+        said += [label(warning, "small", tone="warn", wrap=True)] if warning else []
+        for field, word in zip(self.fields, (_("Yes"), _("No")) if is_approved else (), strict=False):
+            field.setPlaceholderText(word)  # the headings scroll away
         self.drawn = _sized(boxed(column(None, *self.bars, None, spacing=3)), _BARS)
         result = _sized(boxed(row(self.state, None, spacing=0)), _RESULT)
         self.end = row(spacing=0)
@@ -56,6 +60,7 @@ class CandidatesCard(Card):
     typed = Signal(str)
     moved = Signal(object, int)
     withdraw_asked = Signal(int)
+    arranged = Signal()
 
     def __init__(self) -> None:
         super().__init__(margins=(1, 6, 1, 2), spacing=0)
@@ -63,7 +68,7 @@ class CandidatesCard(Card):
         self.order: list[int] = []
         self._shape: tuple[object, ...] = ()
         self._drawn: list[QWidget] = []
-        self._is_compact = False
+        self._is_compact = self._is_through = self.is_sorted = False
         self._rows = column(spacing=0)
         self.add(self._rows)
 
@@ -79,8 +84,8 @@ class CandidatesCard(Card):
 
     @property
     def boxes(self) -> list[CountField]:
-        """All that is typed, in the order of the ballot."""
-        return [field for each in self.lines.values() for field in each.fields if field.isEnabled()]
+        """All that is typed, from top to bottom."""
+        return [field for id_ in self.order for field in self.lines[id_].fields if field.isEnabled()]
 
     def set_compact(self, is_compact: bool) -> None:
         """A small window has no room for bars."""
@@ -95,7 +100,8 @@ class CandidatesCard(Card):
         if is_list:
             shown = _heads(shown)
         leaving = [] if is_fixed or is_list else [each.id for each in shown if each.withdrawn_at is None]
-        shape = (election.id, election.kind, [(each.id, each.name) for each in shown], leaving, round_ and round_.id)
+        named = [(each.id, each.name, each.warnings) for each in shown]
+        shape = (election.id, election.kind, named, leaving, round_ and round_.id)
         if is_new := shape != self._shape:
             self._shape = shape
             self._build(election, shown, leaving)
@@ -112,9 +118,14 @@ class CandidatesCard(Card):
         is_over = last is not None and last.figures is not None
         seated = {each.id for each in election.candidates if keeps_seat(each)} | set(outcome.elected if outcome else ())
         yes, no = ({id_: field.number for id_, field in each.items()} for each in (self.fields, self.noes))
+        # Boxes that came full from a file are sorted only once the room was added to the last one.
+        is_typed = any(each.isModified() for each in self.boxes[-1:])
+        self._is_through |= last is None or not last.online_ballots or is_typed
+        is_full = is_full and self._is_through
         if no and (is_over or (is_full and outcome is not None)):
             self._arrange(sorted(self.lines, key=lambda id_: (id_ not in seated, yes[id_] <= no[id_], -yes[id_])))
         is_sorted = bool(no) and set(self.order[: len(seated)]) == seated and (is_over or is_full)
+        self.is_sorted = is_sorted and outcome is not None
         for each in election.candidates:
             if (own := self.lines.get(each.id)) is None:
                 continue
@@ -150,6 +161,7 @@ class CandidatesCard(Card):
             for id_ in order:
                 self._rows.removeWidget(self.lines[id_])
                 self._rows.addWidget(self.lines[id_])
+            self.arranged.emit()
 
     def _build(self, election: ElectionRow, shown: Sequence[CandidateRow], leaving: Sequence[int]) -> None:
         clear(self._rows)
@@ -159,11 +171,15 @@ class CandidatesCard(Card):
         result = _sized(label(_("Result"), "small"), _RESULT + _LEAVE + 8)
         first = label(_("Lists") if is_list else _("Candidates"), "small")
         self._rows.addWidget(boxed(row((first, 1), *heads, *self._drawn, result, margins=(20, 2, 8, 6))))
-        self.lines = {}
+        self.lines, self._is_through = {}, False
         for each in shown:
             names = ", ".join(other.name for other in election.standing if other.list_name == each.list_name)
             said = (each.list_name, names) if is_list else (each.name, each.organisation)
-            own = self.lines[each.id] = _Line(*said, is_approved=is_approved)
+            warning = reasons_text(each.warnings)
+            if is_list:
+                warned = (one for one in election.standing if one.list_name == each.list_name and one.warnings)
+                warning = clauses([f"{one.name}, {reasons_text(one.warnings)}" for one in warned])
+            own = self.lines[each.id] = _Line(*said, warning, is_approved=is_approved)
             for field in own.fields:
                 field.textEdited.connect(self.typed)
                 field.moved.connect(self.moved)

@@ -13,15 +13,17 @@ from secretariat.ui.sitting.adding import AddingEditor
 from secretariat.ui.sitting.agenda import Point
 from secretariat.ui.sitting.election import ElectionView
 from secretariat.ui.sitting.opening import ClosedCard, OpeningCard, TalkCard
-from secretariat.ui.sitting.put import NobodyStands
+from secretariat.ui.sitting.put import DoubtStrip, NobodyStands
 from secretariat.ui.sitting.reading import Read
 from secretariat.ui.sitting.recusal import RecusalPanel, SecrecyPanel
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.sitting.vote import VoteView
 from secretariat.ui.sitting.way_list import WayList
-from secretariat.ui.widgets.basics import add_page
+from secretariat.ui.widgets.basics import add_page, boxed, column
 from secretariat.ui.widgets.editor import Editor
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
+
+_FEW = 5  # candidates, with whose lines the result still fits a small screen
 
 
 class Centre(QStackedWidget):
@@ -37,14 +39,22 @@ class Centre(QStackedWidget):
         self.recusal, self.secrecy = RecusalPanel(), SecrecyPanel()
         self.asides = (self.recusal, self.secrecy)
         self.nobody_stands = NobodyStands()
+        self.doubt = DoubtStrip()
         self._columns: dict[QWidget, ScrollColumn] = {}
+        self._pages: dict[QWidget, QWidget] = {}
+        self._holders: dict[QWidget, Panel] = {}
+        self._is_compact, self._point = False, ""
         for part in (self.opening, self.vote, self.election, self.talk, self.closed):
-            holder = Panel("window", margins=(24, 16, 24, 12), spacing=12)
+            holder = self._holders[part] = Panel("window", margins=(24, 16, 24, 12), spacing=12)
             if part is self.vote:
                 holder.add(*self.asides, self.nobody_stands)
             holder.add(part, None)
             self._columns[part] = ScrollColumn(holder)
-            add_page(self, self._columns[part])
+            self._pages[part] = self._columns[part]
+            if isinstance(part, (VoteView, ElectionView)):
+                self._pages[part] = boxed(column((self._columns[part], 1), part.seat.foot, spacing=0))
+            add_page(self, self._pages[part])
+        self._holders[self.vote].content.insertWidget(0, self.doubt)
         self.over: list[WayList] = []  # what lies over a part for a moment
         self._drafts = drafts
         self._resolution_id = 0
@@ -66,16 +76,33 @@ class Centre(QStackedWidget):
 
     def bring(self, part: QWidget) -> None:
         """Show a part."""
-        if self.currentWidget() is not self._columns[part]:
-            self.setCurrentWidget(self._columns[part])
+        if self.currentWidget() is not self._pages[part]:
+            self.setCurrentWidget(self._pages[part])
 
     def is_on(self, part: QWidget) -> bool:
         """Whether a part is the one shown."""
-        return self.currentWidget() is self._columns[part]
+        return self.currentWidget() is self._pages[part]
+
+    def set_compact(self, *, is_narrow: bool, is_low: bool) -> None:
+        """Take less room on a small window."""
+        self._is_compact = is_narrow or is_low
+        self.vote.set_compact(self._is_compact)
+        self.election.set_compact(is_narrow)
+        for holder in self._holders.values():
+            holder.content.setContentsMargins(24, *((8, 24, 4) if is_low else (16, 24, 12)))
+        self._pin()
+
+    def _pin(self) -> None:
+        """Entrée proclaims nothing that is out of sight."""
+        entry, lines = self.vote.entry, len(self.election.candidates.lines)
+        self.vote.seat.pin(self._is_compact or (entry is not None and len(entry.sheet.resolution.stage.letters) > 3))
+        self.election.seat.pin(self._is_compact or lines > _FEW)
 
     def act(self) -> bool:
         """Entrée: what the part shown does; false when it does nothing."""
         if self.is_adding:
+            return True
+        if self.doubt.act():
             return True
         if self.is_on(self.vote) and not self.secrecy.isHidden():
             self.secrecy.act()
@@ -107,6 +134,11 @@ class Centre(QStackedWidget):
             part.voters.codes = live.sheet.codes
         self.nobody_stands.show_point(point)
         self.vote.enter_key.setVisible(self.nobody_stands.isHidden())
+        self.vote.card.point = point.number if point is not None else 0
+        above = self._holders[self.vote if read.vote is not None else self.election]
+        if self.doubt.parentWidget() is not above:
+            above.content.insertWidget(0, self.doubt)
+        self.doubt.show_doubt(read.doubt)
         if read.vote is not None:
             is_done = read.vote.resolution.closed_at is not None or read.vote.has_ended
             moment = live.sheet.moment(read.vote.at) if is_done else live.moment
@@ -122,7 +154,12 @@ class Centre(QStackedWidget):
             )  # fmt: skip
         elif point is not None and point.resolution is None:
             self.talk.show_point(point, following=following)
+        self._pin()
         self.choose(live, point)
+        if read.current != self._point:  # another point is read from its title
+            self._point = read.current
+            for each in self._columns.values():
+                each.verticalScrollBar().setValue(0)
 
     def choose(self, live: LiveSitting, point: Point | None, *, ends_writing: bool = False) -> None:
         """Show the part that fits a point, before, during and after the sitting; what is being written stays."""

@@ -46,9 +46,10 @@ def as_digit(event: QKeyEvent) -> QKeyEvent:
 
 
 class CountField(TypedOver):
-    """A number of votes; ``moved`` by 1 for Entrée and ↓, by -1 for ↑."""
+    """A number of votes; ``moved`` by 1 for Entrée and ↓, by -1 for ↑. Where Entrée ``ends`` the count, by 0."""
 
     moved = Signal(object, int)
+    ends = False
 
     def __init__(self, name: str, width: int = 72) -> None:
         super().__init__()
@@ -63,7 +64,9 @@ class CountField(TypedOver):
         return int(self.text() or 0)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Down):
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and self.ends:
+            self.moved.emit(self, 0)
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Down):
             self.moved.emit(self, 1)
         elif event.key() == Qt.Key.Key_Up:
             self.moved.emit(self, -1)

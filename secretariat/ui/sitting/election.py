@@ -38,7 +38,8 @@ from secretariat.ui.sitting.election_words import (
     vacant_text,
 )
 from secretariat.ui.sitting.reading import Preview
-from secretariat.ui.sitting.resolution import ballot_link, import_link, way_tag
+from secretariat.ui.sitting.resolution import ballot_link, flowing, import_link, way_tag
+from secretariat.ui.sitting.seat import StripSeat
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.sitting.voters import VotersCard
 from secretariat.ui.widgets.basics import KeyCap, Pill, button, column, label, row
@@ -54,7 +55,7 @@ class ElectionView(QWidget):
 
     open_asked = Signal(int)
     counts_typed = Signal(object)
-    close_asked = Signal(int, object, int)
+    close_asked = Signal(int, object, bool)
     way_pressed = Signal()
     whole_asked = Signal()
     print_asked = Signal()
@@ -83,7 +84,7 @@ class ElectionView(QWidget):
         self.bring = import_link(self.import_asked.emit)
         self.title = label("", "title", wrap=True)
         self.said = label("", "lead", wrap=True)
-        self.card.add(row(self.place, self.secret, self.way, None, self.ballot), self.title, self.said)
+        self.card.add(row((flowing(self.place, self.secret, self.way), 1), self.ballot), self.title, self.said)
         self.ballots, self.blank, self.null = (
             CountField(_("Ballots in the box")), CountField(_("Blank")), CountField(_("Null")),
         )  # fmt: skip
@@ -96,20 +97,20 @@ class ElectionView(QWidget):
         self.candidates.typed.connect(self._typed)
         self.candidates.moved.connect(self._move)
         self.candidates.withdraw_asked.connect(self.withdraw_asked)
+        self.candidates.arranged.connect(self._order_boxes)
         self.strip = ResultStrip()
+        self.seat = StripSeat(self.strip)
         self.main = button("", "primary", icon="right", large=True, on=self.act)
         self.lot = button(_("Draw lots"), icon="grid", large=True, on=self._draw)
         self.end = button(_("End the election"), large=True, on=self._end)
-        self.strip.add_action(self.lot)
-        self.strip.add_action(self.end)
-        self.strip.add_action(self.main)
         self.enter_key = KeyCap(pgettext("key", "Enter"))
-        self.strip.add_action(self.enter_key)
+        for each in (self.lot, self.end, self.main, self.enter_key):
+            self.strip.add_action(each)
         self.voters, self._votes = VotersCard(), 0
         self.voters.hide()
         self.voters.marked.connect(self._mark)
-        self.setLayout(column(self.card, self._totals, self.candidates, self.strip,
-                              row(self.stand, self.whole, None, self.bring), self.voters, spacing=12))
+        self.setLayout(column(self.card, self._totals, self.candidates, self.seat,
+                              flowing(self.stand, self.whole, self.bring), self.voters, spacing=12))
         self._keep = pause(self, KEEP_MS, self._say_typed)
         for field in (self.ballots, self.blank, self.null):
             field.textEdited.connect(self._typed)
@@ -149,7 +150,7 @@ class ElectionView(QWidget):
         self.said.setText(f"{body} {approved}" if self._is_approved else body)
         if self.candidates.show_candidates(election, round_):
             self._before = None
-            set_tab_order(self, (self.null, *self.candidates.boxes, self.lot, self.end, self.main))
+            self._order_boxes()
         shown = round_ or (election.round_rows[-1] if election.round_rows else None)
         if shown is not None:
             self._show_counts(shown)
@@ -203,7 +204,7 @@ class ElectionView(QWidget):
         round_ = self._open_round
         if round_ is not None:
             self._keep.stop()
-            self.close_asked.emit(round_.id, self._command(round_), election.id if self._is_approved else 0)
+            self.close_asked.emit(round_.id, self._command(round_), self._is_approved)
         elif election.is_closed:
             self.next_asked.emit()
         elif self._is_to_end:
@@ -214,7 +215,7 @@ class ElectionView(QWidget):
     def set_compact(self, is_compact: bool) -> None:
         """Take less room on a small window."""
         self.candidates.set_compact(is_compact)
-        self.enter_key.setVisible(not is_compact)
+        self.said.setVisible(not is_compact)
 
     @property
     def takes_rest(self) -> bool:
@@ -268,13 +269,18 @@ class ElectionView(QWidget):
 
     # Counting
 
+    def _order_boxes(self) -> None:
+        set_tab_order(self, (self.null, *self.candidates.boxes, self.lot, self.end, self.main))
+
     def _move(self, field: CountField, by: int) -> None:
-        """To the next number that is typed, after the last one to the button."""
+        """To the next number that is typed, after the last one to the button; by 0 there at once, or proclaim."""
         fields = [self.ballots, self.blank, self.null, *self.candidates.boxes]
         at = fields.index(field) + by
-        if 0 <= at < len(fields):
+        if not by and self.main.text() == _("Proclaim the election"):
+            self.act()
+        elif by and 0 <= at < len(fields):
             fields[at].setFocus()
-        elif by > 0:
+        elif by >= 0:
             self.main.setFocus()
 
     def _typed(self, _text: str) -> None:
@@ -326,8 +332,8 @@ class ElectionView(QWidget):
         is_absolute = needs_absolute(
             election.kind, len(election.round_rows), election.rounds, live.sheet.statutes.first_round_is_absolute
         )
-        present = max(live.moment.votes, self._votes)
-        counted = counted_text(election, max(expressed, 0), present, is_absolute=is_absolute)
+        present, online = max(live.moment.votes, self._votes), round_.online_ballots if round_ is not None else 0
+        counted = counted_text(election, max(expressed, 0), present - online, is_absolute=is_absolute)
         self.expressed.setText(" ".join(decided) or f"{counted} {online_text(round_)}".strip())
         have_left = round_ is not None and self.ballots.number > live.moment.votes  # while the tellers counted
         is_lost = not (live.moment.quorum.is_reached or election.is_closed or have_left)
@@ -380,3 +386,5 @@ class ElectionView(QWidget):
         self.strip.set_result(tone, text, detail)
         self.main.setText(verb)
         self.main.setEnabled(is_enabled)
+        for field in self.candidates.boxes:  # once the result stands sorted, there is nowhere to go but there
+            field.ends = is_enabled and self.candidates.is_sorted

@@ -80,8 +80,10 @@ def seats_text(election: ElectionRow, filled: int) -> tuple[str, str, str]:
 
 
 def mandates_text(election: ElectionRow) -> str:
-    """Until when those elected sit; empty where mandates have no end."""
-    return "" if election.ends_on is None else _("Mandates until {date}.", date=date_text(election.ends_on))
+    """Until when those elected sit, or that nobody said."""
+    if election.ends_on is None:
+        return _("No end is set to these mandates.")
+    return _("Mandates until {date}.", date=date_text(election.ends_on))
 
 
 def elected_text(election: ElectionRow) -> str:

@@ -32,6 +32,7 @@ class Outlook:
     obstacle: str
     needs_explanation: bool
     awaits_tie: bool = False
+    ahead: int = 0  # of the votes ``present``, those cast in advance
 
 
 class VoteEntry:
@@ -164,6 +165,7 @@ class VoteEntry:
             decision=decision,
             obstacle=obstacle,
             needs_explanation=needs,
+            ahead=sum(map(self.voters.votes_by, ADVANCE)),
             awaits_tie=decision is not None and decision.ranking is not None and decision.awaits_casting,
         )
 

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QFrame, QWidget
 from secretariat.base.formats import time_text
 from secretariat.base.i18n import _
 from secretariat.meetings.rules import MeetingState
+from secretariat.ui.meetings.words import short_title
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.widgets.basics import (
     KeyCap,
@@ -78,7 +79,6 @@ class SittingHeader(QFrame):
         """Say what is held, and since when."""
         self._live = live
         sheet = live.sheet
-        self.title.setText(sheet.meeting.title)
         place = ", ".join(part for part in (sheet.meeting.room, sheet.meeting.city) if part)
         if sheet.meeting.video_link:
             place = _("{place} and video link", place=place) if place else _("By video link")
@@ -128,6 +128,9 @@ class SittingHeader(QFrame):
     _is_narrow = False
 
     def _fit(self) -> None:
+        if self._live is not None:
+            meeting = self._live.sheet.meeting
+            self.title.setText(short_title(meeting) if self._is_narrow else meeting.title)
         self.agenda.setVisible(self._is_narrow)
         self.leave.setText("" if self._is_narrow else _("Leave the sitting"))
         self.leave.setAccessibleName(_("Leave the sitting"))
@@ -146,6 +149,7 @@ class KeysStrip(QWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
+        self.setProperty("is_needed", True)
         self._row = row(spacing=GAP)
         self._row.setContentsMargins(0, 0, 0, 0)
         self._pairs: list[QWidget] = []

@@ -93,8 +93,9 @@ class _Line(QWidget):
             cell.setMinimumWidth(_CELL)
             cell.setMaximumWidth(4 * _CELL)
             cell.setToolTip(word)
-            cell.setPlaceholderText(word)
-        self.boxes = boxed(row(*((cell, 1) for cell in self.cells), spacing=6))
+        names = [label(word, "caption") for word in question.mentions]
+        own = (column(name, cell, spacing=1) for name, cell in zip(names, self.cells, strict=True))
+        self.boxes = boxed(row(*((each, 1) for each in own), spacing=6))
         self.bar, self.mention = ProfileBar(), Pill(small=True)
         text = label(shortened(question.text_of(letter)), wrap=True)
         text.setMinimumWidth(1)
@@ -102,9 +103,11 @@ class _Line(QWidget):
         result.setMinimumWidth(theme.current().px(_PILL))
         middle = boxed(column(self.bar, self.boxes, spacing=0))
         middle.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
-        middle.setMinimumWidth(5 * _CELL + 24)
+        for name in names:
+            name.ensurePolished()
+        middle.setMinimumWidth(sum(max(_CELL, name.sizeHint().width()) for name in names) + 24)
         self.setLayout(row(label(letter, "strong"), (text, 1), (middle, 2), result, margins=(20, 4, 12, 4)))
-        self.setMinimumHeight(theme.current().px(46))
+        self.setMinimumHeight(theme.current().px(54))
         self.boxes.hide()
 
 
@@ -209,11 +212,10 @@ class MentionsPanel(QWidget):
 
     def _move(self, cell: _Cell, by: int) -> None:
         order = [box for box in self.cells if not isinstance(box, Choice)]
-        at = order.index(cell.choice) + by if cell.choice in order else len(order) + min(by, 0)
-        if at >= len(order):
+        at = order.index(cell.choice) + by if cell.choice in order else len(order) - 1
+        if not by:
             self.ended.emit()
-            self.open_line("")
-        elif at >= 0:
+        elif 0 <= at < len(order):
             self.go_to(order[at])
 
     def _connected(self, cell: _Cell) -> _Cell:
@@ -226,6 +228,7 @@ class MentionsPanel(QWidget):
         clear(self._rows)
         self.lines = {letter: _Line(stage, letter) for letter in stage.letters}
         self.cells = {cell.choice: self._connected(cell) for each in self.lines.values() for cell in each.cells}
+        list(self.cells.values())[-1].ends = True
         self.cells.update(self._aside.items())
         for each in self.lines.values():
             each.bar.reached.connect(lambda is_back, cells=each.cells: self.go_to(cells[-1 if is_back else 0].choice))

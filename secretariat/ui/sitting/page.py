@@ -67,6 +67,7 @@ class SittingPage(Page, TakesScans):
         self.agenda = AgendaColumn()
         self.keys = KeysStrip()
         self.spelling = Spelling(lambda text: self.finder.begins_name(text), self)
+        self.presence.setProperty("holds_notices", True)
         self._lay_out()
         self.reading = Live(self, context)
         self.reading.is_shown = self._is_shown
@@ -175,7 +176,7 @@ class SittingPage(Page, TakesScans):
         self.header.set_association(read.association)
         self.points = points_of(read.sheet.meeting.agenda, read.resolutions, read.elections)
         self.current = read.current
-        self.live.part_quorum = self._part_quorum(read)
+        self.live.part_quorum, self.live.ahead = self._part_quorum(read), read.ahead
         self.header.show_live(self.live, self.app.clock.now())
         self.presence.door.set_live(self.live, self.finder)
         self.presence.show_live(self.live)
@@ -187,7 +188,8 @@ class SittingPage(Page, TakesScans):
         self.centre.show_read(read, self.live, self.point(), self._following())
         self.keys.show_keys(strip_keys(self.live, self.point()))
         self._show_room()
-        if is_new or self.focus_when_read:
+        # A reading that comes back once the minutes are shown leaves the keyboard to them.
+        if (is_new or self.focus_when_read) and not self.isHidden():
             self.focus_when_read = False
             arrival = self.presence.door.arrival.field
             if not (self.focusWidget() is arrival and arrival.text()):  # the rest of a name would be keys of the vote
@@ -373,5 +375,4 @@ class SittingPage(Page, TakesScans):
         self.presence.setVisible(True)
         self.presence.set_low(is_low)
         self.presence.setFixedWidth(NARROW_LEFT if is_narrow else LEFT)
-        self.vote.set_compact(is_narrow or is_low)
-        self.election.set_compact(is_narrow)
+        self.centre.set_compact(is_narrow=is_narrow, is_low=is_low)

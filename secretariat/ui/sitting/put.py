@@ -6,8 +6,10 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout
 
 from secretariat.base.i18n import _
+from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.rules.subjects import Subject
-from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
+from secretariat.meetings.voting.phrases import doubt_sentence
+from secretariat.meetings.voting.rows import Doubt, ElectionRow, ResolutionRow
 from secretariat.meetings.voting.rules.words import ResolutionState, Way
 from secretariat.ui.sitting.agenda import Point
 from secretariat.ui.sitting.boxes import Swatch, token_of
@@ -79,6 +81,34 @@ class NobodyStands(ResultStrip):
                         _("A vote for or against would give nobody a seat."))  # fmt: skip
 
 
+class DoubtStrip(ResultStrip):
+    """Above a vote whose ballots cast in advance are in doubt; ``settled`` with the doubt and whether they count."""
+
+    settled = Signal(object, bool)
+
+    def __init__(self) -> None:
+        super().__init__("warn")
+        self._doubt: Doubt | None = None
+        self.keep = button(_("Count them"), icon="check", on=lambda: self.settled.emit(self._doubt, True))
+        self.drop = button(_("Set them aside"), icon="x", on=lambda: self.settled.emit(self._doubt, False))
+        self.add_action(boxed(column(self.keep, self.drop, spacing=4)))
+
+    def show_doubt(self, doubt: Doubt | None) -> None:
+        """Hidden without one."""
+        self._doubt, detail = doubt, _("The chair decides, and the minutes say it.")
+        if doubt is not None and doubt.set_aside > doubt.votes:
+            detail += " " + _("This choice cannot be told from the others: all {count} votes cast in advance would go.",
+                              count=doubt.set_aside)  # fmt: skip
+        self.set_result("warn", doubt_sentence(doubt) if doubt is not None else "", detail)
+
+    def act(self) -> bool:
+        """Entrée on one of its buttons; it chooses nothing from elsewhere."""
+        pressed = next((each for each in (self.keep, self.drop) if each.hasFocus()), None)
+        if pressed is not None:
+            pressed.click()
+        return pressed is not None
+
+
 class ListCard(Card):
     """Who is elected by one vote."""
 
@@ -92,14 +122,16 @@ class ListCard(Card):
 
     def show_list(self, election: ElectionRow | None, *, is_compact: bool) -> None:
         """Hidden where nobody stands."""
-        people = [(each.name, each.organisation) for each in election.standing] if election is not None else []
+        standing = election.standing if election is not None else ()
+        people = [(each.name, each.organisation, reasons_text(each.warnings)) for each in standing]
         self.setVisible(bool(people))
         if (people, is_compact) == self._shape:
             return
         self._shape, across = (people, is_compact), _ACROSS - is_compact
         clear(self._grid)
-        for at, (name, organisation) in enumerate(people):
+        for at, (name, organisation, warning) in enumerate(people):
             said = [label(name, "medium", wrap=True), *([label(organisation, "small", wrap=True)] * bool(organisation))]
+            said += [label(warning, "small", tone="warn", wrap=True)] if warning else []
             self._grid.addWidget(boxed(row(Avatar(name), (column(*said, spacing=0), 1))), *divmod(at, across))
         for at in range(_ACROSS):
             self._grid.setColumnStretch(at, int(at < across))

@@ -9,8 +9,9 @@ from secretariat.base.errors import Refusal
 from secretariat.bodies.rows import MandateRow
 from secretariat.bodies.rules import SEATED
 from secretariat.meetings.sitting.rows import SittingSheet
-from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow, VoterRow, VoteSheet
+from secretariat.meetings.voting.rows import Doubt, ElectionRow, ResolutionRow, VoterRow, VoteSheet
 from secretariat.meetings.voting.rules.elections import RoundOutcome
+from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.meetings.voting.rules.words import RoundState
 from secretariat.ui.sitting.agenda import points_of
 
@@ -36,6 +37,8 @@ class Read:
     preview: Preview | None
     round_voters: tuple[VoterRow, ...] = ()
     in_office: tuple[MandateRow, ...] = ()  # until the opening
+    ahead: frozenset[int] = frozenset()
+    doubt: Doubt | None = None  # the first one on the vote in the middle
 
 
 def read_sitting(app: Application, meeting_id: int, wanted: str) -> Read:
@@ -53,7 +56,11 @@ def read_sitting(app: Application, meeting_id: int, wanted: str) -> Read:
         current = first.key if first is not None else ("end" if votes or wanted == "end" else "")
     point = next((each for each in points if each.key == current), None)
     vote = app.voting.vote_sheet(point.resolution.id) if point is not None and point.resolution is not None else None
+    takes_files = bool(ways_in_advance(sheet.statutes)) and sheet.closed_at is None
+    doubts = app.voting.doubts(meeting_id) if takes_files and point is not None else ()
     return Read(
+        ahead=app.voting.voted_ahead(meeting_id) if takes_files else frozenset(),
+        doubt=next((each for each in doubts if point is not None and each.poll == point.poll), None),
         association=app.association.sheet().name,
         sheet=sheet,
         in_office=() if sheet.opened_at is not None else _in_office(app, sheet),

@@ -20,6 +20,15 @@ SHORT = 220
 _NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
 
 
+def flowing(*parts: QWidget) -> QWidget:
+    """Tags or links side by side, on as many lines as the window asks for."""
+    made = QWidget()
+    flow = FlowLayout(made, spacing=8)
+    for each in parts:
+        flow.addWidget(each)
+    return made
+
+
 def way_tag(on: Callable[[], object]) -> QPushButton:
     """The tag that says the way of voting, and offers the others."""
     made = button("", "tag", icon="down", on=on, tip=_("Change the way of voting (M)"))
@@ -52,6 +61,7 @@ class ResolutionCard(Card):
         self._text = ""
         self._is_whole = False
         self.takes_files = self.is_compact = False
+        self.point = 0  # its place in the agenda of the sitting
         self.place = Pill()
         self.rule = Pill()
         self.late = Pill()
@@ -64,28 +74,29 @@ class ResolutionCard(Card):
         self.recuse.setToolTip(_("Somebody in a conflict of interests steps aside for this vote (D)"))
         self.bring = import_link(self.import_asked.emit)
         self.whole = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle)
-        pills = QWidget()
-        flow = FlowLayout(pills, spacing=8)
-        for widget in (self.place, self.rule, self.way, self.method, self.late):
-            flow.addWidget(widget)
+        pills = flowing(self.place, self.rule, self.way, self.method, self.late)
         head = row((pills, 1), *((each, Qt.AlignmentFlag.AlignTop) for each in (self.part, self.whole)), spacing=4)
         self.links = (self.bring, self.recuse, self.ballot)  # they stand below the result
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
         self.recused = label("", "small", wrap=True)
         self.why = label("", "small", wrap=True)
-        self.add(head, self.title, self.text, self.why, self.recused)
+        self.ahead = label("", "small", tone="warn", wrap=True)
+        self.add(head, self.title, self.text, self.why, self.recused, self.ahead)
 
     def show_resolution(self, sheet: VoteSheet, count: int, whole: ElectionRow | None, *, takes_files: bool) -> None:
         """Show a resolution, the shortened text first; ``takes_files`` of votes that the statutes let cast early."""
         resolution = sheet.resolution
         is_done = resolution.state not in _NOT_DONE
         stage, place = resolution.stage, _("Resolution {number} of {count}")
-        if whole is not None:
+        if self.point not in (0, resolution.number) and stage.number == 1:  # the agenda beside it counts points
+            place = _("Point {point} · resolution {number}")
+        elif whole is not None:
             place = _("Election {number} of {count}")
         elif stage.number > 1:
             place = _("Resolution {number}, final vote") if stage.is_final else _("Resolution {number}, round {round}")
-        self.place.set_state(place.format(number=resolution.number, count=count, round=stage.number), "info")
+        place = place.format(number=resolution.number, count=count, round=stage.number, point=self.point)
+        self.place.set_state(place, "info")
         self.rule.set_state("" if stage.way is Way.MENTIONS else words.rule_text(resolution.rule), "neutral")
         self.way.setText(way_text(stage) if whole is None else _(Way.WHOLE_LIST.label))
         self.way.setEnabled(not is_done)
@@ -116,6 +127,11 @@ class ResolutionCard(Card):
         )  # fmt: skip
         self.recused.setVisible(bool(names))
         self._say_text()
+
+    def show_ahead(self, text: str) -> None:
+        """Say who must keep their hand down."""
+        self.ahead.setText(text)
+        self.ahead.setVisible(bool(text))
 
     def _toggle(self) -> None:
         self._is_whole = not self._is_whole

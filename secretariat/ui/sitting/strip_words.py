@@ -61,7 +61,7 @@ def state_words(
             may_act=False,
         )  # fmt: skip
     if resolution.state is ResolutionState.PENDING:
-        detail = ngettext("{count} vote present.", "{count} votes present.", outlook.present)
+        detail = words.present_text(outlook.present, outlook.ahead)
         return Said(tone="neutral", text=_("The vote is not open yet"), detail=detail, verb=_("Open the vote"))
     after = _("go to {number}", number=following) if following else _("finish")
     verb = _("Proclaim, {following}", following=after) if whole is None else _("Proclaim the election")

@@ -25,9 +25,11 @@ from secretariat.ui.sitting.mentions import MentionsPanel
 from secretariat.ui.sitting.places import PlacesTable
 from secretariat.ui.sitting.put import ListCard, VersionsCard
 from secretariat.ui.sitting.recusal import method_menu
-from secretariat.ui.sitting.resolution import ResolutionCard
+from secretariat.ui.sitting.resolution import ResolutionCard, flowing
+from secretariat.ui.sitting.seat import StripSeat
 from secretariat.ui.sitting.strip_words import state_words
 from secretariat.ui.sitting.voters import VotersCard
+from secretariat.ui.sitting.words import hands_down
 from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, label, named_line, row
 from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.notices import ResultStrip
@@ -60,17 +62,17 @@ class VoteView(QWidget):
         self._moment: Moment | None = None
         self._is_paused = False
         self._box: Choice | str = Choice.FOR
-        self._is_compact = False
+        self._is_compact = self._is_skipping = False
         self.whole: ElectionRow | None = None
         self.card, self.people, self.versions = ResolutionCard(), ListCard(), VersionsCard()
         self.counts = CountsPanel()
         self.strip = ResultStrip()
+        self.seat = StripSeat(self.strip)
         self.proclaim = button("", "primary", icon="right", large=True, on=self.act)
         self.enter_key = KeyCap(pgettext("key", "Enter"))
         self.settle = button("", icon="grid", large=True, on=self.tie_asked.emit)
         self.writes = 0  # counts on their way to the file: what is read meanwhile is older
-        self._key_place = boxed(row(self.enter_key))
-        for each in (self.settle, self.proclaim, self._key_place):
+        for each in (self.settle, self.proclaim, self.enter_key):
             self.strip.add_action(each)
         self.explanation = named_line(_("Why the counts and the votes present differ"))
         self.casting = Segment(
@@ -82,9 +84,8 @@ class VoteView(QWidget):
         self.table = PlacesTable()
         self.voters = VotersCard()
         self._chosen_casting: Choice | None = None
-        self._is_skipping = False
-        self._parts = column(self.card, self.people, self.counts, self.explanation, self.casting_row, self.strip,
-                             self.versions, row(self.skip, None, *self.card.links, spacing=0), self.voters, self.table,
+        self._parts = column(self.card, self.people, self.counts, self.explanation, self.casting_row, self.seat,
+                             self.versions, flowing(self.skip, *self.card.links), self.voters, self.table,
                              spacing=12)  # fmt: skip
         self.setLayout(self._parts)
         self._keep = pause(self, KEEP_MS, self._say_typed)
@@ -100,7 +101,7 @@ class VoteView(QWidget):
         made = MentionsPanel()
         made.typed.connect(self._type_place)
         made.entered.connect(self._enter_box)
-        made.ended.connect(self.proclaim.setFocus)
+        made.ended.connect(self.act)
         self._parts.insertWidget(self._parts.indexOf(self.counts), made)
         self._fit_mentions(made)
         return made
@@ -109,7 +110,7 @@ class VoteView(QWidget):
         """On a small window the result comes before its computation."""
         panel.half.setVisible(not self._is_compact)
         self._parts.removeWidget(panel.steps)
-        self._parts.insertWidget(self._parts.indexOf(self.strip if self._is_compact else panel) + 1, panel.steps)
+        self._parts.insertWidget(self._parts.indexOf(self.seat if self._is_compact else panel) + 1, panel.steps)
 
     def _connect(self) -> None:
         self.counts.typed.connect(lambda choice, votes: self._type_place(ALL_TOGETHER, choice, votes))
@@ -136,7 +137,8 @@ class VoteView(QWidget):
         whole: ElectionRow | None = None,
     ) -> None:  # fmt: skip
         """Show a vote as it was read, on the ``whole`` list of an election; counts being typed stay as they are."""
-        known, stage, had_focus = self.entry, sheet.resolution.stage, self.isAncestorOf(self.window().focusWidget())
+        known, stage, focus = self.entry, sheet.resolution.stage, self.window().focusWidget()
+        had_focus = self.isAncestorOf(focus) or self.strip.isAncestorOf(focus)
         was = known.sheet.resolution if known is not None else None
         is_same = was is not None and (was.id, was.stage.boxes) == (sheet.resolution.id, stage.boxes)
         is_running = sheet.resolution.state is ResolutionState.OPEN
@@ -252,7 +254,7 @@ class VoteView(QWidget):
         if entry is None:
             return
         if not self.proclaim.isEnabled():
-            if self.settle.isVisibleTo(self):
+            if not self.settle.isHidden():
                 self.settle.setFocus()
             if self.casting_row.isVisibleTo(self) and self._chosen_casting is None:
                 next(part for part in self.casting.findChildren(QPushButton) if part.isChecked()).setFocus()
@@ -269,11 +271,11 @@ class VoteView(QWidget):
     def set_compact(self, is_compact: bool) -> None:
         """Take less room on a small window."""
         self._is_compact = self.card.is_compact = is_compact
+        self._parts.setSpacing(6 if is_compact else 12)
         self.counts.set_compact(is_compact)
         self.people.show_list(self.whole, is_compact=is_compact)
         if "mentions" in vars(self):
             self._fit_mentions(self.mentions)
-        self._key_place.setVisible(not is_compact)
 
     # Counting
 
@@ -335,13 +337,12 @@ class VoteView(QWidget):
         entry, moment = self.entry, self._moment
         if entry is None or moment is None:
             return
-        resolution = entry.sheet.resolution
+        resolution, outlook = entry.sheet.resolution, entry.outlook(self._chosen_casting)
         is_done = resolution.state not in _NOT_DONE
-        outlook = entry.outlook(self._chosen_casting)
-        has_paper = resolution.method in _PAPER
-        by_name = resolution.method is VoteMethod.ROLL_CALL
+        has_paper, by_name = resolution.method in _PAPER, resolution.method is VoteMethod.ROLL_CALL
         is_locked = is_done or entry.has_colleges or by_name
         self._say_state(outlook, is_done)
+        self.card.show_ahead("" if is_done else hands_down(entry.sheet, moment))
         self.counts.setVisible(not self._is_judged)
         if self._is_judged or "mentions" in vars(self):
             self.mentions.setVisible(self._is_judged)

@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.base.i18n import _
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, RecordRound
+from secretariat.meetings.voting.rows import Doubt
 from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.meetings.voting.rules.figures import Figures
-from secretariat.meetings.voting.rules.online.polls import poll_key
 from secretariat.meetings.voting.rules.words import Choice, ElectionKind, VoteMethod
 from secretariat.ui.act import act
 from secretariat.ui.online.opening import open_desk
@@ -129,12 +129,14 @@ class VoteActions:
     def take_online(self, files: Sequence[Path] = ()) -> None:
         """Open the desk of online votes over the sitting; a column that names no vote is about the one in hand."""
         page, point = self._page, self._page.point()
-        in_hand = ""
-        if point is not None and page.live is not None and page.live.is_open:
-            held = point.resolution or point.election
-            in_hand = poll_key(held.id, is_election=point.resolution is None) if held is not None else ""
+        in_hand = point.poll if point is not None and page.live is not None and page.live.is_open else ""
         page.keep_counts()
         open_desk(page, self._context, page.meeting_id, files, in_hand=in_hand).finished.connect(page.take_focus)
+
+    def settle_doubt(self, doubt: Doubt, are_counted: bool) -> None:
+        """What the chair decides of votes cast in advance."""
+        voting, meeting_id = self._app.voting, self._page.meeting_id
+        self._do(lambda: voting.settle_doubt(meeting_id, doubt, are_counted=are_counted), then=self._focus_again)
 
     def takes_online(self) -> bool:
         """Whether the statutes know votes that come in a file."""
@@ -178,14 +180,13 @@ class VoteActions:
         command, voting = MarkVoted(party_ids=(party_id,), round_id=round_id), self._app.voting
         self._do(lambda: voting.mark_voted(command) if is_on else voting.unmark_voted(command))
 
-    def _close_round(self, round_id: int, command: RecordRound, ending_id: int) -> None:
-        """Close a round; where that is said to proclaim the election of ``ending_id``, end it if no seat is left."""
+    def _close_round(self, round_id: int, command: RecordRound, proclaims: bool) -> None:
+        """Close a round; where its button said that it ``proclaims``, the election ends if no seat is left."""
         voting = self._app.voting
 
         def work() -> None:
             voting.record_round(command)
-            if not voting.close_round(round_id).vacant and ending_id:
-                voting.close_election(ending_id)
+            voting.close_round(round_id, proclaims=proclaims)
 
         self._do(work, then=self._focus_again)
 

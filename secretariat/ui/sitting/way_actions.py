@@ -145,8 +145,9 @@ class WayActions:
                 return writing.print_ballots(election.id, target, progress)
             return writing.print_voting_papers(meeting.id, target, [resolution.number] if resolution else [], progress)
 
-        name = _("Ballots") + f" {meeting.reference}"
-        preview_print(self._context, page, write, title=name, file_name=f"{name}.pdf", waiting=_("Ballots"))
+        called = _("Voting papers") if election is None else _("Ballots")
+        name = f"{called} {meeting.reference}"
+        preview_print(self._context, page, write, title=name, file_name=f"{name}.pdf", waiting=called)
 
     def _go_to_election(self, point: Point) -> None:
         page, voting, meeting_id = self._page, self._app.voting, self._page.meeting_id

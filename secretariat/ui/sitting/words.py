@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from secretariat.association.rules import MajorityBase
+from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.proxies.rules import ProxyStanding
 from secretariat.meetings.sitting.rows import MovementRow
 from secretariat.meetings.sitting.rules import Mode, Moment, MovementKind, QuorumNow
 from secretariat.meetings.voting.phrases.proposals import short_outcome
+from secretariat.meetings.voting.rows import VoteSheet
+from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.figures import Figures
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally
 from secretariat.meetings.voting.rules.questions import Stage
@@ -211,3 +214,27 @@ def arrival_entails(before: Moment, now: Moment, party_id: int) -> str:
             "The proxies held before leaving have lapsed. If your statutes give them back, say so in the settings."
         )
     return ""
+
+
+def voted_already(live: LiveSitting, party_id: int) -> str:
+    """That who arrives, or somebody whose pouvoir they bring, has votes waiting in a file; mostly nothing."""
+    if party_id in live.ahead:
+        return _("has voted in advance, and does not vote again")
+    names = [live.name(giver) for giver in live.moment.givers_of(party_id) if giver in live.ahead]
+    return _("does not vote for {names}: voted in advance", names=enumeration(names)) if names else ""
+
+
+def hands_down(sheet: VoteSheet, moment: Moment) -> str:
+    """Who is there and has voted in advance in this vote; empty when nobody has."""
+    names = [each.name for each in sheet.voters if each.way in ADVANCE and each.party_id in moment.present]
+    return ngettext("{names} has voted in advance, and does not vote again.",
+                    "{names} have voted in advance, and do not vote again.", len(names),
+                    names=enumeration(names)) if names else ""  # fmt: skip
+
+
+def present_text(votes: int, ahead: int) -> str:
+    """« 39 voix présentes, 42 exprimées à l’avance. » of ``votes`` in all."""
+    if not ahead:
+        return ngettext("{count} vote present.", "{count} votes present.", votes)
+    cast = ngettext("{count} more cast in advance", "{count} more cast in advance", ahead)
+    return ngettext("{count} vote present, {cast}.", "{count} votes present, {cast}.", votes - ahead, cast=cast)

@@ -11,9 +11,9 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
 from secretariat.association.rules.statutes import article_name
-from secretariat.base.i18n import _
+from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.statutes.commands import AnswerQuestion
-from secretariat.meetings.statutes.rules import UNSAID, Answer, Filled, Line, Question, Value
+from secretariat.meetings.statutes.rules import UNSAID, Answer, Filled, Line, Question
 from secretariat.meetings.statutes.rules.answers import proposed
 from secretariat.meetings.statutes.rules.passages import Passage
 from secretariat.ui.statutes.marked import MarkedText
@@ -41,14 +41,17 @@ _TOP = Qt.AlignmentFlag.AlignTop
 class QuestionCard(Card):
     """Shows an answer; where there is none, what the passage seems to say, else the usual. It records nothing.
 
-    Beside a passage, a blank that was not read in it is named as such until somebody changes it.
+    Where their PDF ``was_read``, a blank that was not found in it is empty: ours would pass for theirs.
     """
 
     changed = Signal()
     page_asked = Signal(int)
     others_asked = Signal()
 
-    def __init__(self, question: Question, answer: Answer, board: Mapping[str, Any], passage: Passage | None) -> None:
+    def __init__(
+        self, question: Question, answer: Answer, board: Mapping[str, Any], passage: Passage | None, *,
+        was_read: bool = False,
+    ) -> None:  # fmt: skip
         super().__init__(margins=(14, 10, 14, 12), spacing=10)
         self.setProperty("chosen", True)
         self.question, self._board = question, board
@@ -59,10 +62,11 @@ class QuestionCard(Card):
         main = question.main
         filled = dict(answer.lines.get(main.key) or proposed(main, board))
         article = answer.articles.get(main.key, "")
-        self._unread: dict[str, Value] = {}
         if passage is not None and answer.since is None:
             filled, article = passage.filling(main, filled), article_name(passage.article)
-            self._unread = {key: each for key, each in filled.items() if key not in passage.blanks}
+        found = passage.blanks if passage is not None else {}
+        is_new = was_read and answer.since is None
+        unread = [key for key, each in filled.items() if is_new and key not in found and each != (UNSAID,)]
         self.doubt = label("", tone="warn", wrap=True)
         self.place = label("", "small")
         self.note = label("", "muted", wrap=True)
@@ -71,7 +75,7 @@ class QuestionCard(Card):
         self.add(row((title, 1), self.place, self._article(main, article)), self.note)
         if passage is not None:
             self.add(self._passage(passage))
-        self._sentences = column(self._sentence(main, filled), spacing=8)
+        self._sentences = column(self._sentence(main, filled, unread), spacing=8)
         self.links = {
             tuple(keys): button(_(text), "link", icon="plus", compact=True, on=partial(self._offer, keys))
             for text, keys in question.links
@@ -105,6 +109,10 @@ class QuestionCard(Card):
             del lines[self.question.main.key]
         return Answer(lines=lines, articles={key: each.text() for key, each in self.articles.items()}, since=date.min)
 
+    def empty_fields(self) -> Sequence[QWidget]:
+        """The blanks that wait for somebody to fill them."""
+        return () if self.silent.isChecked() else self.sentences[self.question.main.key].empty_fields()
+
     def command(self, effective_on: date) -> AnswerQuestion:
         """What would be recorded. Raises ``Invalid``."""
         typed = self.typed()
@@ -128,8 +136,9 @@ class QuestionCard(Card):
         self.effect.setVisible(self._is_narrow and bool(text))
 
     def focus_first(self) -> None:
-        """The first blank, or the tick where the statutes are silent."""
-        first = self.silent if self.silent.isChecked() else self.sentences[self.question.main.key].fields()[0]
+        """The first blank that is empty, else the first; or the tick where the statutes are silent."""
+        fields = self.empty_fields() or self.sentences[self.question.main.key].fields()
+        first = self.silent if self.silent.isChecked() else fields[0]
         first.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def add_line(self, key: str) -> None:
@@ -156,8 +165,8 @@ class QuestionCard(Card):
         order = [each.key for each in self.question.lines if each.key in self.sentences]
         self._sentences.insertWidget(order.index(added.key), self._rows[added.key])
 
-    def _sentence(self, of: Line, filled: Filled) -> SentenceEdit:
-        made = self.sentences[of.key] = SentenceEdit(of, filled)
+    def _sentence(self, of: Line, filled: Filled, unread: Sequence[str] = ()) -> SentenceEdit:
+        made = self.sentences[of.key] = SentenceEdit(of, filled, unread)
         made.changed.connect(self._edited)
         return made
 
@@ -215,15 +224,11 @@ class QuestionCard(Card):
         if self.silent.isChecked() and main.isAncestorOf(self.focusWidget() or self):
             self.silent.setFocus()
         main.setEnabled(not self.silent.isChecked())
-        filled = main.filled()
-        unread = [
-            _("“{text}”", text=words)
-            for words, key in main.line.pieces(filled)
-            if key in self._unread and filled[key] == self._unread[key] != (UNSAID,)
-        ]
-        said = _("Not read in this passage, to be checked: {words}.", words=", ".join(unread))
-        self.doubt.setText(said if unread else "")
-        set_shown(self.doubt, bool(unread) and not self.silent.isChecked())
+        count = len(self.empty_fields())
+        said = ngettext("One blank was not found in your PDF: choose it with ↓.",
+                        "{count} blanks were not found in your PDF: choose them with ↓.", count)  # fmt: skip
+        self.doubt.setText(said if count else "")
+        set_shown(self.doubt, bool(count))
         for keys, link in self.links.items():
             set_shown(link, not self._is_narrow and not self.sentences.keys() >= set(keys))
 

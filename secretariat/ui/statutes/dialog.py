@@ -16,6 +16,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, _
 from secretariat.directory.places import YourStatutes
+from secretariat.meetings.phrases import capitalised
 from secretariat.meetings.statutes.phrases import answer_text
 from secretariat.meetings.statutes.rows import Interview, Outcome, StatutesText
 from secretariat.meetings.statutes.rules import Answer
@@ -99,10 +100,10 @@ class StatutesDialog(StatutesFrame):
         card = self.card
         if self.is_read_only:
             return
-        if card is not None and card.is_edited and self.is_asking:
+        if card is not None and card.is_edited and self.is_asking and not card.empty_fields():
             self._record(partial(self._open, key))
             return
-        if card is not None and card.is_edited:
+        if card is not None and card.is_edited and not self.is_asking:
             self._typed[card.question.key] = card.typed()
         self._open(key)
 
@@ -126,9 +127,10 @@ class StatutesDialog(StatutesFrame):
         passage = self._text.passages.get(key) if self._text and self.is_asking else None
         shown = self._typed.get(key, answer)
         is_former = (answer.since or date.min) < self._asked_since
-        if passage is not None and is_former:
+        was_read = self.is_asking and self._text is not None and self._text.has_text
+        if was_read and is_former:
             shown = replace(shown, since=None)  # new statutes: their words come before the former answer
-        card = QuestionCard(question, shown, interview.board, passage)
+        card = QuestionCard(question, shown, interview.board, passage, was_read=was_read)
         card.is_edited = self._typed.pop(key, None) is not None
         card.changed.connect(self._ask_outcome)
         card.page_asked.connect(self.open_page)
@@ -137,8 +139,8 @@ class StatutesDialog(StatutesFrame):
             card.place.setText(_("{at} of {count}", at=_KEYS.index(key) + 1, count=len(_KEYS)))
             self._next = boxed(row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.go_on)))
             card.beside.addWidget(self._next)
-            if passage is None and self._text and self._text.has_text and (is_former or answer.since is None):
-                card.note.setText(_("No passage was found in your PDF: check this sentence, or say that it is silent."))
+            if passage is None and was_read and shown.since is None:
+                card.note.setText(_("Nothing was found in your PDF: fill this sentence, or say that it is silent."))
                 card.note.show()
             return card
         if answer.since is not None:
@@ -146,6 +148,7 @@ class StatutesDialog(StatutesFrame):
             card.note.show()
         self.change = ChangeFoot(interview, question, self._place.meeting_id, on_save=self.go_on, on_cancel=self.cancel)
         self.change.changed.connect(self._ask_outcome)
+        self.change.changed.connect(self._fit)
         card.foot.addWidget(self.change)
         return card
 
@@ -203,6 +206,10 @@ class StatutesDialog(StatutesFrame):
     def _record(self, then: Callable[[], Any]) -> None:
         card, app = self.card, self._context.opened
         if card is None or self._is_recording:
+            return
+        if card.empty_fields():
+            card.refuse(_("Choose what your statutes say, or tick that they do not speak of it."))
+            card.focus_first()
             return
         try:
             command = card.command(self._day())
@@ -274,7 +281,7 @@ class StatutesDialog(StatutesFrame):
         card = self.card
         try:
             day = self._day()
-            command = card.command(day) if card is not None else None
+            command = card.command(day) if card is not None and not card.empty_fields() else None
         except Refusal:
             return
         if self.change is not None and card is not None and not card.is_edited:
@@ -291,8 +298,8 @@ class StatutesDialog(StatutesFrame):
         if card is not None:
             effect = outcome.after[card.question.effect]
             said = ", ".join(filter(None, (effect.value, effect.detail)))
-            when = for_assembly(outcome)
-            card.show_effect(_("{title}, {assembly}: {said}.", title=effect.title, assembly=when, said=said))
+            said = _("{title}: {said}.", title=effect.title, said=said)
+            card.show_effect("" if card.empty_fields() else f"{capitalised(for_assembly(outcome))} · {said}")
 
     def attach(self) -> None:
         papers.attach_statutes(self._context, self, self._since, self.refuse)
@@ -313,7 +320,7 @@ class StatutesDialog(StatutesFrame):
 
     def leave(self) -> None:
         """Close; a choice of the interview is kept first, and a change that was not recorded is asked about."""
-        is_edited = self.card is not None and self.card.is_edited
+        is_edited = self.card is not None and self.card.is_edited and not self.card.empty_fields()
         if is_edited and self.is_asking:
             self._record(self.accept)
         elif not (is_edited or self._typed) or self._context.ask(
@@ -336,7 +343,7 @@ class StatutesDialog(StatutesFrame):
             if not event.isAutoRepeat() and not self._resting.isActive():
                 self._resting.start()
                 line.click()
-        elif self.card is not None and self.focusWidget() in (self.since, self.search):
+        elif self.card is not None and self.focusWidget() is self.since:
             self.card.focus_first()
         elif self.card is not None and not event.isAutoRepeat():
             if event.modifiers() & Qt.KeyboardModifier.ShiftModifier:
@@ -353,6 +360,7 @@ class StatutesDialog(StatutesFrame):
             self.card.set_narrow(self.is_narrow)
             if self.is_asking:
                 self._next.setVisible(not self.is_narrow)
+        self.show_change(self.change)
         if self.interview is not None:
             self._show_answers()
 

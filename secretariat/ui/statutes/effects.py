@@ -9,6 +9,7 @@ from functools import partial
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame, QWidget
 
+from secretariat.association.rules import MeetingKind
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _
 from secretariat.meetings.statutes.phrases import ALWAYS
@@ -46,7 +47,7 @@ class EffectsPanel(Panel):
         value = after.value if before.value == after.value else f"{before.value} → {after.value}"
         detail = " · ".join(filter(None, (after.title, after.detail)))
         change.add(_entry(outcome.title or for_assembly(outcome), value, detail))
-        if outcome.kept_on is not None and question.effect != "board":
+        if outcome.kept_on is not None and question.main.kind is not MeetingKind.BOARD:
             title = _("Assembly of {day}", day=date_text(outcome.kept_on))
             kept = _("unchanged, it keeps the rules of its convocation")
             change.add(line(), _entry(title, outcome.kept[question.effect].value, kept))

@@ -19,6 +19,8 @@ from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.draw import BarPart
+from secretariat.ui.overlay import focus_into
+from secretariat.ui.statutes.changing import ChangeFoot
 from secretariat.ui.statutes.effects import EffectsPanel
 from secretariat.ui.statutes.lines import QuestionList
 from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, fill, label, line, named, row, spaced
@@ -47,6 +49,7 @@ class StatutesFrame(SheetDialog):
         self.search = SearchField(_("Quorum, proxies…"), key="Ctrl+F", scope=self, widths=(220, 220))
         self.search.setAccessibleName(_("Find a rule"))
         self.search.searched.connect(self.list.seek)
+        self.search.left_down.connect(self._go_to_found)
         self._read = boxed(row(self.search, button(_("Print"), icon="printer", on=self.print_rules), spacing=10))
         self.head.insertWidget(1, self._dated)
         self.head.insertWidget(2, self._read)
@@ -64,7 +67,9 @@ class StatutesFrame(SheetDialog):
         self.gives.setCheckable(True)
         self.next = boxed(row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.go_on)))
         self.later = button(_("Close"), on=self.leave)
-        fill(self.footer, self.gives, self.later, self.next)
+        self.save = button("", "primary", icon="check", on=self.go_on)
+        self.save.hide()
+        fill(self.footer, self.gives, self.later, self.next, self.save)
         for widget in (self._dated, self._read, self.strip, self.progress, self.again, self.gives, self.next):
             widget.hide()
 
@@ -110,6 +115,17 @@ class StatutesFrame(SheetDialog):
     def refuse(self, refusal: Refusal) -> None:
         self.say(str(refusal), "bad")
 
+    def _go_to_found(self) -> None:
+        """From the search to the first sentence that it leaves, else to the card that is open."""
+        focus_into(next((each for each in self.list.lines.values() if not each.isHidden()), self.list))
+
+    def show_change(self, change: ChangeFoot | None) -> None:
+        """In a narrow window, the button that records a change stands at the foot, where it is always seen."""
+        self.save.setVisible(change is not None and self.is_narrow)
+        if change is not None:
+            self.save.setText(change.save.text())
+            change.save.setVisible(not self.is_narrow)
+
     def reveal(self, card: QWidget) -> None:
         """Scroll so that a card stands whole, with the lines before it where there is room."""
         for _pass in range(3):  # each layout measures the one inside it first
@@ -143,7 +159,7 @@ class StatutesFrame(SheetDialog):
         self.later.setText(_("Resume later") if is_asking else _("Close"))
         self.later.setVisible(not (is_asking and is_narrow))
         self.next.setVisible(is_asking and is_narrow)
-        self.again.setVisible(not is_asking and not self.is_read_only)
+        self.again.setVisible(not is_asking and not self.is_read_only and self.save.isHidden())
         self._read.setVisible(not is_asking)
         self._dated.setVisible(is_asking)
         self.progress.setVisible(is_asking)

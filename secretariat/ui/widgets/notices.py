@@ -61,7 +61,8 @@ class NoticeBar(QFrame):
         self._written: Path | None = None
         self._cap = KeyCap("Ctrl+Z", inverse=True)
         self._close = icon_button("x", _("Close the notice"), on=self.dismiss, kind="inverse", compact=True)
-        self.setLayout(row(self._sign, (self.text, 1), self.action, self.folder, self._cap, 8, self._close, spacing=10,
+        self._key = boxed(row(self._cap, 8, spacing=0))
+        self.setLayout(row(self._sign, (self.text, 1), self.action, self.folder, self._key, self._close, spacing=10,
                            margins=(16, 6, 8, 6)))
         self._clock = pause(self, NOTICE_MS, self._leave)
         self._seconds, self._text_at = 0, str
@@ -87,6 +88,11 @@ class NoticeBar(QFrame):
             self._cap.show()
             self._seconds, self._text_at = notice.seconds, notice.text_at
             self._second.start()
+
+    def set_brief(self, is_brief: bool) -> None:
+        """In a narrow place the sign and the key leave their room to the sentence."""
+        for each in (self._sign, self._key):
+            set_shown(each, not is_brief)
 
     def whole_width(self) -> int:
         """How wide it is with its sentence on one line, in steps: it does not shrink at each second counted."""

@@ -34,6 +34,7 @@ from secretariat.meetings.register.printing import source_notes
 from secretariat.meetings.register.printing.letters import MinutesLetters
 from secretariat.meetings.register.printing.pack import guide_paper
 from secretariat.meetings.register.reads.afterwards import adopted, afterwards, readers
+from secretariat.meetings.register.reads.annexed import held_annexes
 from secretariat.meetings.register.rows import Afterwards, Pack, PaperRow
 from secretariat.meetings.rules import LOCKED_MINUTES
 from secretariat.meetings.service.base import MeetingsPart
@@ -175,6 +176,7 @@ class AfterwardsActions(MeetingsPart, WritingActions):
         if papers := reads.paper_rows(unit.session, meeting):
             return content_of(unit.session, papers[0].pdf_digest)
         paper = minutes_paper(minutes_draft(unit.session, meeting, self._today(unit)), self._facts(unit, meeting))
+        paper = replace(paper, annexes=held_annexes(unit.session, meeting.id))
         return _pdf(lambda file: write_minutes(file, paper, progress=progress))
 
     def _signed_files(self, unit: ReadUnit, meeting: Meeting) -> list[tuple[str, File]]:

@@ -14,6 +14,7 @@ from secretariat.meetings.reads.minutes_drafts import minutes_draft
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.register import reads
 from secretariat.meetings.register.printing import erratum_paper
+from secretariat.meetings.register.reads.annexed import held_annexes
 from secretariat.meetings.register.reads.facts import APPROVAL, facts_of
 from secretariat.meetings.register.records import Seal, SignedPaper
 from secretariat.meetings.register.rules import FORMAT, SealKind, canonical, fingerprint_of
@@ -52,7 +53,7 @@ def archive(unit: WriteUnit, meeting: Meeting, signed_on: date, today: date, *, 
         for name in APPROVAL:
             del content["facts"]["minutes"][name]
         content["annexes"] = [each.digest for each in annexes(session, meeting.id) if each.digest]
-        paper = minutes_paper(draft, facts)
+        paper = replace(minutes_paper(draft, facts), annexes=held_annexes(session, meeting.id))
     text, pdf = canonical(content), io.BytesIO()
     fingerprint = fingerprint_of(previous, text)
     write_minutes(pdf, replace(paper, mark=own_mark(signed_name(kind, meeting.reference, signed_on), fingerprint)))

@@ -110,13 +110,13 @@ QUESTIONS: tuple[Question, ...] = (
         cue="preponderante|en cas (?:de partage|d'egalite)", silence=N_("The proposal is rejected."), lines=(s.TIE,),
     ),
     Question(
-        key="secret", chapter=_VOTES, title=N_("Secret ballot"), effect="majority", cue="secret.*demand|demand.*secret",
+        key="secret", chapter=_VOTES, title=N_("Secret ballot"), effect="secret", cue="secret.*demand|demand.*secret",
         silence=N_("Whoever chairs decides, with the assembly."),
         lines=(s.SECRET, s.SECRET_ELECTIONS, s.SECRET_STATUTES),
         links=((s.SECRET_ELECTIONS.offer, ("secret_elections",)),),
     ),
     Question(
-        key="advance", chapter=_VOTES, title=N_("Voting online or by post"), effect="majority",
+        key="advance", chapter=_VOTES, title=N_("Voting online or by post"), effect="advance",
         cue="vot.*(?:electronique|en ligne|par internet|par correspondance)",
         silence=N_("It is not provided for: one votes at the assembly."), lines=(s.ADVANCE, s.ADVANCE_FOR),
     ),
@@ -145,7 +145,7 @@ QUESTIONS: tuple[Question, ...] = (
         lines=(s.BOARD_MEETING,),
     ),
     Question(
-        key="vacancy", chapter=_BOARD, title=N_("Vacant seat"), effect="board", cue="vacan|coopt",
+        key="vacancy", chapter=_BOARD, title=N_("Vacant seat"), effect="vacancy", cue="vacan|coopt",
         silence=N_("The seat waits for the assembly: the board does not co-opt."), lines=(s.VACANCY,),
     ),
 )  # fmt: skip

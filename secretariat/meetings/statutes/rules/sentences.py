@@ -264,7 +264,7 @@ BOARD = Line(
     key="board", text=N_("{board} {least}, {most}, elected {term}, renewed {lots}."), kind=_BOARD,
     otherwise={(False,): N_("{board} for this association.")},
     blanks={
-        "board": choice("has_board", {True: (N_("The board has"), ""), False: (N_("There is no board"), "")}),
+        "board": choice("has_board", {True: (N_("The board has"), "conseil"), False: (N_("There is no board"), "")}),
         "least": blanks.LEAST, "most": blanks.MOST, "term": blanks.TERM, "lots": blanks.LOTS,
     },
 )  # fmt: skip

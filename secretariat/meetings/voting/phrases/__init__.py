@@ -10,7 +10,7 @@ from secretariat.base.fields import made_from
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.meetings.phrases import votes_text
-from secretariat.meetings.voting.rows import ElectionRow, RoundRow
+from secretariat.meetings.voting.rows import Doubt, ElectionRow, RoundRow
 from secretariat.meetings.voting.rules.elections import tie_break_used
 from secretariat.meetings.voting.rules.words import ElectionKind
 
@@ -89,3 +89,25 @@ def round_explanation(row: RoundRow, election: ElectionRow) -> tuple[str, ...]:
     )
     base = _("{cast}: {ballots} less {blank} and {null}.", cast=cast, ballots=ballots, blank=blank, null=null)
     return tuple(each for each in (base, majority_sentence(found), seats_sentence(found), tie_sentence(found)) if each)
+
+
+def doubt_sentence(doubt: Doubt) -> str:
+    """What changed since votes were cast in advance."""
+    votes = ngettext("one vote cast in advance", "{count} votes cast in advance", doubt.votes)
+    if doubt.giver_id is None:
+        return _("The text of “{title}” was changed after {votes}.", title=doubt.title, votes=votes)
+    return _("On “{title}”, the proxy given by {name} fell after {votes} with it.", title=doubt.title,
+             name=doubt.giver, votes=votes)  # fmt: skip
+
+
+def ruling_sentence(doubt: Doubt, *, are_counted: bool) -> str:
+    """What the minutes say of a doubt, and of what the chair made of it."""
+    if are_counted:
+        said = ngettext("The chair decides that this vote counts.", "The chair decides that these votes count.",
+                        doubt.votes)  # fmt: skip
+    elif doubt.set_aside == doubt.votes:
+        said = ngettext("The chair sets this vote aside.", "The chair sets these votes aside.", doubt.votes)
+    else:
+        said = _("As this choice cannot be told from the others, the chair sets aside all {count} votes cast in"
+                 " advance.", count=doubt.set_aside)  # fmt: skip
+    return f"{doubt_sentence(doubt)} {said}"

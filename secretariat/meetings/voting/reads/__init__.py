@@ -116,13 +116,18 @@ def voted_in_advance(session: Session, meeting_id: int) -> frozenset[int]:
     earlier = session.scalars(select(Resolution.earlier).where(Resolution.meeting_id == meeting_id))
     before = (party_id for held in earlier for each in held or () for party_id in each["advance"])
     found = {*session.scalars(named), *session.scalars(marked), *before}
-    boxes = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
-    lists = session.scalars(boxes.where(OnlineVote.meeting_id == meeting_id))
-    cast = {(party_id, by) for voters in lists for party_id, _votes, by in voters}
+    cast = cast_in_files(session, meeting_id)
     carried = {party_id for party_id, by in cast if party_id != by}
     if carried and meeting_reads.statutes_of(session, session.get_one(Meeting, meeting_id)).quorum_counts_represented:
         return frozenset(found | carried | {by for _party_id, by in cast})
     return frozenset(found - carried | {by for _party_id, by in cast})
+
+
+def cast_in_files(session: Session, meeting_id: int) -> set[tuple[int, int]]:
+    """Each party whose votes came in a file for a meeting, with the party who cast them."""
+    boxes = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
+    lists = session.scalars(boxes.where(OnlineVote.meeting_id == meeting_id))
+    return {(party_id, by) for voters in lists for party_id, _votes, by in voters}
 
 
 def resolution_records(session: Session, meeting_id: int) -> list[Resolution]:

@@ -22,6 +22,7 @@ from secretariat.bodies.rules import last_day
 from secretariat.dues.reads import standings
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import Meeting
+from secretariat.meetings.rows import ElectionAnnounced
 from secretariat.meetings.rules import Reason, reference_day
 from secretariat.meetings.voting.records import (
     BallotMark,
@@ -250,6 +251,11 @@ def barring(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
     return tuple(each for each in reasons if each[0] in _BARRING)
 
 
+def personal(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
+    """Those of the warnings that still mean something once the seats are given."""
+    return tuple(each for each in reasons if each[0] not in (_SEATS_PER_ORGANISATION, _SEATS_PER_GROUP))
+
+
 def _too_recent(since: date | None, months: int, article: str) -> Reason:
     values = {"months": months, "article": f" ({article})" if article else ""}
     if since is None:
@@ -293,3 +299,20 @@ def _groups(session: Session, party_ids: Iterable[int | None]) -> dict[int, int]
     wanted = tuple({party_id for party_id in party_ids if party_id is not None})
     query = select(Party.id, Party.parent_id).where(Party.id.in_(wanted))
     return {row.id: row.parent_id or row.id for row in session.execute(query)}
+
+
+def announced(session: Session, meeting_id: int) -> tuple[ElectionAnnounced, ...]:
+    """The elections to be held at a meeting, as its convocation tells them."""
+    return tuple(
+        ElectionAnnounced(
+            title=election.title,
+            seats=election.seats,
+            candidates=tuple(
+                f"{each.name} ({each.organisation})" if each.organisation else each.name
+                for each in candidate_records(session, election.id)
+                if each.withdrawn_at is None
+            ),
+        )
+        for election in records_with(session, Election.meeting_id, meeting_id, Election.id)
+        if not election.is_closed
+    )

@@ -32,6 +32,7 @@ from secretariat.members.reads import contacts
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
 
+RULED = "ruled|"  # begins the keys of a file's meanings that are about its votes, not about its layout
 _TOKEN_LENGTH = 15  # that of LimeSurvey's own
 
 
@@ -128,7 +129,9 @@ def ground_of(session: Session, meeting: Meeting, *, now: datetime, today: date)
         is_ours = file.meeting_id == meeting.id
         if file.layout:
             # That a column held nothing for another meeting says nothing of this one.
-            remembered[file.layout] = {key: said for key, said in file.meanings.items() if said or is_ours}
+            remembered[file.layout] = {
+                key: said for key, said in file.meanings.items() if (said or is_ours) and not key.startswith(RULED)
+            }
         if not is_ours:
             elsewhere[file.digest] = title
     return Ground(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from secretariat.meetings.voting.service.counts import CountActions
+from secretariat.meetings.voting.service.doubts import DoubtActions
 from secretariat.meetings.voting.service.elections import ElectionActions
 from secretariat.meetings.voting.service.online import OnlineActions
 from secretariat.meetings.voting.service.resolutions import ResolutionActions
@@ -12,6 +13,6 @@ from secretariat.meetings.voting.service.ways import WayActions
 
 class VotingService(
     ResolutionActions, SecrecyActions, CountActions, ElectionActions, OnlineActions,
-    WayActions,
+    WayActions, DoubtActions,
 ):  # fmt: skip
     """Everything about votes; the parts stand beside it."""

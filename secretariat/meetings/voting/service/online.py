@@ -19,6 +19,7 @@ from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.commands import TakeOnlineVotes
 from secretariat.meetings.voting.reads import elections as election_reads
 from secretariat.meetings.voting.reads import online as online_reads
+from secretariat.meetings.voting.reads.doubts import ruling_key, text_digest
 from secretariat.meetings.voting.records import (
     BallotMark,
     Candidate,
@@ -134,6 +135,9 @@ def _keep_file(unit: WriteUnit, reading: Reading, ground: Ground, way: CountedAs
     name, content = kept_file(reading, ground)
     digest = attachments.keep(unit.session, content, file_name=name, media_type="application/octet-stream")
     meanings = {key: said for key, said in reading.meanings.items() if not key.startswith(tie_key(None))}
+    for box in reading.filled:
+        if box.poll.seats is None:
+            meanings[ruling_key(box.poll.key)] = text_digest(unit.get(Resolution, box.poll.id).text)
     told = reading.told(way, unit.now)
     return unit.add(
         OnlineVote(

@@ -31,10 +31,12 @@ from secretariat.meetings.voting.rules.elections import (
     seats_left,
 )
 from secretariat.meetings.voting.rules.figures import ways_of
+from secretariat.meetings.voting.rules.online.polls import poll_key
 from secretariat.meetings.voting.rules.round_figures import RoundFigures
 from secretariat.meetings.voting.rules.together import joined
 from secretariat.meetings.voting.rules.words import ElectionKind, ResolutionState, RoundState
 from secretariat.meetings.voting.service.base import VotingPart, WrongInstant, WrongStep
+from secretariat.meetings.voting.service.doubts import refuse_doubts
 from secretariat.meetings.voting.service.ending import end_election
 from secretariat.meetings.voting.service.pouring import pour_waiting, refuse_fewer
 from secretariat.meetings.voting.service.votes import AnotherVoteOpen, quorum_then
@@ -71,6 +73,7 @@ class RoundActions(VotingPart):
                 raise WrongStep(N_("“{title}” needs no further round: close the election."), title=election.title)
             if not election_reads.standing(candidates):
                 raise NobodyStands(N_("Nobody stands in “{title}”: record the candidates first."), title=election.title)
+            refuse_doubts(unit, meeting.id, poll_key(election_id, is_election=True))
             round_ = unit.add(ElectionRound(election_id=election_id, number=len(known) + 1, opened_at=when))
             pour_waiting(unit, round_)
             return round_.id
@@ -81,20 +84,11 @@ class RoundActions(VotingPart):
             meeting, election, round_ = self._open_round(unit, command.round_id)
             unit.load(ElectionRound, command.round_id, command.version)
             unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
-            former = {row.candidate_id: row for row in election_reads.votes_records(unit.session, round_.id)}
             if command.before is not None:
                 command = _over(command, command.before, _count(unit, round_))
             count = made_from(RoundCount, command)
             self._check_round(unit, meeting, election, round_, count, unit.now)
-            round_.ballot_count, round_.blank_count = command.ballot_count, command.blank_count
-            round_.null_count = command.null_count
-            for candidate_id in {**command.votes, **command.against}:
-                row = former.pop(candidate_id, None) or CandidateVotes(round_id=round_.id, candidate_id=candidate_id)
-                row.votes, row.against = command.votes.get(candidate_id, 0), command.against.get(candidate_id, 0)
-                unit.add(row)
-            for row in former.values():
-                unit.delete(row)
-            unit.touch(round_)
+            keep_count(unit, round_, count)
 
     def round_voters(self, round_id: int) -> tuple[VoterRow, ...]:
         """Whose votes may be cast in a round, and who voted; never for whom."""
@@ -115,8 +109,11 @@ class RoundActions(VotingPart):
             election = unit.get(Election, round_.election_id)
             return self._outcome(unit, unit.get(Meeting, election.meeting_id), election, round_)
 
-    def close_round(self, round_id: int, at: datetime | None = None) -> RoundFigures:
-        """Close a round and keep its figures; a tie that only a lot breaks is refused until it is drawn."""
+    def close_round(self, round_id: int, at: datetime | None = None, *, proclaims: bool = False) -> RoundFigures:
+        """Close a round and keep its figures; a tie that only a lot breaks is refused until it is drawn.
+
+        Where it ``proclaims`` and no seat is left, the same action ends the election and gives the mandates.
+        """
         with self._store.write("") as unit:
             meeting, election, round_ = self._open_round(unit, round_id)
             unit.label(N_("Round {number} of “{title}” closed"), number=round_.number, title=election.title)
@@ -124,7 +121,11 @@ class RoundActions(VotingPart):
             if when < round_.opened_at:
                 raise WrongInstant(N_("This minute is before the vote was opened: correct it."))
             moment = self._moment_with_quorum(unit, meeting, Part.ORDINARY, when)
-            return self._close_round(unit, meeting, election, round_, moment, when)
+            figures = self._close_round(unit, meeting, election, round_, moment, when)
+            if proclaims and not figures.vacant:
+                unit.label(N_("Election “{title}” closed"), title=election.title)
+                end_election(unit, meeting, election)
+            return figures
 
     def _close_round(
         self, unit: WriteUnit, meeting: Meeting, election: Election, round_: ElectionRound, moment: Moment,
@@ -230,12 +231,30 @@ class RoundActions(VotingPart):
         candidates = election_reads.candidate_records(unit.session, election.id)
         contenders = election_reads.standing(candidates)
         runners = heads_of_lists(contenders) if election.kind is ElectionKind.LIST else contenders
-        if not {*count.votes, *count.against} <= {each.id for each in runners}:
-            raise CountsDisagree(N_("Votes are counted for somebody who does not stand in this round: correct them."))
+        refuse_strangers(count, {each.id for each in runners})
         refuse_fewer(unit, round_, count)
         at = round_ended_at(unit.session, meeting, round_, count.ballot_count, at, self._today(unit))
         present = self._round_voters(unit, meeting, round_, at).votes
         check_count(count, election.kind, seats_left(election.seats, candidates), votes_present=present)
+
+
+def refuse_strangers(count: RoundCount, standing: set[int]) -> None:
+    """Raise ``CountsDisagree`` for votes of somebody who is not among the candidates of these ids."""
+    if not {*count.votes, *count.against} <= standing:
+        raise CountsDisagree(N_("Votes are counted for somebody who does not stand in this round: correct them."))
+
+
+def keep_count(unit: WriteUnit, round_: ElectionRound, count: RoundCount) -> None:
+    """Write what came out of the box of a round, in the place of what it held."""
+    former = {row.candidate_id: row for row in election_reads.votes_records(unit.session, round_.id)}
+    round_.ballot_count, round_.blank_count, round_.null_count = count.ballot_count, count.blank_count, count.null_count
+    for candidate_id in {**count.votes, **count.against}:
+        row = former.pop(candidate_id, None) or CandidateVotes(round_id=round_.id, candidate_id=candidate_id)
+        row.votes, row.against = count.votes.get(candidate_id, 0), count.against.get(candidate_id, 0)
+        unit.add(row)
+    for row in former.values():
+        unit.delete(row)
+    unit.touch(round_)
 
 
 def _count(unit: ReadUnit, round_: ElectionRound) -> RoundCount:

@@ -21,8 +21,10 @@ from secretariat.meetings.voting.rules.deciding import uneven
 from secretariat.meetings.voting.rules.electorate import ADVANCE, Electorate
 from secretariat.meetings.voting.rules.figures import Counted, Figures, QuorumThen, RecusedThen, ways_of
 from secretariat.meetings.voting.rules.majority import Tally, fraction_text
-from secretariat.meetings.voting.rules.words import Choice, ResolutionState
+from secretariat.meetings.voting.rules.online.polls import poll_key
+from secretariat.meetings.voting.rules.words import Choice, ResolutionState, Way
 from secretariat.meetings.voting.service.base import VotingPart, WrongInstant, no_voter, voted_already
+from secretariat.meetings.voting.service.doubts import refuse_doubts
 from secretariat.meetings.voting.service.together import elect_together, refuse_unfit
 from secretariat.meetings.voting.service.wiping import go_on
 from secretariat.members.records import Party
@@ -86,6 +88,7 @@ class VoteActions(VotingPart):
                         N_("The vote on resolution {number} is open: proclaim its result first."), number=other.number
                     )
             refuse_unannounced(unit, meeting, resolution)
+            refuse_doubts(unit, meeting.id, poll_key(resolution.id, is_election=False))
             resolution.state, resolution.opened_at = ResolutionState.OPEN, when
 
     def recuse(self, resolution_id: int, party_id: int, reason: str = "") -> None:
@@ -188,8 +191,7 @@ class VoteActions(VotingPart):
             unit.label(N_("Resolution {number}: round closed"), number=resolution.number)
             go_on(unit, resolution, figures)
             return figures
-        message = N_("Resolution {number} adopted") if decision.is_adopted else N_("Resolution {number} rejected")
-        unit.label(message, number=resolution.number)
+        label_result(unit, resolution, figures)
         resolution.state = ResolutionState.ADOPTED if decision.is_adopted else ResolutionState.REJECTED
         resolution.closed_at, resolution.figures = when, figures.to_json()
         elect_together(unit, meeting, resolution)
@@ -217,6 +219,21 @@ class VoteActions(VotingPart):
         )
         if missing is not None and not explanation.strip():
             raise CountsDiffer(missing[0], **missing[1])
+
+
+def label_result(unit: WriteUnit, resolution: Resolution, figures: Figures) -> None:
+    """Name an action by what its vote decides: a text adopted, a proposal retained, a list elected."""
+    if resolution.election_id is not None:
+        said = N_("“{title}”: the list is elected") if figures.is_adopted else N_("“{title}”: the list is not elected")
+        unit.label(said, title=resolution.title)
+    elif figures.ranking is not None and figures.ranking.retained:
+        is_judged = reads.stage_of(resolution).way is Way.MENTIONS
+        said = N_("Resolution {number}: proposal {letter} retained")
+        said = said if is_judged else N_("Resolution {number}: version {letter} retained")
+        unit.label(said, number=resolution.number, letter=figures.ranking.retained)
+    else:
+        said = N_("Resolution {number} adopted") if figures.is_adopted else N_("Resolution {number} rejected")
+        unit.label(said, number=resolution.number)
 
 
 def refuse_unannounced(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -11,7 +11,7 @@ from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.formats import date_text, long_date
 from secretariat.base.i18n import _, pgettext
 from secretariat.documents.listing import Column, Listing
-from secretariat.documents.minutes import Minutes
+from secretariat.documents.minutes import Attendee, Minutes, Mode
 from secretariat.documents.signatures import Signatory
 from secretariat.meetings.phrases import OF_MEETING, capitalised
 from secretariat.meetings.printing.minutes import minutes_document
@@ -39,6 +39,8 @@ def minutes_paper(draft: MinutesDraft, facts: MeetingFacts) -> Minutes:
         paper = replace(paper, agenda=())
     if draft.meeting.kind not in ASSEMBLIES and heading(_("Attendance and quorum")) in body:
         paper = replace(paper, attendees=())
+    else:
+        paper = replace(paper, attendees=(*paper.attendees, *_voted_ahead(facts)))
     votes = statement_of_votes(
         draft.meeting.reference,
         facts.held_on,
@@ -46,6 +48,14 @@ def minutes_paper(draft: MinutesDraft, facts: MeetingFacts) -> Minutes:
         [each for item in facts.all_items for each in item.elections],
     )
     return replace(paper, signatories=signatories(facts), votes=votes)
+
+
+def _voted_ahead(facts: MeetingFacts) -> Iterator[Attendee]:
+    """Everybody whose votes came in a file, with who cast them for another."""
+    holders = {giver: each.holder for each in facts.attendance.pouvoirs_ahead for giver in each.givers}
+    for each in facts.attendance.voters_ahead:
+        detail = _("by {name}", name=holders[each].text) if each in holders else ""
+        yield Attendee(name=each.text, mode=Mode.ADVANCE, detail=detail)
 
 
 def signatories(facts: MeetingFacts) -> tuple[Signatory, ...]:
@@ -86,12 +96,13 @@ def extract_paper(
             date=long_date(meeting.held_on),
         )
     ]
-    for each in resolutions:
-        fact = as_typed(replace(each, movements=(), has_new_quorum=False))
-        blocks += resolution_blocks(fact, fact.chair or facts.chair, level="##")
-    for election in elections:
-        rounds = tuple(replace(each, movements=()) for each in election.rounds)
-        blocks += election_blocks(as_typed(replace(election, rounds=rounds)), level="##")
+    for item in facts.all_items:  # in the order of the agenda
+        for each in filter(resolutions.__contains__, item.resolutions):
+            fact = as_typed(replace(each, movements=(), has_new_quorum=False))
+            blocks += resolution_blocks(fact, fact.chair or facts.chair, level="##")
+        for election in filter(elections.__contains__, item.elections):
+            rounds = tuple(replace(each, movements=()) for each in election.rounds)
+            blocks += election_blocks(as_typed(replace(election, rounds=rounds)), level="##")
     blocks += [
         *map(inline, notes),
         "**{}**".format(_("Certified true extract")),

@@ -21,7 +21,7 @@ from secretariat.meetings.rules import MeetingState, Presence
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.sitting.rules import Mode, Moment
-from secretariat.meetings.voting.reads import voted_in_advance, with_advance
+from secretariat.meetings.voting.reads import cast_in_files, voted_in_advance, with_advance
 from secretariat.meetings.voting.reads.online import online_sentences, voted_after
 from secretariat.meetings.writing.reads.naming import Names, family_key, presenter_text
 from secretariat.meetings.writing.reads.timeline import Timeline
@@ -91,6 +91,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
     # Whoever the saved minutes name signs them: that tells who presided when nobody took over.
     typed_chair = names.typed(first.chaired_by or ("" if has_successor else minutes.chaired_by))
     has_failed = meeting.state is MeetingState.QUORUM_FAILED
+    attendance = _attendance(sheet, names, opening, attended, voted_in_advance(session, meeting.id) - later)
     return made_from(
         MeetingFacts,
         meeting,
@@ -109,7 +110,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         chair=typed_chair or names.chair(first),
         secretary=names.typed(first.secretary or last.secretary or minutes.secretary),
         tellers=", ".join(who.text for each in sheet.tellers.split(", ") if (who := names.typed(each))),
-        attendance=_attendance(sheet, names, opening, attended, voted_in_advance(session, meeting.id) - later),
+        attendance=_with_files(attendance, names, cast_in_files(session, meeting.id)),
         online=online_sentences(session, meeting, sheet.closed_at),
         quorum=quorum,
         has_failed=has_failed,
@@ -234,6 +235,16 @@ def _attendance(
         lists_names=lists_names,
         without_vote=0 if sheet.figures.counts_votes else sheet.figures.base - sheet.figures.voter_count,
     )
+
+
+def _with_files(attendance: AttendanceFact, names: Names, cast: set[tuple[int, int]]) -> AttendanceFact:
+    """With the voters of the files, each given with who cast their votes."""
+    held: dict[int, list[int]] = {}
+    for party_id, by in cast:
+        if party_id != by:
+            held.setdefault(by, []).append(party_id)
+    pouvoirs = tuple(Pouvoirs(holder=names.of(by), givers=names.all_of(held[by])) for by in names.ordered(held))
+    return replace(attendance, voters_ahead=names.all_of({party_id for party_id, _by in cast}), pouvoirs_ahead=pouvoirs)
 
 
 def _typed_pouvoirs(rows: Iterable[Attendance], names: Names) -> tuple[Pouvoirs, ...]:

@@ -11,9 +11,11 @@ from secretariat.base.dates import add_months
 from secretariat.bodies.records import Body
 from secretariat.bodies.rules import BodyKind
 from secretariat.meetings import reads as meeting_reads
+from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules.subjects import standard_text
 from secretariat.meetings.sitting import reads as sitting_reads
+from secretariat.meetings.voting.reads import elections as election_reads
 from secretariat.meetings.voting.records import Candidate, Election, Resolution
 from secretariat.meetings.writing.reads import annexes, meeting_facts
 from secretariat.meetings.writing.reads.naming import Names
@@ -36,7 +38,7 @@ def minutes_page(session: Session, meeting: Meeting, *, now: datetime, today: da
     return MinutesPage(
         facts=facts,
         entries=minutes_entries(facts),
-        known=_known(session, meeting),
+        known=_known(session, meeting, today),
         speakers=Speakers(speakers(session, sitting, Names(session, sitting))),
         sitting=sitting,
     )
@@ -51,7 +53,7 @@ def plain_body(session: Session, meeting: Meeting, *, now: datetime, today: date
 def checks(session: Session, meeting: Meeting, *, now: datetime, today: date) -> tuple[checker.Check, ...]:
     """All that is asked of the minutes as they are kept, met or not."""
     facts = meeting_facts(session, meeting, now=now, today=today)
-    return checker.checks(facts, meeting_reads.minutes_row(session, meeting.id).body, _known(session, meeting))
+    return checker.checks(facts, meeting_reads.minutes_row(session, meeting.id).body, _known(session, meeting, today))
 
 
 def _record_of(session: Session, person_id: int) -> int:
@@ -62,7 +64,18 @@ def _record_of(session: Session, person_id: int) -> int:
     return session.scalar(own.limit(1)) or session.scalar(theirs.limit(1)) or person_id
 
 
-def _known(session: Session, meeting: Meeting) -> checker.Known:
+def _unfit(session: Session, meeting: Meeting, election_id: int, today: date) -> tuple[tuple[int, str, str], ...]:
+    elected = [each for each in election_reads.candidate_records(session, election_id) if each.mandate_id is not None]
+    election = session.get_one(Election, election_id)
+    warnings = election_reads.candidate_warnings(session, meeting, election, elected, today) if elected else {}
+    return tuple(
+        (each.organisation_id or _record_of(session, each.person_id or 0), each.name, reasons_text(reasons))
+        for each in elected
+        if (reasons := election_reads.personal(warnings.get(each.id, ())))
+    )
+
+
+def _known(session: Session, meeting: Meeting, today: date) -> checker.Known:
     held = select(Election.id, Body).join(Body, Body.id == Election.body_id).where(Election.meeting_id == meeting.id)
     bodies = dict(session.execute(held).all())
     undeclared: dict[int, tuple[tuple[int, str], ...]] = {}
@@ -82,4 +95,5 @@ def _known(session: Session, meeting: Meeting) -> checker.Known:
         .where(Resolution.meeting_id == meeting.id)
     )
     texts = {id_: standard_text(subject, meeting.kind) for id_, subject in session.execute(subjects)}
-    return checker.Known(usual_texts=texts, usual_ends=ends, undeclared=undeclared)
+    unfit = {id_: _unfit(session, meeting, id_, today) for id_ in bodies}
+    return checker.Known(usual_texts=texts, usual_ends=ends, undeclared=undeclared, unfit=unfit)

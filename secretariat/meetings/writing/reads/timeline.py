@@ -73,6 +73,7 @@ class Timeline:
             moved=Moved.CAME_BACK if has_left else Moved.JOINED,
             is_remote=row.mode is Mode.REMOTE,
             resumed=self._names.all_of(resumed) if has_left else (),
+            brought=() if has_left else self._names.all_of(resumed),
             fallen_holder=self._names.of(holder) if holder is not None else None,
         )
 

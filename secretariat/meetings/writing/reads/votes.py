@@ -16,7 +16,14 @@ from secretariat.base.i18n import _
 from secretariat.bodies.records import Body, Mandate
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.rows import SittingSheet
-from secretariat.meetings.voting.reads import earlier_of, late_resolutions, resolution_records, stages_of, with_advance
+from secretariat.meetings.voting.reads import (
+    earlier_of,
+    late_resolutions,
+    named_votes,
+    resolution_records,
+    stages_of,
+    with_advance,
+)
 from secretariat.meetings.voting.reads.online import round_sentences, votes_before
 from secretariat.meetings.voting.records import (
     BallotMark,
@@ -31,8 +38,15 @@ from secretariat.meetings.voting.records import (
 from secretariat.meetings.voting.rules.elections import keeps_seat, max_names, seats_left, tie_break_used
 from secretariat.meetings.voting.rules.electorate import ADVANCE
 from secretariat.meetings.voting.rules.figures import Figures
-from secretariat.meetings.voting.rules.majority import MajorityRule, fraction_of
-from secretariat.meetings.voting.rules.words import CountedAs, ElectionKind, ResolutionState, RoundState
+from secretariat.meetings.voting.rules.majority import MajorityRule, Tally, fraction_of
+from secretariat.meetings.voting.rules.words import (
+    Choice,
+    CountedAs,
+    ElectionKind,
+    ResolutionState,
+    RoundState,
+    VoteMethod,
+)
 from secretariat.meetings.writing.reads.departures import departures
 from secretariat.meetings.writing.reads.naming import Names
 from secretariat.meetings.writing.reads.quorums import Quorums
@@ -110,11 +124,12 @@ class Votes:
         ]
         for at, _rank, record in sorted(told, key=lambda each: each[:2]):
             if isinstance(record, Resolution):
-                is_vote = record.state in _VOTED
+                is_vote = record.state in _VOTED and self._in_sitting(at) is not None
                 movements = timeline.until(at, is_vote=is_vote, took_part=self._voters_of(record))
                 self._resolutions[record.id] = self._resolution(record, at, movements)
             else:
-                movements = timeline.until(at, took_part=self._marked(BallotMark.round_id == record.id))
+                marked = self._marked(BallotMark.round_id == record.id)
+                movements = timeline.until(at, is_vote=self._in_sitting(at) is not None, took_part=marked)
                 self._rounds.setdefault(record.election_id, []).append(self._round(record, movements))
         for each in resolutions:
             if each.id not in self._resolutions:
@@ -150,7 +165,7 @@ class Votes:
             is_remote=bool(self._meeting.video_link) and not self._sheet.meeting.place,
             fraction=fraction_of(record.fraction),
             movements=movements,
-            instant=at,
+            instant=self._in_sitting(at),
             is_late=record.id in self._late,
         )
         if record.is_late and record.state not in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
@@ -177,6 +192,8 @@ class Votes:
             is_strict=rule.is_strict,
             article=rule.article or record.article,
             tally=figures.tally,
+            in_room=sum((tally for way, tally in figures.by_way.items() if way not in ADVANCE), Tally()),
+            called=self._called(record),
             verdict=figures.verdict,
             needed=figures.needed,
             score=figures.score,
@@ -197,6 +214,13 @@ class Votes:
             not_voting=self._not_voting(record, at),
             explanation=figures.explanation or record.explanation,
         )
+
+    def _called(self, record: Resolution) -> tuple[tuple[int, Named, Choice], ...]:
+        if record.method is not VoteMethod.ROLL_CALL:
+            return ()
+        votes = named_votes(self._session, record.id)
+        named = {id_: each for id_, each in votes.items() if each.counted_as not in ADVANCE}
+        return tuple((id_, self._names.of(id_), named[id_].choice) for id_ in self._names.ordered(named))
 
     def _voters_of(self, record: Resolution, *, is_here: bool = False) -> frozenset[int]:
         """Who is known to have voted; ``is_here`` leaves out who did before the sitting."""
@@ -239,6 +263,8 @@ class Votes:
             candidates=tuple(
                 CandidateFact(
                     who=Named(text=each.list_name) if kind is ElectionKind.LIST else self._candidate(each),
+                    id=each.id,
+                    person=self._names.candidate(each.name, each.person_id, "").text,
                     votes=votes[each.id],
                     against=against[each.id],
                     is_elected=each.id in elected or each.elected_in == record.number,
@@ -273,6 +299,7 @@ class Votes:
             key=lambda each: (each.elected_in or 0, each.position, each.id),
         )
         listed = [each for each in candidates if record.kind is ElectionKind.LIST and each.withdrawn_at is None]
+        closed = (each.closed_at for each in self._all_rounds if each.election_id == record.id)
         given = select(Mandate.planned_end_on).where(Mandate.id.in_([each.mandate_id or 0 for each in elected]))
         return made_from(
             ElectionFact,
@@ -291,11 +318,13 @@ class Votes:
             rounds=tuple(self._rounds.get(record.id, ())),
             elected=self._people(elected),
             is_ended=record.is_closed,
-            instant=min(
-                (each.closed_at for each in self._all_rounds if each.election_id == record.id and each.closed_at),
-                default=None,
-            ),
+            instant=self._in_sitting(min(filter(None, closed), default=None)),
         )
+
+    def _in_sitting(self, at: datetime | None) -> datetime | None:
+        """What was counted after the closing has no hour of the sitting: it stands at its item, and tells its day."""
+        closed_at = self._sheet.closed_at
+        return None if at is not None and closed_at is not None and at > closed_at else at
 
     def _people(self, candidates: Iterable[Candidate]) -> tuple[Named, ...]:
         return tuple(self._candidate(each) for each in candidates)

@@ -19,7 +19,7 @@ from secretariat.meetings.writing.rules.entries import Entry, Told, key_of
 from secretariat.meetings.writing.rules.facts import ElectionFact, ItemFact, MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import follows_facts, plain_text
 from secretariat.meetings.writing.rules.numbers import resolution_name
-from secretariat.meetings.writing.rules.opening import CHANNELS
+from secretariat.meetings.writing.rules.opening import BY_MOUTH, CHANNELS
 from secretariat.meetings.writing.rules.votes import resolution_blocks
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
@@ -32,6 +32,7 @@ class Goal(enum.Enum):
 
     TEXT = enum.auto()
     OPENING = enum.auto()  # officers, place and hours
+    CONVOCATION = enum.auto()  # its day and its way
     RESOLUTION = enum.auto()
     VOTE = enum.auto()
     MANDATES = enum.auto()
@@ -71,6 +72,8 @@ class Known:
     usual_texts: Mapping[int, str] = field(default_factory=dict)
     usual_ends: Mapping[int, date] = field(default_factory=dict)
     undeclared: Mapping[int, tuple[tuple[int, str], ...]] = field(default_factory=dict)
+    unfit: Mapping[int, tuple[tuple[int, str, str], ...]] = field(default_factory=dict)
+    """By election, the same of those elected against whom the statutes say something, and what."""
 
 
 def missing(facts: MeetingFacts, body: str) -> tuple[Reason, ...]:
@@ -90,6 +93,8 @@ def checks(
     for item in () if facts.has_failed else facts.all_items:
         for resolution in item.resolutions:
             found += _of_resolution(resolution, item, facts, "" if is_woven else text, known or Known())
+            if known is not None and resolution.election is not None and resolution.state is ResolutionState.ADOPTED:
+                found += _of_elected(resolution.election, item, facts, known, key_of(Told.VOTE, resolution.id))
         for election in item.elections:
             found += _of_election(election, item, facts, known)
     is_closed = facts.closed_at is not None
@@ -113,15 +118,12 @@ def _of_meeting(facts: MeetingFacts, text: str) -> Iterator[Check]:
     yield _check(N_("the address of the seat"), facts.seat, Goal.ASSOCIATION, place=settings)
     yield _check(N_("the place of the meeting"), facts.place or facts.is_remote_possible, Goal.OPENING, place=opening)
     # A meeting may be called by word of mouth, and nothing of that is recorded afterwards: it is written.
-    for message, found, example in (
-        (N_("the day on which the convocation was sent"), facts.convened_on or _CONVENED_ON.search(text),
-         _("to write: “convened on 1 June”")),
-        (N_("how the convocation was sent"), facts.channels or any(_plain(_(way)) in text for way in CHANNELS.values()),
-         _("to write: “by e-mail”, “by post”")),
-        (N_("the agenda"), facts.agenda or re.search(_plain(_("Agenda")) + " ?:", text),
-         _("to write: “Agenda: …”")),
-    ):  # fmt: skip
-        yield replace(_check(message, found, Goal.TEXT, place=example), is_required=False)
+    is_dated = facts.convened_on or _CONVENED_ON.search(text)
+    yield _check(N_("the day on which the convocation was sent"), is_dated, Goal.CONVOCATION, place=opening)
+    has_way = facts.channels or any(_plain(_(way)) in text for way in (*CHANNELS.values(), BY_MOUTH))
+    yield _check(N_("how the convocation was sent"), has_way, Goal.CONVOCATION, place=opening)
+    has_agenda = facts.agenda or re.search(_plain(_("Agenda")) + " ?:", text)
+    yield _check(N_("the agenda"), has_agenda, Goal.TEXT, place=_("to write: “Agenda: …”"))
     yield _check(_SIGNING[0], facts.chair, Goal.OPENING, place=opening)
     yield _check(_SIGNING[1], facts.secretary, Goal.OPENING, place=opening)
     there = _("in the attendance list")
@@ -182,13 +184,22 @@ def _of_election(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known:
     yield asked
     if not all(each.has_quorum for each in fact.rounds):
         yield _without_quorum(asked, item, (N_("the quorum at the election “{title}”"), {"title": fact.title}))
-    if known is None:
-        return
-    advised = replace(asked, is_required=False)
+    if known is not None:
+        yield from _of_elected(fact, item, facts, known, asked.key)
+
+
+def _of_elected(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known: Known, key: str) -> Iterator[Check]:
+    """What follows an election, however it was voted; ``key`` is the entry that tells it."""
+    advised = Check(
+        reason=(N_("the tellers of the election"), {}), is_met=bool(facts.tellers), goal=Goal.OPENING, key=key,
+        place=_place(item, _("two names")), subject_id=fact.id, is_required=False,
+    )  # fmt: skip
     if fact.is_secret:
+        yield advised
+    for record_id, name, reasons in known.unfit.get(fact.id, ()):
         yield replace(
-            advised, reason=(N_("the tellers of the election"), {}), is_met=bool(facts.tellers), goal=Goal.OPENING,
-            place=_place(item, _("two names")),
+            advised, reason=(N_("the right of {name} to be elected"), {"name": name}), is_met=False, goal=Goal.PERSON,
+            subject_id=record_id, place=_place(item, reasons),
         )  # fmt: skip
     if fact.elected:
         usual = known.usual_ends.get(fact.id)

@@ -94,7 +94,7 @@ def _votes(fact: RoundFact) -> str:
         return _("No candidate received a vote.")
     counts = (_("Yes"), _("No")) if fact.is_approved else (_("Votes"),)
     titles = (_("Candidate"), *counts, _("Result"))
-    rows = [f"| {' | '.join(titles)} |", f"|---|{'---:|' * len(counts)}---|"]
+    rows = [f"| {' | '.join(titles)} |", f"|---|{'---:|' * len(counts)}:---:|"]
     rows += [
         f"| {each.who.text} | {each.votes} | {f'{each.against} | ' if fact.is_approved else ''}{_result(each)} |"
         for each in sorted(fact.candidates, key=lambda each: -each.votes)
@@ -137,7 +137,7 @@ def elected_sentence(fact: ElectionFact) -> str:
     """Who is elected, with their yes and no where each was approved, until when, and the seats left."""
     count, elected = len(fact.elected), participle_elected(fact.elected)
     approved = [
-        _("{name} ({yes} yes, {no} no)", name=each.who.text, yes=each.votes, no=each.against)
+        _("{name} ({yes} yes, {no} no)", name=each.person or each.who.text, yes=each.votes, no=each.against)
         for round_ in fact.rounds
         for each in sorted(round_.candidates, key=lambda each: -each.votes)
         if round_.is_approved and each.is_elected and each.who in fact.elected

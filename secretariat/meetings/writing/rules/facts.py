@@ -12,7 +12,7 @@ from secretariat.meetings.rules import Part
 from secretariat.meetings.voting.rules.figures import Figures
 from secretariat.meetings.voting.rules.majority import Tally, Verdict
 from secretariat.meetings.voting.rules.questions import Question, Stage
-from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
+from secretariat.meetings.voting.rules.words import Choice, ResolutionState, VoteMethod
 from secretariat.meetings.writing.rules.people import Named
 from secretariat.members.rules import Channel
 
@@ -64,6 +64,8 @@ class AttendanceFact:
     pouvoirs: tuple[Pouvoirs, ...] = ()
     lists_names: bool = False
     without_vote: int = 0
+    voters_ahead: tuple[Named, ...] = ()  # all whose votes came in a file, whether they came too or not
+    pouvoirs_ahead: tuple[Pouvoirs, ...] = ()  # those that were used in a file
 
     @property
     def is_recorded(self) -> bool:
@@ -100,6 +102,7 @@ class MovementFact:
     suspended: tuple[Named, ...] = ()
     to_reassign: tuple[Named, ...] = ()
     resumed: tuple[Named, ...] = ()
+    brought: tuple[Named, ...] = ()  # whose pouvoirs count from this arrival on
     fallen_holder: Named | None = None
     missed_vote: bool = False
     key: str = ""
@@ -164,6 +167,8 @@ class ResolutionFact:
     stage: Stage = field(default_factory=lambda: Stage(question=Question(), letters=""))
     rounds: tuple[tuple[Stage, Figures], ...] = ()
     election: ElectionFact | None = None
+    in_room: Tally | None = None  # of the tally, what was not cast in advance
+    called: tuple[tuple[int, Named, Choice], ...] = ()  # each party who answered a roll call
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -174,6 +179,8 @@ class CandidateFact:
     votes: int
     is_elected: bool = False
     against: int = 0
+    id: int = 0
+    person: str = ""  # without the organisation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -188,6 +195,7 @@ class RoundFact:
     blank_count: int
     null_count: int
     candidates: tuple[CandidateFact, ...]
+    id: int = 0
     is_absolute: bool = False
     needed: int | None = None
     seats: int | None = None

@@ -19,6 +19,9 @@ def movement_sentences(movements: Iterable[MovementFact]) -> tuple[str, ...]:
 def movement_sentence(fact: MovementFact) -> str:
     """« M. X quitte la séance à 16 h 10 ; le pouvoir de Mme Y devient caduc. »."""
     said = [_main(fact)]
+    if fact.brought:
+        said[0] = ngettext("{arrival}, with the proxy {of_names}", "{arrival}, with the proxies {of_names}",
+                           len(fact.brought), arrival=said[0], of_names=_of_all(fact.brought))  # fmt: skip
     if fact.fallen_holder is not None:
         said.append(_("the proxy given to {holder} falls", holder=fact.fallen_holder.text))
     said += _of_pouvoirs(fact)

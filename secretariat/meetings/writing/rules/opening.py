@@ -25,6 +25,9 @@ CHANNELS: Mapping[Channel, str] = {
 }
 
 
+BY_MOUTH = N_("by word of mouth")
+
+
 def heading(text: str, level: int = 2) -> str:
     """A heading as Markdown."""
     return f"{'#' * level} {text}"
@@ -129,7 +132,7 @@ def attendance_blocks(facts: MeetingFacts) -> list[str]:
     """Figures of those who were there, lists of names where the body is small, and who holds whose pouvoirs."""
     there = facts.attendance
     if not there.is_recorded and facts.quorum is None:
-        return list(facts.online)
+        return [*facts.online, *_pouvoirs_ahead(there)]
     blocks = [heading(_("Attendance and quorum"))]
     blocks += _attendance_names(there) if there.lists_names else _attendance_figures(there)
     if there.pouvoirs:
@@ -149,7 +152,28 @@ def attendance_blocks(facts: MeetingFacts) -> list[str]:
         )
     if facts.quorum is not None:
         blocks.append(quorum_text(facts.quorum, facts))
-    return [*blocks, *facts.online]
+    return [*blocks, *facts.online, *_pouvoirs_ahead(there)]
+
+
+def _pouvoirs_ahead(there: AttendanceFact) -> list[str]:
+    lines = [
+        "- " + ngettext(
+            "{holder} voted with the proxy {of_names}", "{holder} voted with the proxies {of_names}", len(each.givers),
+            holder=each.holder.text, of_names=enumeration([of(giver.text) for giver in each.givers]),
+        )
+        for each in there.pouvoirs_ahead
+    ]  # fmt: skip
+    return [_("Proxies used online or by post:"), "\n".join(lines)] if lines else []
+
+
+def convocation_sentence(sent_on: date | None, channel: Channel | None) -> str:
+    """What is written of a convocation that was not made here; without a ``channel`` it was by word of mouth.
+
+    Without ``sent_on``, the opening tells the day already."""
+    way = _(BY_MOUTH if channel is None else CHANNELS[channel])
+    if sent_on is None:
+        return _("The convocation was made {way}.", way=way)
+    return _("The meeting was convened on {date}, {way}.", date=date_text(sent_on), way=way)
 
 
 def _attendance_figures(there: AttendanceFact) -> list[str]:

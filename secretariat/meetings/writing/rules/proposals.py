@@ -51,7 +51,7 @@ def mentions_table(stage: Stage, tally: Tally, figures: Figures | None = None) -
     """The votes of each proposal by mention, with the majority mention of the ``figures``."""
     ranking = figures.ranking if figures is not None else None
     titles = [_("Proposal"), *stage.question.mentions, *([_("Majority mention")] if ranking else [])]
-    rows = [titles, ["---", *["---:"] * len(stage.question.mentions), *(["---"] if ranking else [])]]
+    rows = [titles, ["---", *["---:"] * len(stage.question.mentions), *([":---:"] if ranking else [])]]
     for letter in ranking.order if ranking else stage.letters:
         mention = [mention_of(stage, ranking, letter)] if ranking else []
         rows.append([letter, *map(str, stage.profile(tally, letter)), *mention])

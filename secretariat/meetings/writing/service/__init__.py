@@ -15,7 +15,7 @@ from secretariat.documents.voting_papers import write_voting_papers
 from secretariat.meetings.reads.minutes_drafts import minutes_draft
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rows import MinutesDraft
-from secretariat.meetings.rules import Reason
+from secretariat.meetings.rules import MeetingState, Reason
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.voting.reads import resolution_of_election
 from secretariat.meetings.voting.records import Election
@@ -34,6 +34,7 @@ from secretariat.meetings.writing.rules.checker import Check, missing
 from secretariat.meetings.writing.rules.facts import MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import minutes_text
 from secretariat.meetings.writing.service.course import CourseActions
+from secretariat.meetings.writing.service.recounts import RecountActions
 from secretariat.meetings.writing.service.votes import VoteActions
 from secretariat.store.units import ReadUnit
 
@@ -44,7 +45,7 @@ class NoSuchResolution(Refusal):
     """The meeting has no resolution with that number."""
 
 
-class WritingService(CourseActions, VoteActions):
+class WritingService(CourseActions, VoteActions, RecountActions):
     """The papers made from what was recorded; the parts that write stand beside it."""
 
     def written(self) -> dict[int, str]:
@@ -134,9 +135,15 @@ class WritingService(CourseActions, VoteActions):
         return write_voting_papers(target, papers, title=title, author=draft.association.name, progress=progress)
 
     def _votes(self, meeting_id: int) -> list[int]:
-        """The votes of each voter on the roll, the fewest first."""
+        """The votes of each voter, the fewest first: of those who are there once the sitting is open, else of all."""
         with self._store.read() as unit:
-            roll = self._roll(unit, unit.get(Meeting, meeting_id))
+            meeting = unit.get(Meeting, meeting_id)
+            if meeting.state is MeetingState.OPEN:
+                now, today = self._store.clock.now(), self._today(unit)
+                moment = sitting_reads.sitting_sheet(unit.session, meeting, now=now, today=today).moment()
+                if voters := moment.voters():
+                    return sorted(moment.electors[each].votes for each in voters)
+            roll = self._roll(unit, meeting)
             return sorted(each.votes for each in roll.entries if each.may_vote)
 
     def _drawn(self, meeting_id: int) -> tuple[MinutesDraft, MeetingFacts]:

@@ -16,16 +16,26 @@ from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.reads import elections as election_reads
 from secretariat.meetings.voting.reads.sheets import undecided
 from secretariat.meetings.voting.records import Election, Resolution
+from secretariat.meetings.voting.rules.deciding import uneven
 from secretariat.meetings.voting.rules.electorate import Electorate
-from secretariat.meetings.voting.rules.figures import Figures, QuorumThen, RecusedThen, ways_of
+from secretariat.meetings.voting.rules.figures import Counted, Figures, QuorumThen, RecusedThen, ways_of
 from secretariat.meetings.voting.rules.majority import Tally, fraction_text
-from secretariat.meetings.voting.rules.words import Choice, CountedAs
-from secretariat.meetings.voting.service.votes import ChairUndecided, TooManyVotes
+from secretariat.meetings.voting.rules.questions import Stage
+from secretariat.meetings.voting.rules.words import Choice, CountedAs, ResolutionState
+from secretariat.meetings.voting.service.votes import ChairUndecided, CountsDiffer, TooManyVotes, label_result
 from secretariat.meetings.writing.reads import meeting_facts
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
 
 _WAYS = {Presence.PRESENT: CountedAs.ROOM, Presence.REMOTE: CountedAs.REMOTE, Presence.REPRESENTED: CountedAs.PROXY}
+OTHERS_ELECTED = N_(
+    "With these figures, those elected would not be those who were proclaimed: check them, or write the correction"
+    " below the election."
+)
+OTHER_ROUND = N_(
+    "With these figures, the rounds would not be those that were held: check them, or write the correction below the"
+    " vote."
+)
 
 
 class ResultStays(Refusal):
@@ -72,12 +82,7 @@ def figures_at(
     voters, quorum = _voters(unit, meeting, resolution, at)
     counted = reads.counts(session, resolution.id)
     tally = sum((each.tally for each in counted), Tally())
-    if not tally.boxes and tally.total > voters.votes:
-        raise TooManyVotes(
-            N_("Resolution {number} counts {count} votes, and only {votes} could then be cast: correct the count, or"
-               " who was there."),
-            number=resolution.number, count=tally.total, votes=voters.votes,
-        )  # fmt: skip
+    refuse_excess(resolution, tally, voters.votes)
     rule = reads.rule_then(session, resolution, voters, at)
     decision = reads.decision(session, meeting, resolution, rule, counted, voters, casting)
     if decision.awaits_casting:
@@ -89,6 +94,38 @@ def figures_at(
         casting=casting if decision.is_tie and rule.has_casting_vote else None,
         recused=tuple(made_from(RecusedThen, row) for row in reads.recusal_rows(session, resolution.id)),
     )  # fmt: skip
+
+
+def keep_result(unit: WriteUnit, resolution: Resolution, figures: Figures) -> None:
+    """Give a resolution corrected figures and their result; raises :class:`ResultStays` for what that cannot undo."""
+    was_adopted = resolution.state is ResolutionState.ADOPTED
+    if resolution.election_id is not None and figures.is_adopted != was_adopted:
+        raise ResultStays(OTHERS_ELECTED)
+    if figures.ranking is not None and figures.ranking.staying:
+        raise ResultStays(OTHER_ROUND)
+    if resolution.state in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
+        resolution.explanation = ""  # why it was not voted
+    label_result(unit, resolution, figures)
+    resolution.state = ResolutionState.ADOPTED if figures.is_adopted else ResolutionState.REJECTED
+    resolution.closed_at, resolution.figures = figures.at, figures.to_json()
+
+
+def refuse_excess(resolution: Resolution, tally: Tally, votes: int) -> None:
+    """Raise ``TooManyVotes`` for a tally above the votes that could be cast."""
+    if tally.total > votes:
+        raise TooManyVotes(
+            N_("Resolution {number} counts {count} votes, and only {votes} could then be cast: correct the count, or"
+               " who was there."),
+            number=resolution.number, count=tally.total, votes=votes,
+        )  # fmt: skip
+
+
+def refuse_uneven(stage: Stage, counts: tuple[Counted, ...]) -> None:
+    """Raise ``NotOnBallot`` or ``CountsDiffer`` for counts that the ballots of a stage cannot give."""
+    for each in counts:
+        stage.check(each.tally)
+    if (short := uneven(stage, counts)) is not None:
+        raise CountsDiffer(short[0], **short[1])
 
 
 def _voters(unit: WriteUnit, meeting: Meeting, resolution: Resolution, at: datetime) -> tuple[Electorate, QuorumThen]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import mimetypes
 
-from secretariat.base.errors import Refusal
+from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.text import squeeze
 from secretariat.meetings import reads as meeting_reads
@@ -14,10 +14,20 @@ from secretariat.meetings.service.base import MeetingsPart
 from secretariat.meetings.service.sealing import refuse_signed
 from secretariat.meetings.sitting.service.base import locked
 from secretariat.meetings.writing import reads
-from secretariat.meetings.writing.commands import AddAnnex
-from secretariat.meetings.writing.rules.entries import Spot, Told, has_references, key_of, placed, taken_over
-from secretariat.meetings.writing.rules.joining import Joined, joined
+from secretariat.meetings.writing.commands import AddAnnex, TellConvocation
+from secretariat.meetings.writing.rules.entries import (
+    Spot,
+    Told,
+    has_references,
+    key_of,
+    placed,
+    reference,
+    taken_over,
+    woven,
+)
+from secretariat.meetings.writing.rules.joining import Joined, joined, paragraphs, text_of
 from secretariat.meetings.writing.rules.minutes import follows_facts, minutes_entries
+from secretariat.meetings.writing.rules.opening import convocation_sentence
 from secretariat.store.attachments import keep
 from secretariat.store.units import WriteUnit
 
@@ -50,6 +60,22 @@ class TextActions(MeetingsPart):
             if not has_references(minutes.body):
                 facts = reads.meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
                 minutes.body, minutes.saved_at = taken_over(minutes.body, minutes_entries(facts)), unit.now
+
+    def tell_convocation(self, command: TellConvocation) -> None:
+        """Write below the opening when and how a meeting was convened; raises ``Invalid`` for a day after it."""
+        with self._store.write("") as unit:
+            meeting = draft_of(unit, command.meeting_id)
+            unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
+            if command.sent_on > meeting.held_on:
+                raise Invalid({"sent_on": Refusal(N_("A meeting is convened before it is held: give an earlier day."))})
+            minutes = minutes_of(unit, meeting)
+            facts = reads.meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
+            is_woven, opening = follows_facts(facts, minutes.body), reference(Told.OPENING.value)
+            parts = paragraphs(woven(minutes.body, minutes_entries(facts)) if is_woven else minutes.body)
+            at = parts.index(opening) + 1 if opening in parts else 1
+            day = None if is_woven and command.sent_on == facts.convened_on else command.sent_on
+            parts.insert(at, convocation_sentence(day, command.channel))
+            minutes.body, minutes.saved_at = text_of(parts), unit.now
 
     def add_annex(self, command: AddAnnex) -> int:
         """Keep a file with the minutes, as their last annex; its id."""

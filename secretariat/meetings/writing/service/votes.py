@@ -23,7 +23,7 @@ from secretariat.meetings.voting.service.resolutions import add_resolution
 from secretariat.meetings.writing.commands import CorrectVote, WriteResolution
 from secretariat.meetings.writing.rules.entries import Told, key_of
 from secretariat.meetings.writing.service.course import outside_sitting
-from secretariat.meetings.writing.service.restating import figures_at
+from secretariat.meetings.writing.service.restating import figures_at, keep_result, refuse_uneven
 from secretariat.meetings.writing.service.text import TextActions, draft_of
 from secretariat.store.units import WriteUnit
 
@@ -46,8 +46,9 @@ class VoteActions(TextActions):
     def correct_vote(self, command: CorrectVote) -> int:
         """Record a vote that was forgotten, or give one other counts or another hour; the id of its resolution.
 
-        It is decided by its rule, with the voters of that hour. Raises ``WrongStep`` for what is not simply voted for
-        or against, ``WrongMoment``, ``NoQuorum``, ``TooManyVotes``, ``ChairUndecided``.
+        It is decided by its rule, with the voters of that hour. Raises ``WrongStep`` for a roll call, and for
+        proposals or a list that were never voted; ``ResultStays`` where a list would no longer be elected or become so,
+        or another round would be due; ``WrongMoment``, ``NoQuorum``, ``TooManyVotes``, ``ChairUndecided``.
         """
         with self._store.write("") as unit:
             meeting = draft_of(unit, command.meeting_id)
@@ -56,9 +57,12 @@ class VoteActions(TextActions):
                 resolution = add_resolution(unit, meeting, command.agenda_item_id, squeeze(command.title))
             else:
                 resolution = unit.get(Resolution, command.resolution_id)
-            if resolution.question or resolution.election_id or reads.named_votes(unit.session, resolution.id):
-                raise WrongStep(N_("This vote is not one of plain counts: write its correction below it."))
             kept = Figures.from_json(resolution.figures) if resolution.figures else None
+            stage, named = reads.stage_of(resolution), reads.named_votes(unit.session, resolution.id).values()
+            is_called = any(each.counted_as not in ADVANCE for each in named)
+            if is_called or (kept is None and (stage.boxes or resolution.election_id)):
+                raise WrongStep(N_("This vote is not one of plain counts: write its correction below it."))
+            refuse_uneven(stage, command.counts)
             resolution.text = command.text.strip() or resolution.text
             replace_counts(unit, resolution.id, command.counts, keep=ADVANCE)
             figures = figures_at(unit, meeting, resolution, command.at, command.casting)
@@ -71,16 +75,8 @@ class VoteActions(TextActions):
                        " who was there."),
                     counted=quorum.counted, threshold=quorum.threshold,
                 )  # fmt: skip
-            is_adopted = figures.is_adopted
-            unit.label(
-                N_("Resolution {number} adopted") if is_adopted else N_("Resolution {number}"
-                   " rejected"), number=resolution.number
-            )
-            if resolution.state in (ResolutionState.NOT_PUT, ResolutionState.WITHDRAWN):
-                resolution.explanation = ""  # why it was not voted
-            resolution.state = ResolutionState.ADOPTED if is_adopted else ResolutionState.REJECTED
+            keep_result(unit, resolution, figures)
             resolution.opened_at = min(resolution.opened_at or command.at, command.at)
-            resolution.closed_at, resolution.figures = command.at, figures.to_json()
             self._told(unit, meeting, key_of(Told.VOTE, resolution.id), command.spot)
             return resolution.id
 

@@ -27,6 +27,7 @@ def votes_entailed(unit: WriteUnit) -> Iterator[str]:
     yield from _of_items(unit)
     yield from _of_questions(unit)
     yield from _of_pouvoirs(unit)
+    _of_secrecy(unit)
 
 
 def _of_items(unit: WriteUnit) -> Iterator[str]:
@@ -90,8 +91,8 @@ def _of_questions(unit: WriteUnit) -> Iterator[str]:
             resolution = unit.get(Resolution, id_)
             if resolution.state is ResolutionState.PENDING:
                 yield _(
-                    "Resolution {number} holds votes cast on its former text, and they still count: if its meaning"
-                    " changes, withdraw it and add another.",
+                    "Resolution {number} holds votes cast on its former text: before the vote opens, the chair"
+                    " decides whether they still count.",
                     number=resolution.number,
                 )
     for before, after in unit.changed(Candidate, Candidate.election_id.key).values():
@@ -113,10 +114,23 @@ def _of_pouvoirs(unit: WriteUnit) -> Iterator[str]:
         for giver, holder in carried_in(unit.session.scalars(query)).items():
             if (meeting_id, giver) in touched and held_proxies(unit.session, meeting_id).get(giver) != holder:
                 yield _(
-                    "The votes of {name} were cast by proxy in a file, and still count: take that file in again"
-                    " with “Replace”.",
+                    "The votes of {name} were cast by proxy in a file: take that file in again with “Replace”, or"
+                    " the chair decides before the vote whether they still count.",
                     name=unit.get(Party, giver).name,
                 )
+
+
+def _of_secrecy(unit: WriteUnit) -> None:
+    """A vote that becomes secret leaves no choice behind in a file that was taken in openly, then taken back."""
+    changed: list[tuple[type[Resolution | Election], str, object]] = [
+        (Resolution, Resolution.method.key, VoteMethod.SECRET), (Election, Election.is_secret.key, True),
+    ]  # fmt: skip
+    for kind, column, secret in changed if unit.kind == "do" else ():
+        for id_, (before, after) in unit.changed(kind, column).items():
+            if before and after[column] == secret:
+                from secretariat.meetings.voting.entailed.forgetting import forget_files  # every action comes here
+
+                forget_files(unit, OnlineBox.resolution_id if kind is Resolution else OnlineBox.election_id, id_)
 
 
 def _waiting(unit: WriteUnit, item_id: int) -> Sequence[Resolution]:
