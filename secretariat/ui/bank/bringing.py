@@ -81,8 +81,7 @@ class Bringing(Panel):
                 "{count} line could not be read: line {line}, “{cell}”.",
                 "{count} lines could not be read; the first is line {line}, “{cell}”.", count, line=at, cell=cell,
             )  # fmt: skip
-        kind = "warning" if count or taken.stale_on else "done"
-        self._context.notify(said, undo=bool(taken.added_count), kind=kind)
+        self._context.notify(said, undo=bool(taken.added_count), kind="warning" if count or taken.stale_on else "done")
         self.files |= {each.account: file for each in taken.statements}
         self.taken.emit(taken)
 
