@@ -43,6 +43,7 @@ def prefecture_lines(facts: Facts) -> Iterable[TodayLine]:
     meeting = next((each for each in held if due.has_statutes or each.minutes_state in LOCKED_MINUTES), None)
     what = _("New statutes") if not due.has_officers else _("Change of officers")
     what = _("New statutes and change of officers") if due.has_officers and due.has_statutes else what
+    day = formats.day_month(due.due_on, facts.today)
     yield TodayLine(
         key="prefecture",
         urgency=Urgency.URGENT if due.due_on - facts.today <= _URGENT else Urgency.WEEK,
@@ -50,7 +51,7 @@ def prefecture_lines(facts: Facts) -> Iterable[TodayLine]:
         tone="bad" if due.is_late else "warn",
         title=_("Declare to the prefecture"),
         detail=_("{what} of {date}", what=what, date=formats.date_text(due.changed_on)),
-        when=_("by {date}", date=formats.day_month(due.due_on, facts.today)),
+        when=_("since {day}", day=day) if due.is_late else _("by {date}", date=day),
         is_late=due.is_late,
         verb=_("Prepare"),
         place=Bodies() if meeting is None else OneMeeting(meeting.id, MeetingStep.MINUTES),

@@ -126,6 +126,8 @@ class Plan(Panel):
                 title = names.get(entry.told, "")
             elif isinstance(piece.part, Line) and piece.part.heading in (1, 2):
                 title = words_of(piece.part.runs)
+                first, dot, rest = title.partition(". ")
+                number, title = (first, rest) if dot and first.isdigit() else ("", title)
             if title:
                 found.append(Section(number, title, QTextCursor(document.findBlock(piece.start)), []))
             found[-1].keys.append(piece.key)
