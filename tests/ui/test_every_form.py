@@ -340,7 +340,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     ],
     "members, lives": [("members/firms.py", a_change_of_firm), ("members/lists.py", a_list)],
     "dues": [
-        ("dues/payment.py", lambda window: window.new_record()),
+        ("dues/payment.py", lambda window: window.current_page().debts.collect()),
     ],
     "dues, campaign": [
         ("dues/payment.py", in_campaign(lambda page: page.new_record())),

@@ -18,7 +18,9 @@ from secretariat.ui.members.import_wizard import open_import
 from secretariat.ui.pages import TABS
 from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog
 from secretariat.ui.theme import Theme
+from tests.ui.interview import open_statutes
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.ui.screens import sitting
 from tests.ui.windows import preview_shown, settle
 
 pytestmark = pytest.mark.leaves_home
@@ -82,11 +84,20 @@ def meeting(window: MainWindow) -> Iterator[None]:
     yield
 
 
+def statutes(window: MainWindow) -> Iterator[None]:
+    dialog = open_statutes(window)
+    yield
+    for question in ("quorum", "board"):
+        dialog.choose(question)
+        yield
+    dialog.accept()
+
+
 def editors(window: MainWindow) -> Iterator[None]:
     for key in ("members", "dues", "events", "meetings"):
         window.show_tab(key)
         settle(window)
-        window.new_record()
+        (window.current_page().debts.collect if key == "dues" else window.new_record)()  # type: ignore[attr-defined]
         yield
         window.current_page().step_back()  # type: ignore[union-attr]
         settle(window)
@@ -167,7 +178,9 @@ def test_the_first_screens_are_whole(looked: MainWindow) -> None:
     assistant.reject()
 
 
-@pytest.mark.parametrize("part", [tabs, meeting, editors, settings, convocations, papers, help_pages])
+@pytest.mark.parametrize(
+    "part", [tabs, meeting, statutes, sitting, editors, settings, convocations, papers, help_pages]
+)
 def test_every_screen_is_whole(
     looked: MainWindow, opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:
