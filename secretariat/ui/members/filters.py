@@ -32,9 +32,8 @@ from secretariat.directory.criteria import (
 from secretariat.directory.rows import MemberRow
 from secretariat.directory.rules import STATUS_LABELS
 from secretariat.members.rows import SavedListRow
-from secretariat.members.rules import CHANNEL_LABELS, PARTY_KIND_LABELS
+from secretariat.members.rules import CHANNEL_LABELS
 from secretariat.members.rules.criteria import Criterion, Relation
-from secretariat.members.rules.extra import extra_text
 from secretariat.ui.members.columns import other_columns
 from secretariat.ui.members.setting import Setting
 from secretariat.ui.widgets.columns import Column
@@ -144,23 +143,6 @@ def field_filters(rows: Iterable[MemberRow], setting: Setting) -> dict[str, Fiel
     return {each.key: each for each in filters}
 
 
-def words_of(subject: Subject, page: MembersPage) -> dict[str, str]:
-    """What a field that holds one of several words may be, by the value of its criterion."""
-    setting = page.setting
-    own = {
-        GROUP: {state: state_word(state) for state in STATES if state != ALL},
-        "status": {status.value: _(label) for status, label in STATUS_LABELS.items()},
-        "kind": {kind.value: _(label) for kind, label in PARTY_KIND_LABELS.items()},
-        "category": {str(each.id): each.name for each in setting.categories},
-        "college": {str(each.id): each.name for each in setting.colleges},
-    }
-    for field in setting.extra_fields:
-        own[f"extra.{field.name}"] = {plain(each): extra_text(each) for each in field.choices or (True, False)}
-    if subject.key in own:
-        return own[subject.key]
-    return {each.value: each.text for each in page.toolbar.filters[subject.key].choices}
-
-
 def _of_values(column: Column, subject: Subject, rows: Iterable[MemberRow]) -> FieldFilter:
     """The texts of a column, unless they are too many to choose from."""
 
@@ -193,6 +175,8 @@ def _between(low: int, high: int | None) -> Choice:
 
 class Filtering(QObject):
     """Puts filters in force and takes them away; the toolbar shows them."""
+
+    word_of = staticmethod(state_word)
 
     def __init__(self, page: MembersPage) -> None:
         super().__init__(page)

@@ -11,13 +11,28 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import number
 from secretariat.base.i18n import _, ngettext
-from secretariat.directory.criteria import GROUP, Sort, Subject, listing, read_criterion, subject_of, typed_value
+from secretariat.directory.criteria import (
+    CANDIDATES,
+    FORMER,
+    GROUP,
+    LATE,
+    UP_TO_DATE,
+    Sort,
+    Subject,
+    listing,
+    plain,
+    read_criterion,
+    subject_of,
+    typed_value,
+)
+from secretariat.directory.rules import STATUS_LABELS
 from secretariat.members.commands import SaveList
 from secretariat.members.rows import SavedListRow
+from secretariat.members.rules import PARTY_KIND_LABELS
 from secretariat.members.rules.criteria import Criterion, Relation
+from secretariat.members.rules.extra import extra_text
 from secretariat.ui.act import act
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.members.filters import words_of
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import button, clear, column, icon_button, label, named, row, set_shown, show_added
 from secretariat.ui.widgets.fields import ComboField
@@ -64,7 +79,7 @@ class CriterionLine(QWidget):
         subject = self.subject
         self.test.set_options([(each, _(each.label)) for each in subject.sort.value])
         self.test.set_value(test if test in subject.sort.value else subject.sort.value[0])
-        words = words_of(subject, self._page) if subject.sort is Sort.WORD else {}
+        words = _words_of(subject, self._page) if subject.sort is Sort.WORD else {}
         words |= {text: text} if text and text not in words else {}  # nobody answers it today
         self.word.set_options([("", _("Choose…")), *words.items()])
         self.word.set_value(text)
@@ -141,6 +156,23 @@ class CriteriaEdit(QWidget):
             return
         count = sum(map(keeps, self._page.model.rows))
         self.count.setText(ngettext("{count} member today", "{count} members today", count, shown=number(count)))
+
+
+def _words_of(subject: Subject, page: MembersPage) -> dict[str, str]:
+    """What a field that holds one of several words may be, by the value of its criterion."""
+    setting = page.setting
+    own = {
+        GROUP: {state: page.filtering.word_of(state) for state in (UP_TO_DATE, LATE, CANDIDATES, FORMER)},
+        "status": {status.value: _(label) for status, label in STATUS_LABELS.items()},
+        "kind": {kind.value: _(label) for kind, label in PARTY_KIND_LABELS.items()},
+        "category": {str(each.id): each.name for each in setting.categories},
+        "college": {str(each.id): each.name for each in setting.colleges},
+    }
+    for field in setting.extra_fields:
+        own[f"extra.{field.name}"] = {plain(each): extra_text(each) for each in field.choices or (True, False)}
+    if subject.key in own:
+        return own[subject.key]
+    return {each.value: each.text for each in page.toolbar.filters[subject.key].choices}
 
 
 def open_list(page: MembersPage, saved: SavedListRow | None = None) -> FormDialog:
