@@ -58,7 +58,7 @@ def history_of(session: Session, party_id: int) -> tuple[HistoryLine, ...]:
     lately = (
         select(change.entry_id)
         .join(journal_entry, entry.id == change.entry_id)
-        .where(or_(*touching), entry.kind == "do", entry.undone_by.is_(None))
+        .where(or_(*touching), entry.kind == "do", entry.undone_by.is_(None), entry.message != "")
         .group_by(change.entry_id)
         .order_by(change.entry_id.desc())
         .limit(_HISTORY)
