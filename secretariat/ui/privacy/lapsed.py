@@ -38,7 +38,7 @@ class LapsedSection(DataSection):
         self.head.addWidget(self.which)
         self.model = RowsModel((tick_column(self._is_ticked), *PERSON_COLUMNS))
         self.view = TickedRowsView(self.model, self._is_ticked, row_height=46, lead=12, name=_("List of the year"))
-        self.view.setMinimumHeight(140)
+        self.view.setMinimumHeight(110)
         self.view.activated_row.connect(lambda row: self.dialog.show_person(row.id))
         self.view.ticked.connect(self._tick)
         self.empty = label("", "small", wrap=True)

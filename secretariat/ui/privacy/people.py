@@ -40,7 +40,7 @@ class PeopleSection(DataSection):
         )  # fmt: skip
         self.model = RowsModel(PERSON_COLUMNS, search=lambda row: row.search_key)
         self.view = RowsView(self.model, row_height=46, lead=12, name=_("People"))
-        self.view.setMinimumHeight(140)
+        self.view.setMinimumHeight(110)
         self.view.activated_row.connect(lambda row: self.open_person(row.id))
         self.search = SearchField(_("Name or e-mail"))
         self.search.setMinimumWidth(theme.current().px(240))

@@ -36,7 +36,7 @@ class RequestsSection(DataSection):
         self._people: tuple[PersonRow, ...] | None = None
         self.model = RowsModel(self._columns())
         self.view = RowsView(self.model, row_height=46, lead=12, name=_("Requests received"))
-        self.view.setMinimumHeight(140)
+        self.view.setMinimumHeight(110)
         self.view.activated_row.connect(lambda _row: self._show_person())
         self.view.edit_asked.connect(lambda _row: self._edit())
         self.empty = label(_("No request was noted yet."), "small")
@@ -66,7 +66,7 @@ class RequestsSection(DataSection):
                    second=lambda row: " · ".join(filter(None, (_(row.kind.label), row.answer)))),
             Column(key="received_on", title=lambda: _("Came on"), value=lambda row: row.received_on, width=110,
                    text=lambda row: formats.short_date(row.received_on), min_width=100),
-            Column(key="state", title=lambda: _("State"), kind="pill", width=250, min_width=240,
+            Column(key="state", title=lambda: _("State"), kind="pill", width=230, min_width=220,
                    text=lambda row: request_state(row, today()), sort=lambda row: (bool(row.answered_on), row.due_on),
                    tone=lambda row: "ok" if row.answered_on else "bad" if row.due_on < today() else "warn",
                    sign=lambda row: "done" if row.answered_on else "act" if row.due_on < today() else "wait"),
