@@ -294,7 +294,7 @@ class Office:
         """With nothing missing but what it ``lacks``."""
         self.click(header_of(self.page).sign)
         sheet = dialog(SignDialog)
-        assert words(sheet).partition("Il manque ")[2] == lacks
+        assert words(sheet).partition("Il manque ")[2] == lacks, words(sheet)
         assert sheet.verb.text() == ("Signer quand même" if lacks else "Signer")
         self.click(sheet.verb)
         assert self.app.meetings.sheet(self.meeting).minutes_state is MinutesState.SIGNED

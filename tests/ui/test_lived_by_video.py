@@ -110,7 +110,7 @@ def test_nine_people_are_elected_together_by_video(office: Office, hands: Hands)
     hands.press("F9")
     write_below(office.page.minutes, hands, "1. Rapport moral", "Trois cours sont en ligne.")
     office.at(9, 0, date(2027, 3, 23))
-    office.sign()
+    office.sign(lacks="1 chose Profession, domicile et nationalité des élus")
 
     # A year later the usual agenda begins with these minutes, and its vote approves them.
     first = office.meeting
