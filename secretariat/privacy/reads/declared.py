@@ -241,7 +241,8 @@ _REQUESTS = (
     Holding(DataRequest, N_("Requests about data"), (
         stays(DataRequest.received_on, N_("Received on")), stays(DataRequest.kind, N_("Request")),
         stays(DataRequest.answered_on, N_("Answered on")), stays(DataRequest.answer, N_("Answer given")),
-        named(DataRequest.name), erased(DataRequest.email), erased(DataRequest.identity, N_("Recognised by")),
+        named(DataRequest.name), erased(DataRequest.email),
+        erased(DataRequest.identity, N_("How the identity was checked")),
     ), whose=(DataRequest.party_id,), known_by=(DataRequest.name, DataRequest.email)),
     Holding(Reprieve, N_("Kept longer"), (
         stays(Reprieve.until, _UNTIL), erased(Reprieve.reason, _REASON), named(Reprieve.name), erased(Reprieve.email),

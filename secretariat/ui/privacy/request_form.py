@@ -73,7 +73,7 @@ def open_request(
     form.add("received_on", _("Received on"), received, 5, required=True, check=deadline)
     form.add("email", _("Answer at"), QLineEdit(), 7 if row is None else 5, check=judged(check_email),
              help=_("If not at the address that is known"))  # fmt: skip
-    form.add("identity", _("Recognised by"), QLineEdit(), 12 if row is None else 7,
+    form.add("identity", _("How the identity was checked"), QLineEdit(), 12 if row is None else 7,
              help=_("For example: wrote from the usual address, showed a card"))  # fmt: skip
     if row is not None:
         form.add("answered_on", _("Answered on"), DateEdit(Tense.PAST, today=context.today), 5)
