@@ -28,6 +28,7 @@ class Fact(QAbstractButton):
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.setAttribute(Qt.WidgetAttribute.WA_Hover)
+        self.hide()  # until there is something to say: Tab would stop on nothing
 
     def set_fact(self, text: str, second: str = "", *, hint: str = "") -> None:
         """Show another fact; an empty text hides it."""
