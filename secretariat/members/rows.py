@@ -177,12 +177,6 @@ class MemberDetail(PartyFacts):
         return filled | ({_("Formerly called"): ", ".join(self.former_names)} if self.former_names else {})
 
     @property
-    def noted(self) -> str:
-        """The notes, then what stands :attr:`beside` the columns, a line for each."""
-        beside = (_("{field}: {value}", field=title, value=text) for title, text in self.beside.items())
-        return "\n".join(filter(None, (self.notes.strip(), *beside)))
-
-    @property
     def seat(self) -> PostalAddress:
         return made_from(PostalAddress, self)
 

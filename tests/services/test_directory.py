@@ -404,7 +404,7 @@ def test_a_renamed_member_is_found_by_both_names_and_its_town_by_both_spellings(
     app.members.edit_member(edited)
     assert OneMember(before.id) in [each.place for each in app.search.find(typed).answers]
     assert "Au Bon Pain" in [row.name for row in app.directory.rows() if is_found(typed, row.search_key)]
-    assert before.name in app.members.member(before.id).noted
+    assert before.name in app.members.member(before.id).beside.values()
 
 
 def test_a_letter_put_right_makes_no_former_name(app: Application, cluster: dict[str, int]) -> None:

@@ -112,6 +112,6 @@ def test_a_list_may_call_its_columns_as_it_likes(app: Application, member: int) 
     extra = {"created_on": "03/02/2024 10:12", "charter_signed_on": "2024-02-03"}
     app.members.edit_member(EditMember(party_id=member, version=detail.version, extra=extra))
     sheet = app.directory.sheet(member)
-    assert "03/02/2024 10:12" in sheet.detail.noted
-    assert "03/02/2024" in [line.rpartition("\u00a0: ")[2] for line in sheet.detail.noted.splitlines()]
+    assert "03/02/2024 10:12" in sheet.detail.beside.values()
+    assert "03/02/2024" in sheet.detail.beside.values()
     assert any("03/02/2024 10:12" in line for line in sheet.history[0].details)

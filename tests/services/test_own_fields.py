@@ -104,7 +104,7 @@ def test_the_records_follow_a_field_that_is_renamed_and_keep_what_a_removed_one_
     assert held(app, members["Caillou"]) == {"Métier": "Bois"}
     app.members.remove_own_field(field.id)
     assert "Métier" not in [each.name for each in app.members.own_fields()]
-    assert "Métier\u00a0: Bois" in app.members.member(members["Caillou"]).noted
+    assert app.members.member(members["Caillou"]).beside["Métier"] == "Bois"
 
 
 def test_a_member_that_is_renamed_is_named_so_in_the_records_of_others(
