@@ -82,3 +82,12 @@ def test_the_rows_to_import_are_told_right_by_both_sides(tmp_path: Path) -> None
     for row in rows:
         assert check_siret(row["SIRET"]) == row["SIRET"] == imports._siret(row["SIRET"])
         assert check_iban(row["IBAN"]) == row["IBAN"] == imports._iban(row["IBAN"])
+
+
+@pytest.mark.skipif(not Path("/proc/self/status").exists(), reason="only Linux hands a peak down")
+def test_the_peak_of_a_child_is_not_that_of_its_parent() -> None:
+    """Two mailings of different sizes both « held 247 MiB at most »: the size of the process that measured them."""
+    ballast = b"x" * 300 * 2**20
+    asked = [sys.executable, "-c", "from benchmarks.measure import peak_mib; print(peak_mib())"]
+    told = subprocess.run(asked, capture_output=True, check=True, cwd=ROOT)
+    assert float(told.stdout) < len(ballast) / 2**20
