@@ -193,6 +193,7 @@ class MemberInspector(Inspector):
         """Stand beside the list, or in two columns with the journal."""
         self.is_large = is_large
         (self._band if is_large else self.panel.body.content).insertWidget(0, self.identity)
+        self.identity.lower()  # the first of its new siblings: screen readers go by their order
         self.identity.set_large(is_large)
         self._sides.setDirection(QBoxLayout.Direction.LeftToRight if is_large else QBoxLayout.Direction.TopToBottom)
         self._sides.setStretch(0, int(not is_large))
