@@ -203,10 +203,10 @@ class BodiesView(MeetingPart):
         self._open_mandate(None, self.group.choice.value() if self.parts.current() == GROUP else None)
 
     def go_to(self, place: Bodies) -> None:
-        """Show the part that a place names; the bodies are shown as they were left, unless that was at the hours."""
+        """Show the part that a place names; the bodies are shown as they were left, but not at hours or a club."""
         if isinstance(place, OneGroup):
             self.show_group(place.body_id)
-        elif place.hours != (self.parts.current() == HOURS):
+        elif place.hours or self.parts.current() in (HOURS, GROUP):
             self.parts.choose(HOURS if place.hours else BOARD)
 
     def show_group(self, body_id: int | None) -> None:
