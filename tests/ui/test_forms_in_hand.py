@@ -33,6 +33,12 @@ def fronts(window: MainWindow) -> list[QWidget]:
     return [window, *(each for each in QApplication.topLevelWidgets() if isinstance(each, QDialog))]
 
 
+def uppermost(window: MainWindow) -> list[QWidget]:
+    """The dialogs that are shown, but one that lies under a form of its own."""
+    shown = [each for each in fronts(window)[1:] if each.isVisible()]
+    return [each for each in shown if not any(each in holders(other) for other in shown)]
+
+
 def put_away(window: MainWindow) -> None:
     for each in fronts(window)[1:]:
         if each.isVisible():
@@ -116,11 +122,12 @@ def test_every_dialog_that_asks_has_a_button_for_what_the_key_does(opened: MainW
     for tab, ways in WAYS.items():
         for made_in, open_it in ways:
             open_form(opened, tab, open_it)
-            for dialog in [each for each in fronts(opened)[1:] if each.isVisible()]:
+            for dialog in uppermost(opened):
                 hands.press("Esc")
                 assert not isValid(dialog) or not dialog.isVisible(), made_in
+                put_away(opened)
                 open_form(opened, tab, open_it)
-                again = next(each for each in fronts(opened)[1:] if each.isVisible())
+                (again,) = uppermost(opened)
                 leave = [each for each in again.findChildren(QPushButton) if each.text() in ("Annuler", "Fermer")]
                 if leave:
                     hands.click(leave[-1])
