@@ -9,12 +9,16 @@ from secretariat.meetings.rows import ConvocationDraft
 
 
 def candidacy_text(draft: ConvocationDraft) -> tuple[str, ...]:
-    """The call for candidates as it was written, then each election with those who stand on the day of the letter."""
+    """The call for candidates as it was written; without one, each election with who stands on the day of the letter.
+
+    Beside a call, several elections get a short line each and one alone none: more would cost each letter a sheet.
+    """
     said = [part.strip() for part in draft.meeting.candidacy_text.split("\n") if part.strip()]
-    for each in draft.elections:
+    is_written = bool(said)
+    for each in () if is_written and len(draft.elections) == 1 else draft.elections:
         seats = ngettext("{count} seat to fill", "{count} seats to fill", each.seats)
         text = _("{title}: {seats}.", title=each.title, seats=seats)
-        if each.candidates:
+        if each.candidates and not is_written:
             text += " " + ngettext(
                 "Candidacy received by {date}: {names}.", "Candidacies received by {date}: {names}.",
                 len(each.candidates), date=date_text(draft.issued_on), names=enumeration(each.candidates),
