@@ -33,7 +33,10 @@ def seal_minutes(app: Application, meeting_id: int) -> SealRow:
 
 def seal_as_formerly(app: Application, meeting_id: int) -> None:
     """The first line of a register as an earlier version wrote it: the seal holds the facts, and its PDF bears it."""
-    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body="Texte", chaired_by="A", secretary="B"))
+    begun = app.meetings.minutes(meeting_id)
+    app.meetings.save_minutes(SaveMinutes(
+        meeting_id=meeting_id, version=begun.version if begun else None, body="Texte", chaired_by="A", secretary="B"
+    ))  # fmt: skip
     draft, facts, today = app.meetings.minutes_draft(meeting_id), app.writing.facts(meeting_id), app.today
     with app.store.write("Sealed") as unit:
         meeting = unit.get(Meeting, meeting_id)
