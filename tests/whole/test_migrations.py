@@ -58,6 +58,7 @@ FROZEN = {
     "0022_treasury_year.py": "8ddbf7f2021c4416",
     "0023_reminder_cycle.py": "189d6cd71541569c",
     "0024_assemblies_as_lived.py": "5b4e52e99f2b2bcb",
+    "0025_every_day.py": "1e330ebabce2467a",
 }
 
 

@@ -1,0 +1,1 @@
+"""Before an assembly: what members have in common, as facts for the board."""

@@ -1,0 +1,1 @@
+"""The objectives that an assembly voted, and the actions that serve them."""

@@ -1,0 +1,1 @@
+"""Charters and manifestos: their versions, and who signed which."""

@@ -1,0 +1,1 @@
+"""The press and partners: contacts, releases, what was published."""

@@ -1,0 +1,1 @@
+"""Projects that members carry and a committee labels."""

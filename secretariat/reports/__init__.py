@@ -1,0 +1,1 @@
+"""The year's report: its figures with their rows, and the page of each member."""

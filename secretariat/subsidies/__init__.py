@@ -1,0 +1,1 @@
+"""Subsidies, from the request to the last euro."""
