@@ -63,6 +63,7 @@ for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
+    "objectives.records",
     "books.records", "notes.records", "privacy.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")

@@ -31,6 +31,7 @@ from secretariat.members.records import Consent, Contact, Membership, Membership
 from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, PARTY_FACTS, REGISTER, telling
 from secretariat.newsletter.records import Issue, IssueBlock, Tender
 from secretariat.notes.records import Note, PartyFile, Task
+from secretariat.objectives.records import Action, Objective
 from secretariat.privacy.reads.holdings import Fact, Holding, Law, erased, named, stays
 from secretariat.privacy.records import DataRequest, Erasure, Reprieve, Retention
 from secretariat.store.base import Record
@@ -235,6 +236,11 @@ _MEETINGS = (
         stays(Decision.reference, _REFERENCE), stays(Decision.text, _TEXT), stays(Decision.state, _STATE),
         named(Decision.responsible), stays(Decision.outcome),
     ), whose=(Decision.person_id,)),
+    Holding(Objective, N_("Objectives")),
+    Holding(Action, N_("Actions in charge"), (
+        stays(Action.name, _NAME), stays(Action.due_on, _DAY), stays(Action.state, _STATE), named(Action.responsible),
+        stays(Action.standing),
+    ), whose=(Action.person_id,), known_by=(Action.responsible,)),
 )  # fmt: skip
 
 _REQUESTS = (

@@ -36,6 +36,23 @@ def _hours() -> None:
 
 def _objectives() -> None:
     """Objectives and their actions."""
+    _record(
+        "objective",
+        sa.Column("title", sa.String(), nullable=False),
+        sa.Column("details", sa.Text(), nullable=False),
+        sa.Column("meeting_id", _ID, sa.ForeignKey("meeting.id"), nullable=True, index=True),
+        sa.Column("resolution_id", _ID, sa.ForeignKey("resolution.id"), nullable=True, index=True),
+        sa.Column("voted_on", sa.Date(), nullable=True),
+    )
+    _record(
+        "action",
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("name", "responsible")),
+        sa.Column("objective_id", _ID, sa.ForeignKey("objective.id"), nullable=True, index=True),
+        sa.Column("person_id", _ID, sa.ForeignKey("party.id"), nullable=True, index=True),
+        *(sa.Column(name, sa.String(32), nullable=False) for name in ("horizon", "state")),
+        *(sa.Column(name, sa.Date(), nullable=True) for name in ("due_on", "closed_on", "noted_on")),
+        sa.Column("standing", sa.Text(), nullable=False),
+    )
 
 
 def _subsidies() -> None:
