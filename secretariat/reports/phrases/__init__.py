@@ -1,0 +1,1 @@
+"""What a year's figures say in words."""

@@ -1,0 +1,1 @@
+"""What screens and papers read of a year."""

@@ -1,0 +1,1 @@
+"""The arithmetic of a year's report."""
