@@ -44,6 +44,7 @@ if TYPE_CHECKING:
     from secretariat.meetings.preparing.service import PreparingService
     from secretariat.meetings.register.service import RegisterService
     from secretariat.meetings.service import MeetingsService
+    from secretariat.meetings.service.hours import PresenceHoursService
     from secretariat.meetings.sitting.service import SittingService
     from secretariat.meetings.sitting.service.desk import ProxiesDesk
     from secretariat.meetings.statutes.service import StatutesService
@@ -118,7 +119,7 @@ class Application:
         withdraw="dues.service.refunds:take_back",
         tickets="events.reads.awaited:tickets",
     )
-    books: BooksService = _service("books.service:BooksService")
+    books: BooksService = _service("books.service:BooksService", volunteered="bodies.reads.hours:volunteered")
     events: EventsService = _service("events.service:EventsService")
     attendance: AttendanceService = _service("events.service.attendance:AttendanceService")
     tickets: TicketsService = _service("events.service.tickets:TicketsService")
@@ -132,6 +133,7 @@ class Application:
         elections="meetings.voting.reads.elections:announced",
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
+    presence_hours: PresenceHoursService = _service("meetings.service.hours:PresenceHoursService")
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")
     proxies: ProxiesDesk = _service(
         "meetings.sitting.service.desk:ProxiesDesk", votes="meetings.voting.service.course:votes_so_far"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.fields import FieldCheck
@@ -128,4 +129,20 @@ class SaveHours:
             check.refuse("minutes", N_("Type a duration, for example 2 h 30 or 1,5."))
         if self.body_id is None and self.event_id is None and not self.task.strip():
             check.refuse("task", N_("Say what the time was given to: a body, an event or a task."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetHourRate:
+    """What an hour given is worth from a day on; without an ``amount`` the rate of that day is taken away."""
+
+    since: date | None
+    amount: Decimal | None
+
+    def __post_init__(self) -> None:
+        check = FieldCheck(self)
+        check.require("since", N_("Give the day."))
+        check.years()
+        if self.amount is not None and self.amount <= 0:
+            check.refuse("amount", N_("An hour is worth more than nothing: type its amount."))
         check.finish()

@@ -1,13 +1,14 @@
 """The tables of bodies and of the mandates held in them."""
 
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.bodies.rules import BodyKind, Function, Origin, SignaturePower
 from secretariat.store.base import Record
-from secretariat.store.types import Word
+from secretariat.store.types import Cents, Word
 
 
 class Body(Record):
@@ -59,6 +60,17 @@ class HoursGiven(Record):
     given_on: Mapped[date] = mapped_column(index=True)
     minutes: Mapped[int]
     task: Mapped[str] = mapped_column(default="")
+    is_from_presence: Mapped[bool] = mapped_column(default=False)
+
+
+class HourRate(Record):
+    """What the association takes an hour given to be worth, from a day on (NET-52)."""
+
+    __tablename__ = "hour_rate"
+    __extra__ = (UniqueConstraint("since"),)
+
+    since: Mapped[date]
+    amount: Mapped[Decimal] = mapped_column(Cents)
 
 
 class Declaration(Record):

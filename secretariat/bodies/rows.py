@@ -6,10 +6,12 @@ import enum
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
 from secretariat.bodies.rules import BodyKind, Function, Origin, SignaturePower
 from secretariat.bodies.rules.terms import Deadline
+from secretariat.bodies.rules.worth import Rate
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -178,7 +180,10 @@ class DeclarationRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HoursRow:
-    """Time given by a person, for an organisation or not, to a body, an event or a task."""
+    """Time given by a person, for an organisation or not, to a body, an event or a task.
+
+    ``worth`` is by the ``rate`` of its day; neither is there where no rate is known.
+    """
 
     id: int
     version: int
@@ -194,6 +199,8 @@ class HoursRow:
     task: str
     minutes: int
     search_key: str
+    rate: Rate | None = None
+    worth: Decimal | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -204,3 +211,32 @@ class HoursSum:
     name: str
     sort_key: str
     minutes: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HoursYear:
+    """The time given in a calendar year, latest first, by member, and all the rates that are known."""
+
+    year: int
+    currency: str
+    entries: tuple[HoursRow, ...]
+    sums: tuple[HoursSum, ...]
+    rates: tuple[Rate, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Occasion:
+    """A sitting whose time may be noted: ``minutes`` for each of its ``people``, ids of a person and of the
+    organisation; no minutes where its length is not known."""
+
+    key: str
+    title: str
+    on: date
+    body_id: int | None
+    event_id: int | None
+    minutes: int
+    people: tuple[tuple[int, int | None], ...]
+
+    @property
+    def total_minutes(self) -> int:
+        return self.minutes * len(self.people)

@@ -28,6 +28,7 @@ class Piece(enum.StrEnum):
     INVOICES = "invoices"
     SLIPS = "slips"
     LINES = "lines"
+    HOURS = "hours"
 
 
 class Lack(enum.StrEnum):
@@ -169,6 +170,17 @@ class Locking:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Volunteered:
+    """Time given without pay while one hourly rate held; without a rate it has no worth (domain 10.2)."""
+
+    first_on: date
+    last_on: date
+    minutes: int
+    rate: Decimal | None
+    worth: Decimal | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Accounts:
     """The accounts of a period as they stand ``today``; ``year`` names it when it is a whole year of the association.
 
@@ -196,6 +208,7 @@ class Accounts:
     files: tuple[Given, ...]  # the latest first
     locking: Locking | None
     locked_until: date | None
+    volunteered: tuple[Volunteered, ...] = ()
 
     @property
     def is_over(self) -> bool:

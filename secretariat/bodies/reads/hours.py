@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections import Counter
 from datetime import date
+from itertools import groupby
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
 from secretariat.base.text import search_key
-from secretariat.bodies.records import Body, HoursGiven
-from secretariat.bodies.rows import HoursRow, HoursSum
+from secretariat.bodies.records import Body, HourRate, HoursGiven
+from secretariat.bodies.rows import HoursRow, HoursSum, HoursYear
+from secretariat.bodies.rules.worth import Rate, rate_on, rates_of, total, worth_of
+from secretariat.books.rows import Volunteered
+from secretariat.dues.reads.scales import currency_of
 from secretariat.events.records import Event
 from secretariat.members.records import Party
 from secretariat.store.statements import alias
@@ -19,6 +23,12 @@ from secretariat.store.statements import alias
 
 def hours_rows(session: Session, year: int) -> tuple[HoursRow, ...]:
     """The entries of a calendar year, latest first."""
+    return hours_between(session, date(year, 1, 1), date(year, 12, 31))
+
+
+def hours_between(session: Session, first_on: date, last_on: date) -> tuple[HoursRow, ...]:
+    """The entries of a period, both days included, latest first, each with its worth."""
+    rates, currency = hour_rates(session), currency_of(session)
     person, organisation = alias(Party, "person"), alias(Party, "organisation")
     query = (
         select(HoursGiven, person.name, organisation.name, Body.name, Event.title)
@@ -26,7 +36,7 @@ def hours_rows(session: Session, year: int) -> tuple[HoursRow, ...]:
         .outerjoin(organisation, organisation.id == HoursGiven.organisation_id)
         .outerjoin(Body, Body.id == HoursGiven.body_id)
         .outerjoin(Event, Event.id == HoursGiven.event_id)
-        .where(HoursGiven.given_on >= date(year, 1, 1), HoursGiven.given_on <= date(year, 12, 31))
+        .where(HoursGiven.given_on.between(first_on, last_on))
         .order_by(HoursGiven.given_on.desc(), HoursGiven.id.desc())
     )
     return tuple(
@@ -38,6 +48,8 @@ def hours_rows(session: Session, year: int) -> tuple[HoursRow, ...]:
             body=body or "",
             event=event or "",
             search_key=search_key(name, member or "", body or "", event or "", row.task),
+            rate=(rate := rate_on(rates, row.given_on)),
+            worth=worth_of(row.minutes, rate, currency),
         )
         for row, name, member, body, event in session.execute(query)
     )
@@ -45,12 +57,39 @@ def hours_rows(session: Session, year: int) -> tuple[HoursRow, ...]:
 
 def hours_sums(session: Session, year: int) -> tuple[HoursSum, ...]:
     """Per member, the organisation where the person gave time for one, most first; sums are exact minutes."""
-    sums: Counter[int] = Counter()
-    for row in hours_rows(session, year):
+    return hours_year(session, year).sums
+
+
+def hours_year(session: Session, year: int) -> HoursYear:
+    """The entries of a calendar year with their sums by member."""
+    entries, sums = hours_rows(session, year), Counter[int]()
+    for row in entries:
         sums[row.organisation_id or row.person_id] += row.minutes
     names = select(Party.id, Party.name, Party.sort_key).where(Party.id.in_(sums))
     found = [
         HoursSum(party_id=row.id, name=row.name, sort_key=row.sort_key, minutes=sums[row.id])
         for row in (session.execute(names) if sums else ())
     ]
-    return tuple(sorted(found, key=lambda each: (-each.minutes, each.sort_key)))
+    found.sort(key=lambda each: (-each.minutes, each.sort_key))
+    return HoursYear(
+        year=year, currency=currency_of(session).code, entries=entries, sums=tuple(found), rates=hour_rates(session)
+    )
+
+
+def hour_rates(session: Session) -> tuple[Rate, ...]:
+    """What an hour is worth from which day on, the earliest first."""
+    own = (Rate(row.since, row.amount, is_own=True) for row in session.scalars(select(HourRate)))
+    return rates_of(own, currency_of(session))
+
+
+def volunteered(session: Session, first_on: date, last_on: date) -> tuple[Volunteered, ...]:
+    """The time of a period rate by rate, for the accounts."""
+    found = []
+    for rate, lines in groupby(reversed(hours_between(session, first_on, last_on)), lambda each: each.rate):
+        entries = list(lines)
+        whole = total(entries)
+        found.append(
+            Volunteered(first_on=entries[0].given_on, last_on=entries[-1].given_on, minutes=whole.minutes,
+                        rate=rate.amount if rate else None, worth=whole.worth if rate else None)
+        )  # fmt: skip
+    return tuple(found)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
+from secretariat.base import formats
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.books.rows import Accounts, Piece
@@ -191,11 +192,24 @@ def _lines(accounts: Accounts) -> Table:
     )  # fmt: skip
 
 
+def _hours(accounts: Accounts) -> Table:
+    return Table(
+        title=_("Volunteering, for the annex"),
+        detail=_("Hours given at the rate of their day; not in the journal"),
+        headers=((_("Since"), 2), (_("Until"), 2), (_("Hours"), 1.6), (_("Hourly rate"), 2),
+                 (pgettext("books", "Debit") + " 864000", 2.4), (pgettext("books", "Credit") + " 875000", 2.4)),
+        rows=[(each.first_on, each.last_on, formats.number(round(Decimal(each.minutes) / 60, 2)), each.rate,
+               each.worth, each.worth) for each in accounts.volunteered],
+        summed=(4, 5),
+        is_paper=True,
+    )  # fmt: skip
+
+
 def _number(accounts: Accounts, party_id: int | None) -> str:
     return accounts.members[party_id][0] if party_id else ""
 
 
 _MAKERS: dict[Piece, Callable[[Accounts], Table]] = {
     Piece.JOURNAL: _journal, Piece.PAYMENTS: _payments, Piece.DUES: _dues, Piece.OWED: _owed,
-    Piece.INVOICES: _invoices, Piece.SLIPS: _slips, Piece.LINES: _lines,
+    Piece.INVOICES: _invoices, Piece.SLIPS: _slips, Piece.LINES: _lines, Piece.HOURS: _hours,
 }  # fmt: skip

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Collection
+from collections.abc import Callable, Collection
+from dataclasses import replace
+from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -23,10 +25,12 @@ from secretariat.books.commands import NumberAccounts
 from secretariat.books.phrases import span_text
 from secretariat.books.printing import Archive
 from secretariat.books.records import AccountNumber, Handover
-from secretariat.books.rows import Accounts, MadeFile, Piece
+from secretariat.books.rows import Accounts, MadeFile, Piece, Volunteered
 from secretariat.books.rules.periods import Span
 from secretariat.books.service.locking import LockActions
 from secretariat.store.attachments import LARGEST, content_of, keep
+from secretariat.store.store import Store
+from secretariat.store.units import ReadUnit
 
 
 class NothingHappened(Refusal):
@@ -38,10 +42,19 @@ class BooksService(LockActions):
 
     account_numbers = reading(reads.account_numbers)
 
+    def __init__(self, store: Store, *, volunteered: Callable[[Session, date, date], tuple[Volunteered, ...]]) -> None:
+        """``volunteered`` reads the time given in a period: bodies stand above the accounts."""
+        super().__init__(store)
+        self._volunteered = volunteered
+
     def accounts(self, span: Span | None = None) -> Accounts:
         """The accounts of a period; by default of last year while it awaits its lock, else of this one."""
         with self._store.read() as unit:
-            return reads.accounts(unit.session, span, self._today(unit))
+            return self._accounts(unit, span)
+
+    def _accounts(self, unit: ReadUnit, span: Span | None) -> Accounts:
+        found = reads.accounts(unit.session, span, self._today(unit))
+        return replace(found, volunteered=self._volunteered(unit.session, *found.span))
 
     def number_accounts(self, command: NumberAccounts) -> None:
         """Give accounts the numbers that the accountant uses, in every period."""
@@ -62,7 +75,7 @@ class BooksService(LockActions):
         Raises ``NothingHappened``, ``EnvironmentFault`` and ``Cancelled``.
         """
         with self._store.read() as unit:
-            accounts = reads.accounts(unit.session, span, self._today(unit))
+            accounts = self._accounts(unit, span)
             if accounts.is_empty:
                 raise NothingHappened(N_("Nothing happened {span}: choose another period."), span=span_text(span))
             originals = reads.originals(unit.session, span) if Piece.LINES in pieces else ()

@@ -11,7 +11,7 @@ from functools import partial
 from secretariat.association import records as association
 from secretariat.bank import records as bank
 from secretariat.base.i18n import N_
-from secretariat.bodies.records import Body, Declaration, HoursGiven, Mandate
+from secretariat.bodies.records import Body, Declaration, HourRate, HoursGiven, Mandate
 from secretariat.books.records import AccountNumber, Handover
 from secretariat.dues import records as dues
 from secretariat.dues.records import Due, Invoice, Payment
@@ -261,6 +261,7 @@ _NOBODYS = (
     *_nobodys(N_("Events"), Event, events.NamedKind, events.Closing, events.EventOption, events.HalfDay),
     *_nobodys(N_("Dues"), dues.Scale, dues.ScaleLine, dues.ScaleReduction, dues.Campaign, dues.Slip, dues.Allocation,
               bank.BankAccount, bank.BankLayout, association.Lock, AccountNumber),
+    *_nobodys(N_("Hours given"), HourRate),
     *_nobodys(N_("Settings"), association.Wording, members.Category, members.College, members.OwnField,
               members.CompetenceDomain, members.ImportMapping, members.SavedList, Body, Declaration, Retention,
               Erasure),

@@ -7,20 +7,24 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import QPoint, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.base.dates import Tense
 from secretariat.base.errors import Refusal
-from secretariat.base.formats import NO_BREAK, short_date
+from secretariat.base.formats import number, short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.bodies.commands import SaveHours
-from secretariat.bodies.rows import BodyRow, HoursRow, HoursSum, PersonChoice
+from secretariat.bodies.phrases import duration, figures_text, given_to, rates_remark
+from secretariat.bodies.rows import BodyRow, HoursRow, HoursSum, HoursYear, Occasion, PersonChoice
 from secretariat.bodies.rules.terms import minutes_of
+from secretariat.bodies.rules.worth import days_of
 from secretariat.events.rows import EventRow
+from secretariat.ui.bodies.hours_actions import Proposal, papers_menu
 from secretariat.ui.bodies.person_field import PersonField
+from secretariat.ui.context import UiContext
 from secretariat.ui.drafts import Drafts
-from secretariat.ui.widgets.basics import button, column, label, named, row
+from secretariat.ui.widgets.basics import button, column, label, named, row, set_shown
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.editor import Editor
@@ -39,16 +43,6 @@ class _Sum:
     row: HoursSum
 
 
-def duration(minutes: int) -> str:
-    """« 2 h 30 »."""
-    hours, rest = divmod(minutes, 60)
-    return f"{hours}{NO_BREAK}h{NO_BREAK}{rest:02d}" if rest else f"{hours}{NO_BREAK}h"
-
-
-def _given_to(entry: HoursRow) -> str:
-    return " · ".join(part for part in (entry.body, entry.event, entry.task) if part)
-
-
 def _time() -> str:
     return pgettext("hours", "Time")
 
@@ -59,7 +53,7 @@ def _columns() -> tuple[Column, ...]:
                sort=lambda each: each.given_on),
         Column(key="person", title=lambda: _("Person"), kind="two_lines", width=180, stretch=2,
                second=lambda each: each.organisation),
-        Column(key="to", title=lambda: _("Given to"), text=_given_to, width=160, stretch=2),
+        Column(key="to", title=lambda: _("Given to"), text=given_to, width=160, stretch=2),
         Column(key="minutes", title=_time, text=lambda each: duration(each.minutes), width=80,
                sort=lambda each: each.minutes),
     )  # fmt: skip
@@ -71,6 +65,8 @@ def _sum_columns() -> tuple[Column, ...]:
                sort=lambda each: each.row.sort_key),
         Column(key="minutes", title=_time, text=lambda each: duration(each.row.minutes), width=90,
                sort=lambda each: each.row.minutes),
+        Column(key="days", title=lambda: _("Days given"), kind="number", width=72,
+               text=lambda each: number(days_of(each.row.minutes)), value=lambda each: days_of(each.row.minutes)),
     )  # fmt: skip
 
 
@@ -80,9 +76,15 @@ class HoursPage(QWidget):
     year_chosen = Signal(int)
     entry_asked = Signal(object)
     removal_asked = Signal(object)
+    rate_asked = Signal()
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
+        self._context = context
+        self._found: HoursYear | None = None
+        self.proposal, self.figures = Proposal(context), label("", "small", wrap=True)
+        self.rate = button(_("Hourly rate"), "quiet", on=self.rate_asked.emit)
+        self.papers = button(_("Papers of the hours"), icon="printer", on=self._offer_papers)
         self.year = named(ComboField(), _("Year"))
         self.year.activated.connect(lambda _at: self.year_chosen.emit(self.year.value()))
         self.total = label("", "sub")
@@ -90,7 +92,7 @@ class HoursPage(QWidget):
         self.model, self.sums = RowsModel(_columns()), RowsModel(_sum_columns())
         self.table = RowsView(self.model, row_height=46, name=_("Hours given"))
         self.sum_table = RowsView(self.sums, row_height=32, name=_("Hours by member"))
-        self.sum_table.setMinimumWidth(250)
+        self.sum_table.setMinimumWidth(330)
         both = row(spacing=16)
         self._sums_card = Card(margins=(1,), spacing=0)
         for table, card, stretch in (
@@ -98,21 +100,37 @@ class HoursPage(QWidget):
         ):  # fmt: skip
             card.add(table)
             both.addWidget(card, stretch)
-        self.setLayout(column(row(self.year, 8, self.total, None, self.add), (both, 1), spacing=12))
+        head = row(self.year, 8, self.total, None, self.rate, self.papers, self.add)
+        self.setLayout(column(head, self.proposal, (both, 1), self.figures, spacing=10))
+        self.table.menu_asked.connect(lambda place, entries: self._offer(place, entries[0]) if entries else None)
         self.table.activated_row.connect(self.entry_asked.emit)
         self.table.edit_asked.connect(self.entry_asked.emit)
         self.table.remove_asked.connect(self.removal_asked.emit)
 
+    def _offer_papers(self) -> None:
+        self._offer(self.papers.mapToGlobal(self.papers.rect().bottomLeft()), self.table.current_row())
+
+    def _offer(self, place: QPoint, entry: HoursRow | None) -> None:
+        if self._found is not None:
+            papers_menu(self._context, self, self._found.year, entry).popup(place)
+
     def make_room(self, is_needed: bool) -> None:
         """The sums give way to an editor beside the entries."""
         self._sums_card.setVisible(not is_needed)
+        for each in (self.rate, self.papers):
+            each.setVisible(not is_needed)
 
-    def show_hours(self, year: int, this_year: int, entries: Sequence[HoursRow], sums: Sequence[HoursSum]) -> None:
-        """Show a year."""
+    def show_hours(self, found: HoursYear, this_year: int, occasions: Sequence[Occasion]) -> None:
+        """Show a year, and what its presences propose."""
         self.year.set_options([(each, str(each)) for each in range(this_year, this_year - _YEARS, -1)])
-        self.year.set_value(year)
+        self.year.set_value(found.year)
+        self._found, entries = found, found.entries
         self.model.replace(list(entries))
-        self.sums.replace([_Sum(id=each.party_id, row=each) for each in sums])
+        self.sums.replace([_Sum(id=each.party_id, row=each) for each in found.sums])
+        self.proposal.show_occasions(found.year, occasions)
+        said = " ".join(filter(None, (figures_text(found) and figures_text(found) + ".", rates_remark(found))))
+        self.figures.setText(said)
+        set_shown(self.figures, bool(said))
         minutes = sum(each.minutes for each in entries)
         self.total.setText(
             ngettext(

@@ -18,7 +18,7 @@ from secretariat.base.dates import Tense
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.text import search_key
 from secretariat.bodies.commands import EndMandate, RecordDeclaration
-from secretariat.bodies.rows import BodyRow, DeclarationRow, HoursRow, HoursSum, MandateRow, PersonChoice
+from secretariat.bodies.rows import BodyRow, DeclarationRow, HoursRow, HoursYear, MandateRow, Occasion, PersonChoice
 from secretariat.bodies.rules import BodyKind
 from secretariat.bodies.service import BodiesService
 from secretariat.directory.places import Bodies, OneGroup
@@ -31,6 +31,7 @@ from secretariat.ui.bodies.columns import mandate_columns
 from secretariat.ui.bodies.editors import BodyEditor, MandateEditor
 from secretariat.ui.bodies.group import GroupPage
 from secretariat.ui.bodies.hours import HoursEditor, HoursPage
+from secretariat.ui.bodies.hours_actions import RateEditor
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.meetings.part import MeetingPart
@@ -55,8 +56,8 @@ class LoadedBodies:
     mandates: tuple[MandateRow, ...]
     people: tuple[PersonChoice, ...]
     board: BoardData
-    hours: tuple[HoursRow, ...]
-    sums: tuple[HoursSum, ...]
+    hours: HoursYear
+    occasions: tuple[Occasion, ...]
     events: tuple[EventRow, ...]
     year: int
     on: date
@@ -83,8 +84,8 @@ def load_bodies(app: Application, year: int | None, on: date | None) -> LoadedBo
             declarations=app.bodies.declarations(today),
             absences=app.meetings.absences(today),
         ),
-        hours=app.bodies.hours(year),
-        sums=app.bodies.hours_by_member(year),
+        hours=app.bodies.hours_year(year),
+        occasions=app.presence_hours.occasions(year),
         events=tuple(each for each in reversed(events) if each.state is not EventState.CANCELLED),
         year=year,
         on=on,
@@ -116,14 +117,14 @@ class BodiesView(MeetingPart):
             [(BOARD, _("Today")), (GROUP, _("Clubs and commissions")), (MANDATES, _("Mandates")), (HOURS, _("Hours"))],
             name=_("Part of the bodies"),
         )
-        self.board, self.group, self.hours = BoardPage(), GroupPage(context), HoursPage()
+        self.board, self.group, self.hours = BoardPage(), GroupPage(context), HoursPage(context)
         self._parts = QStackedWidget()
         for part in (self.board, self.group, self._mandates(), self.hours):
             self._parts.addWidget(part)
         self.mandate_editor, self.body_editor = MandateEditor(context.drafts), BodyEditor(context.drafts)
-        self.hours_editor = HoursEditor(context.drafts)
+        self.hours_editor, self.rate_editor = HoursEditor(context.drafts), RateEditor(context)
         self._side = QStackedWidget()
-        for editor in (self.mandate_editor, self.body_editor, self.hours_editor):
+        for editor in (self.mandate_editor, self.body_editor, self.hours_editor, self.rate_editor):
             self._side.addWidget(editor)
             editor.closed.connect(self._close_side)
         side = framed(self._side)
@@ -179,11 +180,13 @@ class BodiesView(MeetingPart):
         self.hours.year_chosen.connect(self._choose_year)
         self.hours.entry_asked.connect(self._open_hours)
         self.hours.removal_asked.connect(self._remove_hours)
+        self.hours.rate_asked.connect(self._open_rate)
         service = self._app.bodies
         saved: tuple[tuple[Editor, Callable[[Any], Any]], ...] = (
             (self.mandate_editor, service.save_mandate),
             (self.body_editor, service.save_body),
             (self.hours_editor, service.save_hours),
+            (self.rate_editor, service.set_hour_rate),
         )
         for editor, save in saved:
             editor.recorded.connect(partial(editor.carry_out, self._context, call=save))
@@ -223,7 +226,7 @@ class BodiesView(MeetingPart):
         )
         self.choice.set_value(chosen)
         self.board.show_board(loaded.board)
-        self.hours.show_hours(loaded.year, loaded.today.year, loaded.hours, loaded.sums)
+        self.hours.show_hours(loaded.hours, loaded.today.year, loaded.occasions)
         self._show_mandates()
         sitting = len({each.person_id for sheet in loaded.board.sheets for each in sheet.seats})
         self.header.subtitle.setText(ngettext("{count} person in office", "{count} persons in office", sitting))
@@ -295,6 +298,11 @@ class BodiesView(MeetingPart):
             self.hours_editor.open_hours(
                 self._loaded.bodies, self._loaded.events, self._loaded.people, entry=entry, today=self._loaded.today
             )
+
+    def _open_rate(self) -> None:
+        if self._loaded is not None:
+            self._open(self.rate_editor)
+            self.rate_editor.open_rates(self._loaded.hours)
 
     def _choose_year(self, year: int) -> None:
         self._year = year

@@ -32,6 +32,13 @@ def _reports() -> None:
 
 def _hours() -> None:
     """Hours that were given, and their worth."""
+    op.add_column("hours_given", sa.Column("is_from_presence", sa.Boolean(), nullable=False, server_default=sa.false()))
+    _record(
+        "hour_rate",
+        sa.Column("since", sa.Date(), nullable=False),
+        sa.Column("amount", sa.BigInteger(), nullable=False),
+        sa.UniqueConstraint("since", name=op.f("uq_hour_rate_since")),
+    )
 
 
 def _objectives() -> None:

@@ -1,0 +1,180 @@
+"""Time given: its worth at the rate of its day, hours noted from presences, the sheets and the annex."""
+
+from __future__ import annotations
+
+from datetime import date, time
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from secretariat.application import Application
+from secretariat.association.commands import CreateAssociation
+from secretariat.association.rules import MeetingKind
+from secretariat.base.errors import Invalid
+from secretariat.base.money import EUR
+from secretariat.bodies.commands import SaveBody, SaveHours, SaveMandate, SetHourRate
+from secretariat.bodies.phrases import figures_text, rates_remark
+from secretariat.bodies.rules import BodyKind, Function
+from secretariat.bodies.rules.worth import Rate, in_steps, total, worth_of
+from secretariat.bodies.service.hours import NoHours
+from secretariat.books.printing.tables import tables
+from secretariat.books.rows import Piece
+from secretariat.books.rules.periods import Span
+from secretariat.events.commands import CreateEvent
+from secretariat.events.records import Registration
+from secretariat.events.rules import RegistrationState
+from secretariat.meetings.commands import SaveMeeting
+from secretariat.meetings.records import Attendance, Meeting
+from secretariat.meetings.rules import MeetingState, Presence
+from secretariat.meetings.service.hours import NothingToNote
+from tests.helpers.reading import pages_of
+from tests.helpers.tables import assert_undoable
+from tests.services.test_bodies_terms import company, found, person
+
+
+def give(app: Application, who: int, *lines: tuple[date, float]) -> None:
+    for on, hours in lines:
+        app.bodies.save_hours(SaveHours(person_id=who, given_on=on, minutes=int(hours * 60), task="Salon"))
+
+
+def read(file: Path) -> str:
+    return " ".join(pages_of(file.read_bytes()).split())
+
+
+def board_of(app: Application, present: int, *, ends: time | None = time(14)) -> None:
+    """A board that was held, with one excused and one guest beside those present."""
+    board, firm = found(app), company(app, "Abeille")
+    people = [person(app, f"Anne Nom{rank}") for rank in range(present + 1)]
+    app.bodies.save_mandate(
+        SaveMandate(body_id=board, person_id=people[1], organisation_id=firm, starts_on=date(2026, 6, 1))
+    )
+    meeting = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 3, 9), starts=time(12), ends=ends, body_id=board)
+    )
+    with app.store.write("Held") as unit:
+        unit.get(Meeting, meeting).state = MeetingState.CLOSED
+        for rank, party_id in enumerate([*people, None]):
+            how = Presence.EXCUSED if not rank else Presence.REMOTE if rank == 2 else Presence.PRESENT
+            unit.add(Attendance(meeting_id=meeting, party_id=party_id, name="N", presence=how))
+
+
+def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app: Application, tmp_path: Path) -> None:
+    found(app)
+    give(app, person(app, "Ali Zeller"), (date(2026, 3, 10), 100))
+    app.bodies.print_hours_annex(tmp_path / "a.pdf", 2026)
+    text = read(tmp_path / "a.pdf")
+    assert "864000 Personnel bénévole 1 202,00 € 875000 Bénévolat 1 202,00 €" in text
+    assert "Zeller" not in text
+    table = tables(app.books.accounts(Span(date(2026, 1, 1), date(2026, 12, 31))))[Piece.HOURS]
+    assert table.totals()[-2:] == (Decimal("1202.00"), Decimal("1202.00"))
+
+
+def test_tv_ben_02_and_tv_net_10_hours_are_valued_at_the_rate_of_their_day(app: Application) -> None:
+    found(app)
+    give(app, person(app, "Ali Zeller"), (date(2026, 5, 31), 40), (date(2026, 6, 1), 60), (date(2026, 12, 5), 10))
+    year = app.bodies.hours_year(2026)
+    assert [str(each.worth) for each in year.entries] == ["125.10", "738.60", "480.80"]
+    assert (total(year.entries).worth, total(year.entries).fte) == (Decimal("1344.50"), Decimal("0.07"))
+    assert "15,7 jours" in " ".join(figures_text(year).split())
+    assert rates_remark(year) == ""
+
+
+def test_a_rate_of_the_association_replaces_the_minimum_wage_from_its_day(app: Application) -> None:
+    found(app)
+    give(app, person(app, "Ali Zeller"), (date(2026, 2, 1), 1), (date(2026, 12, 5), 1), (date(2027, 1, 5), 1))
+    assert "vérifiez" in rates_remark(app.bodies.hours_year(2027))
+    since = date(2026, 3, 1)
+    assert_undoable(app, lambda: app.bodies.set_hour_rate(SetHourRate(since=since, amount=Decimal("15.76"))))
+    assert [str(each.worth) for each in app.bodies.hours(2026)] == ["15.76", "12.02"]
+    assert rates_remark(app.bodies.hours_year(2027)) == ""
+    app.bodies.set_hour_rate(SetHourRate(since=since, amount=None))
+    assert [str(each.worth) for each in app.bodies.hours(2026)] == ["12.51", "12.02"]
+    with pytest.raises(Invalid):
+        app.bodies.set_hour_rate(SetHourRate(since=since, amount=None))
+    with pytest.raises(Invalid) as refused:
+        SetHourRate(since=None, amount=Decimal(0))
+    assert set(refused.value.errors) == {"since", "amount"}
+
+
+def test_in_francs_hours_have_no_worth_until_a_rate_in_whole_francs_is_set(app: Application) -> None:
+    app.association.create_association(CreateAssociation(name="Lagon", city="Nouméa", currency="XPF"))
+    give(app, person(app, "Ali Zeller"), (date(2026, 3, 1), 0.25))
+    assert total(app.bodies.hours(2026)) == (15, 0, 15)
+    assert "Aucun taux" in rates_remark(app.bodies.hours_year(2026))
+    with pytest.raises(Invalid):
+        app.bodies.set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal("990.5")))
+    app.bodies.set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal(990)))
+    assert total(app.bodies.hours(2026)) == (15, 248, 0)
+
+
+@given(st.integers(1, 6000), st.integers(1, 20_000))
+def test_a_line_is_within_half_a_cent_and_a_length_within_half_a_step(minutes: int, cents: int) -> None:
+    worth = worth_of(minutes, Rate(date.min, Decimal(cents) / 100), EUR)
+    assert worth is not None
+    assert abs(worth * 6000 - minutes * cents) <= 30
+    assert (in_steps(minutes) % 15, abs(in_steps(minutes) - minutes) <= 7) == (0, True)
+
+
+def test_tv_net_10_a_board_of_two_hours_with_eleven_present_gives_22_hours_once(app: Application) -> None:
+    board_of(app, 11)
+    (occasion,) = app.presence_hours.occasions(2027)
+    assert assert_undoable(app, lambda: app.presence_hours.note(2027, {occasion.key})) == 22 * 60
+    assert ("Abeille", 120) in [(each.name, each.minutes) for each in app.bodies.hours_by_member(2027)]
+    app.bodies.remove_hours(app.bodies.hours(2027)[0].id)
+    assert app.presence_hours.occasions(2027) == ()
+    with pytest.raises(NothingToNote):
+        app.presence_hours.note(2027, {occasion.key})
+
+
+def test_who_has_a_line_typed_for_the_sitting_is_not_counted_twice(app: Application) -> None:
+    board_of(app, 3)
+    (occasion,) = app.presence_hours.occasions(2027)
+    app.bodies.save_hours(
+        SaveHours(person_id=occasion.people[0][0], given_on=occasion.on, minutes=30, body_id=occasion.body_id)
+    )
+    assert app.presence_hours.note(2027, {occasion.key}) == 2 * 120
+
+
+def test_no_length_is_guessed_for_a_meeting_without_an_end(app: Application) -> None:
+    board_of(app, 2, ends=None)
+    (occasion,) = app.presence_hours.occasions(2027)
+    with pytest.raises(NothingToNote):
+        app.presence_hours.note(2027, {occasion.key})
+
+
+@pytest.mark.parametrize(("kind", "count"), [(BodyKind.CLUB, 1), (BodyKind.COMMISSION, 2)])
+def test_all_work_at_a_commission_and_only_its_leader_at_a_club(app: Application, kind: BodyKind, count: int) -> None:
+    found(app)
+    body, day = app.bodies.save_body(SaveBody(name="Cyber", kind=kind)), date(2027, 5, 12)
+    people = [person(app, name) for name in ("Nadia Nasri", "Luc Morin")]
+    app.bodies.save_mandate(SaveMandate(body_id=body, person_id=people[0], starts_on=day, function=Function.LEADER))
+    event = app.events.create_event(
+        CreateEvent(title="Crise", starts_on=day, starts=time(9), ends_on=day, ends=time(10, 25), body_id=body)
+    )
+    with app.store.write("Came") as unit:
+        for each in (*people, None):
+            unit.add(Registration(event_id=event, person_id=each, name="N", folded_name="n", registered_at=unit.now,
+                                  state=RegistrationState.PRESENT))  # fmt: skip
+    (occasion,) = app.presence_hours.occasions(2027)
+    assert (occasion.minutes, [each for each, _firm in occasion.people]) == (90, people[:count])
+
+
+def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application, tmp_path: Path) -> None:
+    found(app)
+    file, ali = tmp_path / "a.pdf", person(app, "Ali Zeller")
+    with pytest.raises(NoHours):
+        app.bodies.print_hours(file, 2026)
+    with pytest.raises(NoHours):
+        app.bodies.print_hours_annex(file, 2026)
+    give(app, ali, *((date(2026, 1 + rank % 12, 1 + rank), 2) for rank in range(23)))
+    give(app, person(app, "Zoé Ray"), (date(2026, 3, 2), 2.5))
+    assert app.bodies.print_hours(file, 2026) == 2
+    assert ("J’atteste avoir donné gratuitement à l’association 46 heures entre le 1er janvier 2026 et le "
+            "31 décembre 2026, selon le détail ci-dessus.") in read(file)  # fmt: skip
+    assert "02/03/2026 Salon 2 h 30" in read(file)
+    assert app.bodies.print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
+    assert "Arvenne atteste que Ali Zeller" not in read(file)
+    assert "Ali Zeller lui a donné" in read(file)
