@@ -1,0 +1,22 @@
+"""What the report of a year tells, for subsidies, which stand below it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from sqlalchemy.orm import Session
+
+from secretariat.reports.reads.participations import held_events, participations, span_of
+
+
+def frozen_paper(session: Session, year: int) -> tuple[str, bytes] | None:
+    return None
+
+
+def year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapping[str, int]]:
+    """Whether the report is frozen, and the members who ``came``, the ``events``, the ``participations``."""
+    span = span_of(session, year)
+    came = participations(session, span, now)
+    members = {each.member_id for each in came} - {None}
+    return False, {"came": len(members), "events": len(held_events(session, span, now)), "participations": len(came)}

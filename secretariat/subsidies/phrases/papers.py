@@ -1,0 +1,30 @@
+"""What is left to do about the papers of a dossier, in words."""
+
+from __future__ import annotations
+
+from secretariat.base.i18n import N_, _, pgettext
+from secretariat.subsidies.rows import PaperRow
+from secretariat.subsidies.rules.papers import Readiness
+
+_LEFT = {
+    Readiness.TO_READ: N_("To read over"), Readiness.TO_SIGN: N_("To sign"), Readiness.MISSING: N_("To supply"),
+    Readiness.TO_FREEZE: N_("Report to freeze"),
+}  # fmt: skip
+
+
+def readiness_text(paper: PaperRow) -> str:
+    """« Prêt », « 7 à compléter », « À fournir »."""
+    match paper.readiness:
+        case Readiness.READY:
+            return pgettext("paper of a dossier", "Ready")
+        case Readiness.AWAITED:
+            return pgettext("paper of a dossier", "Awaited")
+        case Readiness.TO_COMPLETE:
+            return _("{count} to complete", count=len(paper.lacks))
+    return _(_LEFT[paper.readiness])
+
+
+def left_line(paper: PaperRow) -> str:
+    """One line of the list of what is still to supply."""
+    return _("{title}: {state} ({why})", title=paper.title, state=readiness_text(paper).lower(),
+             why="\u202f; ".join(paper.lacks) or paper.detail)  # fmt: skip
