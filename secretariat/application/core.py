@@ -55,6 +55,10 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.pledges.service import PledgesService
+    from secretariat.pledges.service.papers import PledgePapersService
+    from secretariat.press.service import PressService
+    from secretariat.press.service.papers import PressPapersService
     from secretariat.privacy.service import PrivacyService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
@@ -66,6 +70,7 @@ for _tables in (
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
     "objectives.records",
     "books.records", "notes.records", "privacy.records",
+    "pledges.records", "press.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -155,6 +160,12 @@ class Application:
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
+    pledges: PledgesService = _service("pledges.service:PledgesService")
+    pledge_papers: PledgePapersService = _service("pledges.service.papers:PledgePapersService")
+    press: PressService = _service("press.service:PressService")
+    press_papers: PressPapersService = _service(
+        "press.service.papers:PressPapersService", figures="application.releases:release_figures"
+    )
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
     directory: DirectoryService = _service("directory.service:DirectoryService")

@@ -32,6 +32,9 @@ from secretariat.meetings.printing.example import DRAFT
 from secretariat.meetings.rules import LOCKED_MINUTES
 from secretariat.members.rows import Reader
 from secretariat.members.rules import State
+from secretariat.pledges.phrases import REQUEST
+from secretariat.pledges.phrases import WORDINGS as PLEDGES
+from secretariat.press.phrases import RELEASE
 
 if TYPE_CHECKING:
     from secretariat.application.core import Application
@@ -65,6 +68,11 @@ def _texts(app: Application, kind: WordingKind) -> Iterator[Correspondence]:
     elif kind in EVENTS:
         near = sorted(app.events.year_rows(app.today.year), key=lambda row: abs(row.starts_at - app.clock.now()))
         yield from (app.event_letters.about(row.id, kind.name) for row in near[:_TRIED])
+    elif kind in PLEDGES:
+        make = app.pledge_papers.requests if kind is REQUEST else app.pledge_papers.certificates
+        yield from (make(each.id) for each in app.pledges.pledges()[:_TRIED])
+    elif kind is RELEASE:
+        yield from (app.press_papers.letters(each.id) for each in app.press.releases()[:_TRIED])
     elif kind in DUES:
         years = [each.year for each in app.dues.campaign_sheet().campaigns][:2]
         if kind in (DUES_CALL, CERTIFICATE):

@@ -14,12 +14,15 @@ from secretariat.mailing.phrases.wordings import WordingKind, check_wording
 from secretariat.meetings.phrases.wordings import CONVOCATION
 from secretariat.meetings.phrases.wordings import WORDINGS as MEETINGS
 from secretariat.meetings.printing.example import example_values
+from secretariat.pledges.phrases import WORDINGS as PLEDGES
+from secretariat.press.phrases import WORDINGS as PRESS
 
 GROUPS: Mapping[str, tuple[WordingKind, ...]] = {
     N_("Meetings"): MEETINGS,
     N_("Dues"): DUES,
     N_("Events"): EVENTS,
     N_("Members"): MEMBERS,
+    N_("Pledges and press"): (*PLEDGES, *PRESS),
 }
 WORDINGS = tuple(kind for kinds in GROUPS.values() for kind in kinds)
 

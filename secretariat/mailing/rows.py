@@ -6,11 +6,14 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 
+from secretariat.base.addresses import PostalAddress
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, Reason, _
+from secretariat.base.text import sort_name
 from secretariat.mailing.rules import Halt, MessageState, Trouble
 from secretariat.members.rows import Reader
 from secretariat.members.rules import Channel
+from secretariat.members.rules.names import split_full_name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,6 +48,17 @@ class Addressee:
 def mention_of(channel: Channel) -> str:
     """« Lettre recommandée avec avis de réception »; the other ways say nothing."""
     return _("Registered letter with acknowledgement of receipt") if channel is Channel.REGISTERED else ""
+
+
+def stranger(key: int, name: str, email: str, *, person: str = "", is_person: bool = False) -> Reader:
+    """An organisation with its ``person``, or a person, known by an e-mail address only; ``key`` is below zero."""
+    told = split_full_name(name if is_person else person)
+    return Reader(
+        party_id=key, number="", name=name, sort_key=sort_name(name), is_organisation=not is_person,
+        civility=told.civility, first_name=told.first_name, last_name=told.last_name, function="",
+        representative=person, channel=Channel.EMAIL, email=email, address=PostalAddress(), address_lines=(),
+        address_problem=(N_("has no e-mail address"), {}),
+    )  # fmt: skip
 
 
 def addressee(

@@ -33,6 +33,7 @@ class PersonRow:
     organisation: str = ""
     party_ids: frozenset[int] = frozenset()
     registration_ids: frozenset[int] = frozenset()
+    other_rows: frozenset[tuple[str, int]] = frozenset()  # by table and id: what is his without naming a record
     is_still: str = ""
     tie: Tie | None = None
     since: date | None = None

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from secretariat.directory.places.place import Place as Place
+from secretariat.directory.places.pledges import *  # noqa: F403
 from secretariat.directory.places.writing import *  # noqa: F403  (all places are asked for here)
 
 
@@ -293,6 +294,17 @@ class LettersToPost(Mail):
 
 class WeeklyLetter(Mail):
     """The letter of the week."""
+
+
+@dataclass(frozen=True)
+class Press(Mail):
+    """« Presse et partenaires », at one of its parts: releases, contacts or coverage."""
+
+    part: str = ""
+
+
+class NewRelease(Press):
+    """A release to write, which begins with today's figures."""
 
 
 class Models(Mail):

@@ -30,6 +30,8 @@ class Origin(Labelled):
     MEETING = "meeting", N_("Taken from the meeting")
     EVENT = "event", N_("Taken from the event")
     DUES = "dues", N_("Taken from the dues")
+    PLEDGE = "pledge", N_("Taken from the pledges")
+    PRESS = "press", N_("Taken from the press release")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

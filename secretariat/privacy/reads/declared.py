@@ -32,6 +32,8 @@ from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, PARTY_FACTS,
 from secretariat.newsletter.records import Issue, IssueBlock, Tender
 from secretariat.notes.records import Note, PartyFile, Task
 from secretariat.objectives.records import Action, Objective
+from secretariat.pledges.records import Approach, Edition, Pledge, Signature
+from secretariat.press.records import Coverage, PressContact, Release
 from secretariat.privacy.reads.holdings import Fact, Holding, Law, erased, named, stays
 from secretariat.privacy.records import DataRequest, Erasure, Reprieve, Retention
 from secretariat.store.base import Record
@@ -117,6 +119,24 @@ _PEOPLE = (
         stays(HoursGiven.given_on, _DAY), stays(HoursGiven.minutes, N_("Length in minutes")),
         stays(HoursGiven.task, N_("Task")),
     ), whose=(HoursGiven.person_id,), beside=(HoursGiven.organisation_id,)),
+)  # fmt: skip
+
+_PUBLIC = (
+    Holding(Edition, N_("Pledges"), file=Edition.digest),
+    *_nobodys(N_("Pledges"), Pledge, Approach),
+    Holding(Signature, N_("Texts signed"), (
+        stays(Signature.signed_on, _DAY), stays(Edition.pledge_id, _TEXT), stays(Edition.number, N_("Number of the version")),
+        named(Signature.name, _NAME, tells=True), erased(Signature.email, _EMAIL), erased(Signature.signer, N_("Person")),
+        erased(Signature.capacity, N_("Function")), stays(Signature.is_public, N_("Leave to publish")),
+        stays(Signature.withdrawn_on, N_("Withdrawn on")), stays(Signature.digest),
+    ), whose=(Signature.party_id,), goes=True, file=Signature.digest),
+    Holding(PressContact, N_("Press and partners"), (
+        named(PressContact.name, _NAME, tells=True), erased(PressContact.medium, N_("Medium")),
+        erased(PressContact.email, _EMAIL, tells=True), erased(PressContact.phone, N_("Phone")),
+        erased(PressContact.subjects, N_("Subjects followed")), erased(PressContact.area), erased(PressContact.rhythm),
+        stays(PressContact.heard_on, N_("Last exchange")), stays(PressContact.refused_on, N_("Withdrawn on")),
+    ), known_by=(PressContact.name, PressContact.email), goes=True),
+    *_nobodys(N_("Press and partners"), Release, Coverage),
 )  # fmt: skip
 
 _EVENTS = (
@@ -267,7 +287,7 @@ _NOBODYS = (
               Erasure),
 )  # fmt: skip
 
-HOLDINGS = (*_PEOPLE, *_EVENTS, *_MONEY, *_MAIL, *_MEETINGS, *_REQUESTS, *_NOBODYS)
+HOLDINGS = (*_PEOPLE, *_PUBLIC, *_EVENTS, *_MONEY, *_MAIL, *_MEETINGS, *_REQUESTS, *_NOBODYS)
 BY_TABLE = {each.name: each for each in HOLDINGS}
 
 

@@ -138,7 +138,8 @@ class _Reading:
         column = fact.column
         value = self._reached(holding.table, row, column)
         if value is not None and (key := next(iter(column.foreign_keys), None)) is not None:
-            return str(self._row(key.column.table, value).get("name", ""))
+            named = self._row(key.column.table, value)
+            return str(named.get("name", named.get("title", "")))
         if column is column_of(Consent.purpose):
             return _(_PURPOSES.get(value, value))
         if isinstance(value, datetime):

@@ -61,6 +61,9 @@ class Finding:
         self._deleted: dict[str, dict[int, Values]] = {}
         self.owners[Party.__tablename__] = {id_: each.id for each in people for id_ in each.party_ids}
         self.owners[Registration.__tablename__] = {id_: each.id for each in people for id_ in each.registration_ids}
+        for each in people:
+            for table, row_id in each.other_rows:
+                self.owners[table][row_id] = each.id
         for holding in _TELLING:
             self._follow_links(holding)
         self._gather_traces()

@@ -30,6 +30,9 @@ from secretariat.members.records import Consent, Contact, Membership, Party, Par
 from secretariat.members.rules import ENDED, PartyKind, Purpose, State
 from secretariat.members.rules.names import split_full_name
 from secretariat.notes.records import Note
+from secretariat.pledges.records import Signature
+from secretariat.press.reads import last_exchanges
+from secretariat.press.records import PressContact
 from secretariat.privacy.reads import years_kept
 from secretariat.privacy.reads.gone import gone_rows
 from secretariat.privacy.records import Erasure, Reprieve
@@ -38,6 +41,7 @@ from secretariat.privacy.rules import DEBT_YEARS, VOUCHER_YEARS, Tie, is_sole_tr
 from secretariat.store.journal import made_at
 
 _IN_CHARGE = (BodyKind.BOARD, BodyKind.BUREAU)
+_OUTSIDERS = -(2**30)  # their ids lie below those of guests and deleted records
 _COMING = EXPECTED | {RegistrationState.WAITING}
 
 
@@ -53,6 +57,7 @@ class _Known:
     organisation: str = ""
     party_ids: set[int] = field(default_factory=set)
     registration_ids: set[int] = field(default_factory=set)
+    other_rows: set[tuple[str, int]] = field(default_factory=set)
     ties: dict[Tie, date] = field(default_factory=dict)
     is_still: str = ""
     obstacle: Reason | None = None
@@ -101,6 +106,7 @@ class _People:
         self._memberships()
         self._mandates()
         self._places()
+        self._outsiders()
         self._deleted()
         self._dealings()
         self._reprieves()
@@ -194,6 +200,25 @@ class _People:
                 said = N_("{name} is expected at “{title}”: cancel this registration first.")
                 known.still(N_("Expected at an event"), said, title=row.title)
 
+    def _outsiders(self) -> None:
+        """Journalists and partners, and the persons who signed a text without having a record."""
+        last = last_exchanges(self._session)
+        for contact in self._session.scalars(select(PressContact).where(PressContact.name != "")):
+            known = self._outsider(PressContact, contact.id, contact.name, contact.email)
+            known.organisation = known.organisation or contact.medium
+            self._met(known, last[contact.id], Tie.OUTSIDER)
+        for row_id, (row, at) in gone_rows(self._session, PressContact.__table__).items():  # type: ignore[arg-type]
+            if row["name"] and row["medium"]:  # an anonymous one has none
+                self._met(self._outsider(PressContact, row_id, row["name"], row["email"]), self._day(at), Tie.DELETED)
+        for each in self._session.scalars(select(Signature).where(Signature.party_id.is_(None), Signature.is_person)):
+            known = self._outsider(Signature, each.id, each.name, each.email)
+            self._met(known, each.withdrawn_on or each.signed_on, Tie.OUTSIDER)
+
+    def _outsider(self, kind: type[PressContact | Signature], row_id: int, name: str, email: str) -> _Known:
+        known = self._same(_OUTSIDERS - 2 * row_id - (kind is Signature), name, email)
+        known.other_rows.add((kind.__tablename__, row_id))
+        return known
+
     def _deleted(self) -> None:
         for party_id, (row, at) in gone_rows(self._session, Party.__table__).items():  # type: ignore[arg-type]
             is_person = row["kind"] == PartyKind.PERSON or is_sole_trader(row.get("legal_form", ""))
@@ -284,5 +309,5 @@ def _row(known: _Known, years: dict[Tie, int]) -> PersonRow:
         registration_ids=frozenset(known.registration_ids), is_still=known.is_still, tie=tie,
         since=known.ties[tie] if tie else None, until=reprieve.until if is_reprieved and reprieve else until,
         reprieve=reprieve.reason if is_reprieved and reprieve else None, obstacle=known.obstacle,
-        is_officer=known.is_officer,
+        is_officer=known.is_officer, other_rows=frozenset(known.other_rows),
     )  # fmt: skip

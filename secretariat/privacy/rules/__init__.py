@@ -29,10 +29,11 @@ class Tie(Labelled):
     CONTACT = "contact", N_("Former contact")
     PROSPECT = "prospect", N_("Prospect")
     GUEST = "guest", N_("Guest of an event")
+    OUTSIDER = "outsider", N_("Journalist, partner or signatory")
     DELETED = "deleted", N_("Deleted record")
 
 
-YEARS = {Tie.MEMBER: 3, Tie.CONTACT: 1, Tie.PROSPECT: 3, Tie.GUEST: 3, Tie.DELETED: 1}
+YEARS = {Tie.MEMBER: 3, Tie.CONTACT: 1, Tie.PROSPECT: 3, Tie.GUEST: 3, Tie.OUTSIDER: 3, Tie.DELETED: 1}
 """How long each is kept after the last thing that tied him, until the association chooses otherwise (GDPR-4)."""
 MOST_YEARS = 10
 VOUCHER_YEARS = 10

@@ -72,7 +72,65 @@ def _projects() -> None:
 
 def _pledges() -> None:
     """Texts, their versions and signatures."""
+    _record(
+        "pledge",
+        sa.Column("kind", sa.String(32), nullable=False),
+        sa.Column("title", sa.String(), nullable=False),
+        sa.Column("is_open", sa.Boolean(), nullable=False),
+    )
+    _record(
+        "pledge_edition",
+        sa.Column("pledge_id", _ID, sa.ForeignKey("pledge.id"), nullable=False),
+        sa.Column("number", sa.Integer(), nullable=False),
+        sa.Column("dated_on", sa.Date(), nullable=False),
+        sa.Column("adopted_by", sa.String(), nullable=False),
+        sa.Column("text", sa.Text(), nullable=False),
+        sa.Column("digest", sa.String(), nullable=True),
+        sa.UniqueConstraint("pledge_id", "number"),
+    )
+    _record(
+        "pledge_signature",
+        sa.Column("edition_id", _ID, sa.ForeignKey("pledge_edition.id"), nullable=False, index=True),
+        sa.Column("party_id", _ID, sa.ForeignKey("party.id"), nullable=True, index=True),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("name", "email", "signer", "capacity")),
+        sa.Column("signed_on", sa.Date(), nullable=False),
+        sa.Column("means", sa.String(32), nullable=False),
+        *(sa.Column(name, sa.Boolean(), nullable=False)
+          for name in ("is_person", "is_public", "is_signer_public", "has_consented")),
+        sa.Column("withdrawn_on", sa.Date(), nullable=True),
+        sa.Column("digest", sa.String(), nullable=True),
+    )
+    _record(
+        "pledge_approach",
+        sa.Column("pledge_id", _ID, sa.ForeignKey("pledge.id"), nullable=False, index=True),
+        sa.Column("made_on", sa.Date(), nullable=False),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("made_by", "official")),
+    )
 
 
 def _press() -> None:
     """Press contacts, releases and coverage."""
+    _record(
+        "press_contact",
+        sa.Column("kind", sa.String(32), nullable=False),
+        *(sa.Column(name, sa.String(), nullable=False)
+          for name in ("name", "medium", "area", "rhythm", "subjects", "email", "phone")),
+        sa.Column("accepts_embargo", sa.Boolean(), nullable=False),
+        sa.Column("heard_on", sa.Date(), nullable=False),
+        sa.Column("refused_on", sa.Date(), nullable=True),
+    )
+    _record(
+        "press_release",
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("title", "quoted", "contact")),
+        sa.Column("dated_on", sa.Date(), nullable=False),
+        sa.Column("embargo_at", sa.DateTime(timezone=True), nullable=True),
+        *(sa.Column(name, sa.Text(), nullable=False) for name in ("lead", "text", "quote", "about")),
+        sa.Column("is_quote_approved", sa.Boolean(), nullable=False),
+    )
+    _record(
+        "press_coverage",
+        sa.Column("release_id", _ID, sa.ForeignKey("press_release.id"), nullable=True, index=True),
+        sa.Column("published_on", sa.Date(), nullable=False),
+        *(sa.Column(name, sa.String(), nullable=False)
+          for name in ("medium", "title", "link", "author", "note", "dispatch")),
+    )
