@@ -30,6 +30,7 @@ class Tab:
     label: str
     icon: str
     page: str
+    under: str = ""  # the tab that stays marked, for a page that has none of its own
 
     def load(self) -> Callable[[UiContext], Page]:
         """What builds the page."""

@@ -48,7 +48,7 @@ class WindowPages:
             page.came_from(_(tab_named(self._before).label))
         self._tab = key
         if not page.has_own_frame:
-            self.header.show_tab(key)
+            self.header.show_tab(tab_named(key).under or key)
         self.header.setHidden(page.has_own_frame)
         self._rule.setHidden(page.has_own_frame)
         self.stack.setCurrentWidget(page)
@@ -189,9 +189,11 @@ class WindowPages:
 
     def _go_area(self, step: int) -> None:
         from secretariat.ui.overlay import focus_areas, focus_into
+        from secretariat.ui.pages import tab_named
 
         inner = self.current_page().areas()
-        tab = self.header.tab(self._tab) if self._tab and not self.header.isHidden() else None
+        key = self._tab and (tab_named(self._tab).under or self._tab)
+        tab = self.header.tab(key) if key and not self.header.isHidden() else None
         candidates = focus_areas(tab, *inner, self.overlay.notice)
         if not candidates:
             return
