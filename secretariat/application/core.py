@@ -62,6 +62,7 @@ if TYPE_CHECKING:
     from secretariat.privacy.service import PrivacyService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
+    from secretariat.subsidies.service import SubsidiesService
 
 # All tables: opening a file compares them, and what is deleted or undone may be tied to any of them.
 for _tables in (
@@ -71,6 +72,7 @@ for _tables in (
     "objectives.records",
     "books.records", "notes.records", "privacy.records",
     "pledges.records", "press.records",
+    "subsidies.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -166,6 +168,11 @@ class Application:
     press_papers: PressPapersService = _service(
         "press.service.papers:PressPapersService", figures="application.releases:release_figures"
     )
+    subsidies: SubsidiesService = _service(
+        "subsidies.service:SubsidiesService",
+        figures="application.dossiers:year_figures",
+        frozen_paper="application.dossiers:frozen_paper",
+    )
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
     directory: DirectoryService = _service("directory.service:DirectoryService")
@@ -195,6 +202,7 @@ class Application:
             _later("bodies.entailed:mandates_entailed"),
             _later("dues.entailed:dues_entailed"),
             _later("application.matches:lines_entailed"),
+            _later("subsidies.entailed:grants_entailed"),
             _later("members.entailed:members_entailed"),
             _later("notes.entailed:notes_entailed"),
             _later("mailing.entailed:mailings_entailed"),
@@ -202,6 +210,7 @@ class Application:
         store.sequels = (
             _later("application.matches:follow_payments"),
             _later("application.matches:follow_locks"),
+            _later("subsidies.entailed:follow_grants"),
             _later("meetings.register.entailed:follow_approvals"),
         )
         store.checks = (_later("books.entailed:refuse_locked"), _later("dues.entailed:refuse_called_twice"))

@@ -33,6 +33,7 @@ from secretariat.cli import (
     scales,
     search,
     slips,
+    subsidies,
     tasks,
     votes,
     ways,
@@ -87,7 +88,7 @@ def build_parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
-    money = (dues, scales, payments, slips, bank, invoices, accounts)
+    money = (dues, scales, payments, slips, bank, invoices, subsidies, accounts)
     records = (files, search, members, tasks, merging, privacy)
     for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters):
         part.add_commands(commands)

@@ -23,6 +23,7 @@ from secretariat.demo.members import make_members
 from secretariat.demo.notes import save_notes
 from secretariat.demo.privacy import save_request
 from secretariat.demo.statutes import demo_statutes
+from secretariat.demo.subsidies import save_subsidies
 from secretariat.directory.criteria import GROUP, LATE
 from secretariat.members.commands import SaveCategory, SaveCollege, SaveList
 from secretariat.members.rules.criteria import Criterion, Relation
@@ -124,6 +125,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
     save_request(services, people[-1], today)
     save_notes(services, people, today)
+    save_subsidies(services, figures, today)
     save_tenders(services, today, {domain for each in made for domain in each.domains})
     if members is None:
         send_last_letter(services, today)

@@ -377,7 +377,7 @@ class PaperRow:
 
     @property
     def is_there(self) -> bool:
-        return self.readiness not in (Readiness.MISSING, Readiness.AWAITED)
+        return self.readiness not in (Readiness.MISSING, Readiness.AWAITED, Readiness.TO_FREEZE)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -21,6 +21,7 @@ from secretariat.meetings.rows import MeetingRow, MeetingSheet
 from secretariat.members.rows import TwinsRow
 from secretariat.newsletter.rows import IssueSheet
 from secretariat.privacy import rows as privacy_rows
+from secretariat.subsidies.rows import Deadline
 
 GONE = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
 
@@ -149,6 +150,7 @@ class Facts:
     events: tuple[EventRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None
+    subsidies: tuple[Deadline, ...] = ()
     privacy: privacy_rows.Waiting = field(default_factory=privacy_rows.Waiting)
     copied_on: date | None = None
     first_used_on: date | None = None

@@ -17,6 +17,7 @@ from secretariat.directory.agenda.mailings import mailing_lines
 from secretariat.directory.agenda.prefecture import prefecture_lines
 from secretariat.directory.agenda.preparation import preparation_lines, statutes_lines
 from secretariat.directory.agenda.privacy import privacy_lines
+from secretariat.directory.agenda.subsidies import subsidy_lines
 from secretariat.directory.places import (
     Backups,
     BankLines,
@@ -62,6 +63,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *_dues_lines(facts),
         *_bank_lines(facts),
         *_cheque_lines(facts),
+        *subsidy_lines(facts),
         *headcount_lines(facts),
         *mailing_lines(facts),
         *_event_lines(facts),

@@ -184,6 +184,17 @@ class OnePayment(Payments):
     """The same at a payment, only to be read."""
 
 
+@dataclass(frozen=True)
+class Subsidies(Dues):
+    """« Financements », at one of them if told."""
+
+    subsidy_id: int | None = None
+
+
+class NewSubsidy(Subsidies):
+    """The form of a new request."""
+
+
 class Accountant(Dues):
     """The file for the accountant, and the lock."""
 

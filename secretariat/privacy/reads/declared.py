@@ -37,6 +37,7 @@ from secretariat.press.records import Coverage, PressContact, Release
 from secretariat.privacy.reads.holdings import Fact, Holding, Law, erased, named, stays
 from secretariat.privacy.records import DataRequest, Erasure, Reprieve, Retention
 from secretariat.store.base import Record
+from secretariat.subsidies import records as subsidies
 
 _DAY, _SINCE, _UNTIL, _AMOUNT, _STATE = N_("Day"), N_("Since"), N_("Until"), N_("Sum"), N_("State")
 _NAME, _NUMBER, _EMAIL, _REASON = N_("Name"), N_("Number"), N_("E-mail"), N_("Reason")
@@ -278,6 +279,10 @@ _REQUESTS = (
 _NOBODYS = (
     *_nobodys(N_("Statutes"), association.Association, association.StatuteText, association.StatuteParameter,
               law=Law.STATUTES),
+    *_nobodys(N_("Subsidies"), subsidies.Funder, subsidies.Subsidy, subsidies.SubsidyStep, subsidies.Expense,
+              subsidies.ExpenseShare),
+    Holding(subsidies.SubsidyFile, N_("Files of subsidies"), law=Law.VOUCHER, dated=subsidies.SubsidyFile.added_on,
+            file=subsidies.SubsidyFile.digest),
     *_nobodys(N_("Events"), Event, events.NamedKind, events.Closing, events.EventOption, events.HalfDay),
     *_nobodys(N_("Dues"), dues.Scale, dues.ScaleLine, dues.ScaleReduction, dues.Campaign, dues.Slip, dues.Allocation,
               bank.BankAccount, bank.BankLayout, association.Lock, AccountNumber),

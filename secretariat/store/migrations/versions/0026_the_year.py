@@ -65,6 +65,47 @@ def _objectives() -> None:
 def _subsidies() -> None:
     """Subsidies, their steps, expenses and shares."""
 
+    def link(table: str, *, nullable: bool = False, index: bool = True) -> sa.Column[int]:
+        return sa.Column(f"{table}_id", _ID, sa.ForeignKey(f"{table}.id"), nullable=nullable, index=index)
+
+    _record("funder", sa.Column("name", sa.String(), nullable=False), sa.Column("papers", sa.Text(), nullable=False))
+    _record(
+        "subsidy", link("funder"), link("action"),
+        sa.Column("aid", sa.String(32), nullable=False),
+        *(sa.Column(name, sa.Integer(), nullable=False) for name in ("year_from", "year_to", "gap_percent")),
+        sa.Column("asked", sa.BigInteger(), nullable=False),
+        *(sa.Column(name, sa.BigInteger(), nullable=True) for name in ("granted", "volunteering")),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("refusal", "reference")),
+        sa.Column("cap_percent", sa.Integer(), nullable=True),
+        sa.Column("answers", sa.Text(), nullable=False),
+    )  # fmt: skip
+    _record(
+        "subsidy_step", link("subsidy"),
+        sa.Column("kind", sa.String(32), nullable=False),
+        *(sa.Column(name, sa.Date(), nullable=True) for name in ("due_on", "done_on")),
+        sa.Column("amount", sa.BigInteger(), nullable=True),
+        sa.Column("line_id", _ID, nullable=True),
+    )  # fmt: skip
+    _record(
+        "expense",
+        sa.Column("label", sa.String(), nullable=False),
+        sa.Column("year", sa.Integer(), nullable=False),
+        sa.Column("nature", sa.String(32), nullable=False),
+        sa.Column("paid", sa.BigInteger(), nullable=False),
+    )
+    _record(
+        "expense_share", link("expense", index=False), link("action"),
+        sa.Column("percent", sa.Integer(), nullable=False),
+        sa.Column("planned", sa.BigInteger(), nullable=True),
+        sa.UniqueConstraint("expense_id", "action_id"),
+    )  # fmt: skip
+    _record(
+        "subsidy_file", link("subsidy"), link("expense", nullable=True),
+        *(sa.Column(name, sa.String(32), nullable=False) for name in ("step", "paper")),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("name", "digest")),
+        sa.Column("added_on", sa.Date(), nullable=False),
+    )  # fmt: skip
+
 
 def _projects() -> None:
     """Labelled projects."""

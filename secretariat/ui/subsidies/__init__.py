@@ -1,0 +1,1 @@
+"""« Financements »: subsidies from the request to the last euro (picture 40)."""

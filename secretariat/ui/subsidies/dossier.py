@@ -1,0 +1,249 @@
+"""« Préparer le dossier »: gathers the papers, shows each, saves them (picture 40b). Nothing is sent."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QEvent, QObject, QSize
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QCheckBox
+
+from secretariat.base.errors import Refusal
+from secretariat.base.formats import file_size, long_date
+from secretariat.base.i18n import _, ngettext
+from secretariat.subsidies import phrases
+from secretariat.subsidies.printing.packing import dossier_name
+from secretariat.subsidies.rows import Dossier, PaperRow, Piece
+from secretariat.subsidies.rules import Standing
+from secretariat.subsidies.rules.papers import Paper, Readiness
+from secretariat.ui.act import act
+from secretariat.ui.dialogs.base import SheetDialog
+from secretariat.ui.jobs import Job
+from secretariat.ui.live import Live
+from secretariat.ui.notes.drops import DropVeil
+from secretariat.ui.page import Page
+from secretariat.ui.subsidies.answers import completing, open_answers, open_story
+from secretariat.ui.subsidies.cards import paper_entry
+from secretariat.ui.subsidies.files import add_files, ask_what, below
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basics import KeyCap, button, column, icon_button, label, line, named, row, stacked
+from secretariat.ui.widgets.chips import Segment
+from secretariat.ui.widgets.elided import ElidedLabel
+from secretariat.ui.widgets.lines import EntryLine
+from secretariat.ui.widgets.notices import ResultStrip
+from secretariat.ui.widgets.panels import EmptyState, Panel, ScrollColumn, centred, framed
+from secretariat.ui.widgets.pdf_preview import PdfPreview
+from secretariat.ui.widgets.recording import records
+from secretariat.ui.written import say_written
+
+
+class PaperLine(Panel):
+    """A box that says whether the funder wants a paper, and the paper, shown when it is chosen or has the cursor."""
+
+    def __init__(self, show: Callable[[], object], want: Callable[[bool], object]) -> None:
+        super().__init__("surface", margins=(0,), spacing=0)
+        self._show = show
+        self.tick, self.entry = QCheckBox(), EntryLine()
+        self.add(row(self.tick, (self.entry, 1), spacing=10, margins=(12, 4, 12, 4)), line())
+        self.tick.clicked.connect(want)
+        self.entry.clicked.connect(lambda: show())
+        self.entry.installEventFilter(self)
+
+    def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.FocusIn:
+            self._show()
+        return False
+
+
+class DossierDialog(SheetDialog):
+    """``sent`` is called when she says, once it is saved, that the dossier has left."""
+
+    def __init__(self, page: Page, dossier: Dossier, sent: Callable[[], object], paper: Paper = Paper.FORM) -> None:
+        subsidy, context = dossier.sheet.row, page.context
+        due = next((each.due_on for each in subsidy.deadlines if each.kind is dossier.step), None)
+        about = (subsidy.title, phrases.second_line(subsidy), due and _("to send by {day}", day=long_date(due)))
+        super().__init__(page, _("Prepare the dossier"), " · ".join(filter(None, about)), size=QSize(1224, 720))
+        self._page, self._context, self._sent, self.dossier, self.paper = page, context, sent, dossier, paper
+        self._can_write = not context.opened.store.is_read_only
+        self.pieces: Sequence[Piece] | None = None
+        self._gathered: Dossier | None = None
+        self._gathering: Job | None = None
+        self._saving: Job | None = None
+        self._at = 0  # among the files of the chosen paper
+        self.lines: dict[Paper, PaperLine] = {}
+        self._build()
+        DropVeil(self, lambda: subsidy.title if self._can_write else "", self._ask_file)
+        self._show(dossier)
+        Live(self, context, lambda app: app.subsidies.dossier(subsidy.id, dossier.step), self._show)
+        self.finished.connect(self._stop)
+
+    def _build(self) -> None:
+        self.count, self.remark, self.problem = label("", "sub"), label("", "small", wrap=True), ResultStrip("bad")
+        self.adding = button(_("Add a paper"), "link", icon="plus", on=lambda: self._ask_file(()), compact=True)
+        self.adding.setEnabled(self._can_write)
+        self._list = Panel("surface", margins=(0,), spacing=0)
+        holder = Panel("surface", margins=(0,), spacing=8)
+        holder.add(framed(self._list), self.remark, None)
+        self.saved = ResultStrip("ok")
+        self.sent_button = button(_("Sent on…"), icon="send", on=self._say_sent, compact=True)
+        self.saved.add_action(self.sent_button)
+        left = column(row(self.count, None, self.adding), (ScrollColumn(holder), 1), self.problem, self.saved)
+        self.preview, self.shown = PdfPreview(self._context.runner, has_bar=False), ElidedLabel("", "small")
+        self.preview.page_changed.connect(self._say_page)
+        self.supply = button(_("Choose its file…"), icon="upload", on=self._supply)
+        self.absent = EmptyState("file", "", "", [self.supply])
+        self._desk = stacked(self.preview, centred(self.absent, "sunken"))
+        turns = (icon_button(icon, name, on=partial(self._turn, by), steps=True, compact=True)
+                 for icon, name, by in (("left", _("Previous page"), -1), ("right", _("Next page"), 1)))  # fmt: skip
+        right = column(row(label(_("Preview"), "strong"), (self.shown, 1), *turns), (self._desk, 1))
+        self.body.addLayout(row((left, 5), (right, 3), spacing=18), 1)
+        self.body.setContentsMargins(26, 0, 20, 10)
+        self.shape = Segment([(".pdf", _("One PDF")), (".zip", _("A ZIP folder"))], name=_("Shape of the dossier"))
+        self.shape.choose(".zip")
+        self.weight = ElidedLabel("", "small")
+        self.footer.insertWidget(0, self.shape)
+        self.footer.insertWidget(1, self.weight)
+        self.complete = self.add_button(completing(self.dossier), icon="edit", on=self._complete)
+        self.save_button = self.add_button(_("Save the dossier"), "primary", icon="download", on=self.save)
+        self.footer.addWidget(KeyCap("Ctrl+Return"))
+
+    def open(self) -> None:
+        super().open()
+        self.lines[self.paper].entry.setFocus()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if records(event):
+            self.save()
+        else:
+            super().keyPressEvent(event)
+
+    # What is shown
+
+    def _show(self, dossier: Dossier) -> None:
+        self.dossier = dossier
+        plain = replace(dossier, papers=tuple(replace(each, is_wanted=True) for each in dossier.papers))
+        if plain != self._gathered:
+            self._stop()
+            self._gathered, self.pieces, service = plain, None, self._context.opened.subsidies
+            self._gathering = act(self._context, lambda progress: service.gather(dossier, progress), lane="files",
+                                  on_done=self._show_pieces, on_refused=self._refuse, owner=self)  # fmt: skip
+        self._list_papers()
+
+    def _stop(self) -> None:
+        if self._gathering is not None:
+            self._gathering.cancel()
+        self._gathering = None
+
+    def _show_pieces(self, pieces: Sequence[Piece]) -> None:
+        self.pieces, self._gathering = pieces, None
+        self._list_papers()
+        self.choose(self.paper)
+
+    def _of(self, paper: Paper) -> list[Piece]:
+        return [each for each in self.pieces or () if each.paper is paper]
+
+    def _list_papers(self) -> None:
+        dossier = self.dossier
+        for paper in self.lines.keys() - {each.paper for each in dossier.papers}:
+            self.lines.pop(paper).deleteLater()
+        for at, each in enumerate(dossier.papers):
+            if each.paper not in self.lines:
+                self.lines[each.paper] = PaperLine(partial(self.choose, each.paper), partial(self._want, each.paper))
+                self._list.content.insertWidget(at, self.lines[each.paper])
+            made, pages = self.lines[each.paper], sum(piece.pages for piece in self._of(each.paper))
+            named(made.tick, _("Join: {title}", title=each.title)).setChecked(each.is_wanted)
+            made.tick.setEnabled(self._can_write)
+            made.entry.set_entry(paper_entry(each, pages=_("{count} p.", count=pages) if pages else ""))
+        ready = sum(each.readiness is Readiness.READY for each in dossier.wanted)
+        self.count.setText(ngettext("{count} paper of {all} is there already", "{count} papers of {all} are there already",
+                                    ready, all=len(dossier.wanted)))  # fmt: skip
+        cautions = (each.text for each in phrases.cautions(dossier.sheet))
+        self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
+        pieces = [piece for each in dossier.wanted for piece in self._of(each.paper)]
+        pages = ngettext("{count} page", "{count} pages", sum(each.pages for each in pieces))
+        self.weight.setText(f"{pages}, {file_size(sum(len(each.content) for each in pieces))}" if pieces else "")
+        self.complete.setEnabled(self._can_write and dossier.sheet.row.standing is not Standing.SETTLED)
+
+    def _row(self) -> PaperRow:
+        return next((each for each in self.dossier.papers if each.paper is self.paper), self.dossier.papers[0])
+
+    def choose(self, paper: Paper, at: int = 0, *, from_end: bool = False) -> None:
+        """Show a paper, or one of its files."""
+        self.paper, self._at = paper, at
+        chosen, readable = self._row(), [each for each in self._of(paper) if each.shown]
+        for kind, made in self.lines.items():
+            set_prop(made, panel="soft" if kind is paper else "surface")
+        self.complete.setText(_("Read the story over") if paper is Paper.STORY else completing(self.dossier))
+        self.shown.setText(chosen.title)
+        self._desk.setCurrentIndex(0 if readable or self.pieces is None else 1)
+        if readable:
+            self.preview.show_pdf(readable[at].shown, readable[at].pages if from_end else 1)
+        elif self.pieces is not None:
+            told = _("No preview: it goes into the ZIP as it is.") if chosen.is_there else chosen.detail
+            self.absent.set_texts(chosen.title, told[:1].upper() + told[1:])
+            self.supply.setVisible(self._can_write and not chosen.is_there)
+
+    def _say_page(self, page: int, count: int) -> None:
+        readable = [each for each in self._of(self.paper) if each.shown]
+        if readable:
+            name = readable[self._at].name if len(readable) > 1 else self._row().title
+            self.shown.setText(_("{name} · page {page} of {count}", name=name, page=page, count=count))
+
+    def _turn(self, by: int) -> None:
+        """From the last page of a file to the first of the next."""
+        count = sum(bool(each.shown) for each in self._of(self.paper))
+        if 1 <= self.preview.page() + by <= self.preview.page_count():
+            self.preview.turn(by)
+        elif 0 <= self._at + by < count:
+            self.choose(self.paper, self._at + by, from_end=by < 0)
+
+    # What is done
+
+    def _refuse(self, refusal: Refusal) -> None:
+        self.problem.set_result("bad", str(refusal))
+
+    def _want(self, paper: Paper, is_wanted: bool) -> None:
+        service, dossier = self._context.opened.subsidies, self.dossier
+        act(self._context, lambda _progress: service.want_papers(dossier.sheet.row.id, dossier.step, {paper: is_wanted}),
+            on_refused=self._refuse, owner=self)  # fmt: skip
+
+    def _ask_file(self, paths: Sequence[Path]) -> None:
+        ask_what(self._context, self, self.dossier.sheet, self.dossier.step, below(self.adding), paths)
+
+    def _supply(self) -> None:
+        add_files(self._context, self, self.dossier.sheet, self.dossier.step, self.paper)
+
+    def _complete(self) -> None:
+        (open_story if self.paper is Paper.STORY else open_answers)(self._page, self.dossier, self)
+
+    def save(self) -> None:
+        """Ask where, and write the dossier there, once however often it is asked meanwhile."""
+        dossier, ending, said = self.dossier, self.shape.current(), _("Save the dossier")
+        kinds = [("ZIP", "*.zip")] if ending == ".zip" else [("PDF", "*.pdf")]
+        if self._saving or not (target := self._context.ask_save(self, said, dossier_name(dossier, ending), kinds)):
+            return
+        service = self._context.opened.subsidies
+        self.problem.set_result("bad", "")
+        self._saving = act(
+            self._context, lambda progress: service.save_dossier(dossier.sheet.row.id, target, dossier.step, progress),
+            title=said, on_done=partial(self._say_saved, target), on_refused=self._refuse, owner=self,
+        )  # fmt: skip
+        self._saving.ended.connect(self._end_saving)
+
+    def _end_saving(self) -> None:
+        self._saving = None
+
+    def _say_saved(self, target: Path, left: Sequence[str]) -> None:
+        said, subsidy = _("“{name}” saved", name=target.name), self.dossier.sheet.row
+        lacking = ngettext("{count} paper is still to see to: it is named at the head of the dossier.",
+                           "{count} papers are still to see to: they are named at the head of the dossier.", len(left))
+        self.saved.set_result("warn" if left else "ok", said, lacking if left else _("Send it to the funder yourself."))
+        self.sent_button.setVisible(self._can_write and not subsidy.step(self.dossier.step).done_on)
+        say_written(self._context, self._page, said, target)
+
+    def _say_sent(self) -> None:
+        self.accept()
+        self._sent()
