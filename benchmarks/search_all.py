@@ -11,7 +11,10 @@ from benchmarks.questions import QUESTIONS
 
 
 def measure(bench: Bench) -> Result:
-    """Both sides in one process, in turns, on the last key of each of the sixty questions."""
+    """Both sides in one process, in turns, on the last key of each of the sixty questions.
+
+    That key often finds its answer on the screen already, and has little to paint: the note tells of earlier keys.
+    """
     members, years = bench.size(5_000, 200), bench.size(20, 2)
     file = bench.folder / "archive.secretariat"
     write_archive(file, members=members, years=years)
@@ -24,8 +27,9 @@ def measure(bench: Bench) -> Result:
         baseline=theirs * 1_000,
         ratio=theirs / ours,
         target=20,
-        note=f"{members} members, {years} years; slowest key {max(taken['ours']) * 1_000:.0f} ms; after the first"
-        f" Ctrl+K, names are there in {taken['first'][0]:.1f} s and everything in {taken['first'][1]:.1f} s",
+        note=f"{members} members, {years} years; {median(taken['their way']) / median(taken['our way']):.1f} × on the"
+        f" way there; slowest key {max(taken['ours'] + taken['our way']) * 1_000:.0f} ms; after the first Ctrl+K,"
+        f" names are there in {taken['first'][0]:.1f} s and everything in {taken['first'][1]:.1f} s",
     )
 
 
@@ -41,7 +45,7 @@ def compare(file: str, step: int) -> dict[str, list[float]]:
     window, theirs = show_window(), PlainSearch(file)
     window.open_target(file)
     settle(window)
-    taken: dict[str, list[float]] = {"ours": [], "theirs": [], "first": []}
+    taken: dict[str, list[float]] = {"ours": [], "theirs": [], "our way": [], "their way": [], "first": []}
     start = time.perf_counter()
     window.find_everywhere("khelifi")
     sheet = window.search_sheet
@@ -50,14 +54,16 @@ def compare(file: str, step: int) -> dict[str, list[float]]:
         while not is_there():
             QApplication.processEvents(QEventLoop.ProcessEventsFlag.WaitForMoreEvents)
         taken["first"].append(time.perf_counter() - start)
-    for text, _answer in QUESTIONS[::step]:
+    asked = [text for text, _answer in QUESTIONS[::step]]
+    begun = [text[:length] for text in asked for length in range(1, len(text))][::5]
+    for text in (*asked, *begun):
         sheet.field.setText(text[:-1])
         settle(window)
         key = QKeyEvent(QEvent.Type.KeyPress, 0, Qt.KeyboardModifier.NoModifier, text[-1])
         start = processor_seconds()  # a key is answered in its own thread, and waits for nothing
         QApplication.sendEvent(sheet.field, key)
         QApplication.sendPostedEvents()  # lays out, and paints
-        taken["ours"].append(processor_seconds() - start)
-        taken["theirs"].append(theirs.search(text))
+        taken["ours" if text in asked else "our way"].append(processor_seconds() - start)
+        taken["theirs" if text in asked else "their way"].append(theirs.search(text))
     window.context.runner.close()
     return taken

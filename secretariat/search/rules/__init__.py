@@ -39,13 +39,14 @@ class Standing(enum.IntEnum):
     PUT_AWAY = 2  # last whatever fits, and greyed
 
 
+_USUAL = {group: at for at, group in enumerate(Group)}
 _FIRST = (Group.PHONES, Group.ACTIONS, Group.PEOPLE)
 
 
 def rank_of(group: Group, fit: Fit) -> tuple[int, int]:
     """Where a group stands whose best answer fits so: the usual order, but what is called as was typed comes before
     what only speaks of it. « règlement intérieur » is a document before it is a word of twenty minutes."""
-    usual = list(Group).index(group)
+    usual = _USUAL[group]
     if group is Group.ACTIONS:
         return (0 if fit <= Fit.NAMED else 2, usual)
     if fit <= Fit.NAMED and group in _FIRST:

@@ -30,20 +30,18 @@ class Marked:
 
 def marked(text: str, question: Question) -> Marked:
     """A text with the words of a question; of a number that is only begun, the figures that were typed."""
-    marks = []
+    marks, (whole, begun), dialled = [], question.sought, question.dialled
     for start, end, token in spans(text):
-        word = next((each for each in question.words if each.finds(token)), None)
-        if word is not None and token.isdigit():
+        if not (token in whole or token.startswith(begun) or (dialled and token.endswith(dialled))):
+            continue
+        word = next((each for each in question.words if each.finds(token)), None) if token.isdigit() else None
+        if word is not None:
             ends = [at + 1 for at in range(start, end) if text[at].isdigit()]
             typed = ends[: len(ends) - len(token) + len(word.text)]
             marks.append((start, typed[-1] if typed and token != word.text else end))
-        elif word is not None or token in question.near_words or _ends_with(token, question.dialled):
+        else:
             marks.append((start, end))
     return Marked(text, tuple(marks))
-
-
-def _ends_with(token: str, dialled: str) -> bool:
-    return bool(dialled) and token.endswith(dialled)
 
 
 def sentences(text: str) -> list[str]:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
-from functools import cache, cached_property
+from functools import cache, cached_property, lru_cache
 
 from secretariat.base.formats import full_day_month
 from secretariat.base.i18n import _, language
@@ -70,10 +70,21 @@ class Question:
         return tuple(word for term in self.terms for word in term.words)
 
     @cached_property
+    def whole(self) -> str:
+        """All that was typed as one word: so a name or a number is found whole."""
+        return "".join(word.text for word in self.typed)
+
+    @cached_property
     def near_words(self) -> frozenset[str]:
         """Those of its synonyms, in all their forms."""
         said = {word for term in self.terms for phrase in term.synonyms for word in phrase} - small_words()
         return frozenset(form for word in said for form in forms(word))
+
+    @cached_property
+    def sought(self) -> tuple[frozenset[str], tuple[str, ...]]:
+        """The words of a text that answer it: whole ones, and the beginnings of others."""
+        whole = self.near_words.union(*(word.forms for word in self.words))
+        return whole, tuple(word.text for word in self.words if word.is_open)
 
     @property
     def has_figures(self) -> bool:
@@ -88,6 +99,11 @@ class Question:
 
 def question_of(text: str) -> Question:
     """What a text asks for; without any word, it has no terms."""
+    return _understood(text, language())
+
+
+@lru_cache(8)
+def _understood(text: str, _language: str) -> Question:
     folded = fold(text)
     if number := _NUMBER.fullmatch(folded):
         word = Word(figures(folded), is_open=not number["amount"])

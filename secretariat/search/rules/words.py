@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from functools import lru_cache
 from string import ascii_lowercase
 
@@ -31,10 +30,10 @@ def tokens(text: str) -> list[str]:
     return [each if each.isalnum() else figures(each) for each in _TOKEN.findall(fold(text))]
 
 
-def spans(text: str) -> Iterator[tuple[int, int, str]]:
+@lru_cache(512)
+def spans(text: str) -> tuple[tuple[int, int, str], ...]:
     """Where each of the :func:`tokens` begins and ends in the text as it is written."""
-    for found in _TOKEN.finditer(text):
-        yield found.start(), found.end(), _token(found[0])
+    return tuple((found.start(), found.end(), _token(found[0])) for found in _TOKEN.finditer(text))
 
 
 @lru_cache(4_096)
@@ -52,6 +51,7 @@ def figures(typed: str) -> str:
     return f"{digits}c{cents:0<2}" if cents.strip("0") else digits
 
 
+@lru_cache(4_096)
 def forms(word: str) -> frozenset[str]:
     """A folded word with its other endings, of which most do not exist: relance, relancer, relances."""
     if not word.isalpha() or len(word) <= _STEM:

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import re
 import sqlite3
 import threading
-from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Container, Iterable
 from datetime import date
 from functools import cache, lru_cache
 from itertools import chain, count
@@ -18,7 +16,9 @@ from secretariat.search.rows import Answer, Passage, Section
 from secretariat.search.rules import Fit, Group, Standing
 from secretariat.search.rules.expressions import Expressions
 from secretariat.search.rules.questions import Question, day_words, month_words
-from secretariat.search.rules.words import figures, slips, tokens
+from secretariat.search.rules.words import figures, tokens
+from secretariat.search.service.names import Names
+from secretariat.search.service.vocabulary import Vocabulary
 
 _SHELVES = tuple(group for group in Group if group not in (Group.PHONES, Group.ACTIONS))
 _BATCH = 400
@@ -51,15 +51,14 @@ class Index:
         self._held: dict[object, dict[Passage, int]] = {}
         self._passages: dict[int, Passage] = {}
         self._records: dict[Place, Passage] = {}
-        self._names: dict[int, str] = {}
-        self._all_names = ""  # each on a line behind its id, to be looked through at once
-        self._words: Counter[str] = Counter()  # all that were ever held, and how often
+        self._names = Names()
+        self._words = Vocabulary()
         self._order = count()
 
     def replace(self, source: object, passages: Iterable[Passage], go_on: Callable[[], object]) -> None:
         """Hold these passages for a source from now on; only what differs is written. ``go_on`` may raise to stop."""
         held = self._held.setdefault(source, {})
-        gone, fresh = set(held.values()), dict[Passage, Row]()
+        gone, fresh, before = set(held.values()), dict[Passage, Row](), len(held)
         spelled, dated = lru_cache(512)(_spelled), cache(self._dated)  # a paragraph is about what the one before was
         for passage in passages:
             with self._lock:  # who asks meanwhile has the processor to itself
@@ -72,8 +71,12 @@ class Index:
                 self._write(held, fresh, ())
         self._write(held, fresh, gone)
         with self._lock:
+            # Written in many pieces, a shelf is asked piece by piece.
+            for group in {passage.group for passage in held} if len(held) - before > _BATCH else ():
+                self._base.execute(f"INSERT INTO {group} ({group}) VALUES ('optimize')")
             self._base.commit()
-            self._all_names = self._all_names or "".join(f"\n{id_}:{name}" for id_, name in self._names.items())
+            self._words.sort()
+            self._names.join()
 
     def _write(self, held: dict[Passage, int], fresh: dict[Passage, Row], gone: Iterable[int]) -> None:
         with self._lock:
@@ -81,23 +84,24 @@ class Index:
             for id_ in sorted(gone):
                 passage = self._passages.pop(id_)
                 del held[passage]
-                if self._names.pop(id_, None) is not None:
-                    self._all_names = ""
+                self._names.drop(id_)
                 if self._records.get(passage.place) == passage:
                     del self._records[passage.place]
                 self._base.execute(f"DELETE FROM {passage.group} WHERE rowid = ?", (id_,))
             for group in {passage.group for passage in fresh}:
+                rows = sorted(row for passage, row in fresh.items() if passage.group is group)
                 self._base.executemany(
-                    f"INSERT INTO {group} (rowid, whole, title, text, about, dial) VALUES (?, ?, ?, ?, ?, ?)",
-                    sorted(row for passage, row in fresh.items() if passage.group is group),
+                    f"INSERT INTO {group} (rowid, whole, title, text, about, dial) VALUES (?, ?, ?, ?, ?, ?)", rows
                 )
+                wholes, titles, texts, abouts = (" ".join(row[at] for row in rows).split() for at in range(1, 5))
+                self._words.add(group, wholes, titles, texts + abouts)
             for passage, row in fresh.items():
                 held[passage], self._passages[row[0]] = row[0], passage
                 if passage.group is Group.PEOPLE:
-                    self._names[row[0]], self._all_names = row[2], ""
+                    joined = ("".join(tokens(name)) for name in (passage.title, *passage.names))
+                    self._names.add(row[0], " ".join(joined))
                 if passage.title and passage.group in (Group.PEOPLE, Group.OCCASIONS) and not passage.standing:
                     self._records[passage.place] = passage
-            self._words.update(" ".join(chain.from_iterable(row[2:5] for row in fresh.values())).split())
             fresh.clear()
 
     def _dated(self, day: date | None) -> tuple[str, int]:
@@ -127,50 +131,48 @@ class Index:
     def sections(self, question: Question, groups: Iterable[Group], most: int) -> list[Section]:
         """The ``most`` fitting answers of each of these groups that has any."""
         with self._lock:
-            expressions = Expressions(question, self._words)
-            found = (self._section(question, expressions, group, most) for group in groups)
+            expressions = Expressions(question, held := self._words.held(question))
+            asked = [group for group in groups if group in held.all or group is Group.PEOPLE]  # within names too
+            found = [self._section(question, expressions, group, most, group in held.all) for group in asked]
             return [section for section in found if section.answers]
 
-    def _section(self, question: Question, expressions: Expressions, group: Group, most: int) -> Section:
-        if not (anything := expressions.any(group)):
-            return Section(group, (), 0)
+    def _section(self, question: Question, expressions: Expressions, group: Group, most: int, is_held: bool) -> Section:
         shelf = Group.PEOPLE if group is Group.PHONES else group
-        matching = f"FROM {shelf} WHERE {shelf} MATCH ?"
-        (total,) = self._base.execute(f"SELECT count(*) {matching}", (anything,)).fetchone()
+        matching, anything = f"FROM {shelf} WHERE {shelf} MATCH ?", expressions.any(group) if is_held else ""
+        (total,) = self._base.execute(f"SELECT count(*) {matching}", (anything,)).fetchone() if anything else (0,)
         best = f"SELECT rowid {matching} AND rowid BETWEEN ? AND ? ORDER BY rowid LIMIT ?"
         found: dict[int, Fit] = {}
-        tiers = expressions.tiers(group) if total else []
-        for first, last in ((0, _PUT_AWAY - 1), (_PUT_AWAY, _END)):
-            for fit, expression in tiers:
-                if len(found) < min(most, total):
-                    for (id_,) in self._base.execute(best, (expression, first, last, most)):
-                        found.setdefault(id_, fit)
-        if group is Group.PEOPLE and total < _FEW and (within := self._within(question)):
-            matched = {id_ for (id_,) in self._base.execute(f"SELECT rowid {matching}", (anything,))}
+        tiers = ((part, *tier) for part in ((0, _PUT_AWAY - 1), (_PUT_AWAY, _END)) for tier in expressions.tiers(group))
+        for part, fit, expression in tiers if total else ():
+            for (id_,) in self._base.execute(best, (expression, *part, most)):
+                found.setdefault(id_, fit)
+            if len(found) >= min(most, total):
+                break
+        if group is Group.PEOPLE and total < _FEW and (within := self._within(question, found)):
+            rows = self._base.execute(f"SELECT rowid {matching}", (anything,)) if total else ()
+            matched = {id_ for (id_,) in rows}
             found |= {id_: Fit.SAYS for id_ in within if id_ not in matched}
             total = len(matched.union(within))
         in_order = sorted(found.items(), key=lambda each: each[0] >= _PUT_AWAY)[:most]
         answers = (Answer(self._passages[id_], question, group, fit) for id_, fit in in_order)
         return Section(group, tuple(answers), total)
 
-    def _within(self, question: Question) -> list[int]:
-        """The names that hold the words anywhere: « tech » is half of « Biotech »."""
+    def _within(self, question: Question, found: Container[int]) -> list[int]:
+        """Other names than those ``found`` that hold the words anywhere: « tech » is half of « Biotech »."""
         longest = max((word.text for word in question.words), key=len)
         if len(longest) < _WITHIN_FROM or not all(word.is_open and word.text.isalpha() for word in question.words):
             return []
-        names = self._all_names
-        starts = {names.rfind("\n", 0, found.start()) + 1 for found in re.finditer(longest, names)}
-        holding = (int(names[start : names.index(":", start)]) for start in starts)
+        holding = (id_ for id_ in self._names.holding(longest) if id_ not in found)
         return sorted(id_ for id_ in holding if all(word.text in self._names[id_] for word in question.words))
 
     def times_held(self, word: str) -> int:
         """How often a folded word was ever held."""
-        return self._words[word]
+        return self._words.times[word]
 
     def meant(self, word: str) -> list[str]:
         """The words one slip away from this one that were ever held, the most frequent first."""
         with self._lock:
-            return sorted(slips(word) & self._words.keys(), key=lambda each: (-self._words[each], each))
+            return self._words.meant(word)
 
 
 def _spelled(text: str) -> str:

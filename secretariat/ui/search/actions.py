@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
-from functools import cached_property
+from functools import cache, cached_property
 
 from PySide6.QtGui import QAction
 
@@ -77,6 +77,26 @@ class _Said:
         )
 
 
+class Offers(tuple[Offer, ...]):
+    """Offers in their order, found by their words."""
+
+    @cached_property
+    def _ranks(self) -> tuple[dict[str, set[int]], dict[str, set[int]]]:
+        whole, begun = dict[str, set[int]](), dict[str, set[int]]()
+        for rank, offer in enumerate(self):
+            for word in offer.said[2].words:
+                whole.setdefault(word, set()).add(rank)
+                for length in range(1, len(word) + 1):
+                    begun.setdefault(word[:length], set()).add(rank)
+        return whole, begun
+
+    def with_any(self, words: frozenset[str], beginning: str) -> list[Offer]:
+        """Those that hold one of these words, or a word that begins so."""
+        whole, begun = self._ranks
+        ranks = begun.get(beginning, set()).union(*(whole[word] for word in whole.keys() & words))
+        return [self[rank] for rank in sorted(ranks)]
+
+
 @dataclass(frozen=True, slots=True)
 class Today:
     """What actions would touch now: the second line of some, by their place, and those that only today has."""
@@ -115,7 +135,7 @@ def read_today(app: Application) -> Today:
     return Today(details, tuple(offers), tuple(lists))
 
 
-def all_offers(menus: Menus, today: Today) -> list[Offer]:
+def all_offers(menus: Menus, today: Today) -> Offers:
     """Those of today first."""
     known = [
         Offer(title=_(each.title), words=_(each.words), icon=each.icon, key=each.title, place=each.place,
@@ -123,7 +143,7 @@ def all_offers(menus: Menus, today: Today) -> list[Offer]:
               about=_("meeting assembly board") if isinstance(each.place, Meetings) else _where(each.place))
         for each in KNOWN
     ]  # fmt: skip
-    return [*today.offers, *known, *today.lists, *_of_menus(menus)]
+    return Offers((*today.offers, *known, *today.lists, *_of_menus(menus)))
 
 
 def _where(place: Place) -> str:
@@ -156,15 +176,17 @@ def usual_offers(offers: Sequence[Offer], uses: Mapping[str, int]) -> list[Offer
     return sorted(known, key=lambda each: -uses.get(each.key, 0))[: len(USUAL)]
 
 
-def fitting(offers: Sequence[Offer], question: Question) -> list[tuple[Offer, Fit]]:
+def fitting(offers: Offers, question: Question) -> list[tuple[Offer, Fit]]:
     """The offers that hold the words, the best first. Beside others, « faire » and « changer » need not be held."""
-    vague = {form for word in tokens(_("make change see open send print create add want everybody all"))
-             for form in forms(word)}  # fmt: skip
+    vague = _all_forms(_("make change see open send print create add want everybody all"))
     needed = [term for term in question.terms if term.words[0].text not in vague] or list(question.terms)
     near = {term: [Term(tuple(Word(each) for each in phrase if each not in small_words())) for phrase in term.synonyms]
             for term in question.terms}  # fmt: skip
+    # Nearly all offers lack the first word that is needed, and are not looked at more closely.
+    begun = needed[0].words[0].text
+    firsts = frozenset[str]().union(*(each.words[0].forms for each in (needed[0], *near[needed[0]]) if each.words))
     found = []
-    for rank, offer in enumerate(offers):
+    for rank, offer in enumerate(offers.with_any(firsts, begun)):
         title, own, whole = offer.said
         fits = {}
         for term in question.terms:
@@ -191,7 +213,12 @@ def fitting(offers: Sequence[Offer], question: Question) -> list[tuple[Offer, Fi
     return [(offer, fit) for order, offer, fit in found if not is_loose or order[:3] == found[0][0][:3]]
 
 
-def meant(offers: Sequence[Offer], question: Question) -> Question | None:
+@cache
+def _all_forms(text: str) -> frozenset[str]:
+    return frozenset(form for word in tokens(text) for form in forms(word))
+
+
+def meant(offers: Offers, question: Question) -> Question | None:
     """The question with one slip mended, if an action answers it then."""
     words, known = [word.text for word in question.words], {word for each in offers for word in each.said[1].words}
     mended = (

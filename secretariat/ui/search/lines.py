@@ -1,25 +1,22 @@
-"""The list of answers: headings and lines of two rows, the words sought marked. Painted whole, at every key."""
+"""The list of answers: headings and lines of two rows, the words sought marked."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 
-from PySide6.QtCore import QEvent, QRect, QRectF, Qt, Signal
-from PySide6.QtGui import QFontMetrics, QMouseEvent, QPainter, QPaintEvent, QResizeEvent
+from PySide6.QtCore import QEvent, Qt, Signal
+from PySide6.QtGui import QMouseEvent, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractScrollArea, QFrame
 
 from secretariat.base.formats import number
 from secretariat.base.i18n import _
-from secretariat.search.rules.excerpts import Marked
 from secretariat.ui import theme
-from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.search.hits import Hit, Part
+from secretariat.ui.search.pieces import Layer, Piece, bounds, marks, paint, words
 
-_ROW, _HEADING, _AROUND = 42, 26, 6
-_EDGE, _ICON, _TEXT = 8, 20, 48
-_LEFT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft | Qt.TextFlag.TextSingleLine)
-_RIGHT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight | Qt.TextFlag.TextSingleLine)
+_ROW, _HALF, _HEADING, _AROUND = 42, 18, 26, 6
+_EDGE, _INSET, _ICON, _TEXT = 8, 12, 20, 48
 
 
 class Lines(QAbstractScrollArea):
@@ -38,6 +35,7 @@ class Lines(QAbstractScrollArea):
         self.at = -1
         self.opens_at_once = False
         self._rows: list[tuple[int, int, Part | int]] = []  # top, height, a heading or the rank of a hit
+        self._pieces: set[Piece] = set()
         self._offers_all = False
         self._pointed = -1
         self.setFrameShape(QFrame.Shape.NoFrame)
@@ -59,7 +57,8 @@ class Lines(QAbstractScrollArea):
     def show_parts(self, parts: Sequence[Part], *, at: int, offers_all: bool, stays: bool = False) -> None:
         """Show other lines, the one of rank ``at`` chosen; where it ``stays``, at the height of the one before."""
         look, bar = theme.current(), self.verticalScrollBar()
-        above = self._top_of(self.at) - bar.value()
+        scrolled, was = bar.value(), self.whole_height
+        above = self._top_of(self.at) - scrolled
         self.parts, self._offers_all, self.hits, self._rows, self._pointed = parts, offers_all, [], [], -1
         top = _AROUND
         for part in parts:
@@ -68,9 +67,11 @@ class Lines(QAbstractScrollArea):
                 top += self._rows[-1][1]
             self.hits += part.hits
         self.at = at
-        self._measure()
-        bar.setValue(self._top_of(at) - above if stays else 0)
-        self.viewport().update()
+        if self.whole_height != was:
+            self._measure()
+        if stays or scrolled:
+            bar.setValue(self._top_of(at) - above if stays else 0)
+        self._show()
 
     def step(self, by: int) -> None:
         """Choose a line further on; one step past an end comes round to the other."""
@@ -84,7 +85,7 @@ class Lines(QAbstractScrollArea):
         top = self._top_of(at)
         lowest = top + look.px(_ROW) + _AROUND - self.viewport().height()
         bar.setValue(max(lowest, min(bar.value(), top - look.px(_HEADING) - _AROUND)))
-        self.viewport().update()
+        self._show()
         self.chosen.emit()
 
     def _top_of(self, at: int) -> int:
@@ -98,6 +99,7 @@ class Lines(QAbstractScrollArea):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         self._measure()
+        self._show()
 
     def _under(self, event: QMouseEvent) -> Part | int | None:
         y = event.position().y() + self.verticalScrollBar().value()
@@ -113,11 +115,11 @@ class Lines(QAbstractScrollArea):
         self.viewport().setCursor(Qt.CursorShape.ArrowCursor if under is None else Qt.CursorShape.PointingHandCursor)
         if (pointed := under if isinstance(under, int) else -1) != self._pointed:
             self._pointed = pointed
-            self.viewport().update()
+            self._show()
 
     def leaveEvent(self, event: QEvent) -> None:
         self._pointed = -1
-        self.viewport().update()
+        self._show()
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """A click shows a line in the panel, and opens the one that is shown already; without a panel, any."""
@@ -129,66 +131,61 @@ class Lines(QAbstractScrollArea):
             self.opened.emit()
         elif under is not None:
             self.at = under
-            self.viewport().update()
+            self._show()
             self.chosen.emit()
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         if self._under(event) == self.at:
             self.opened.emit()
 
-    def paintEvent(self, event: QPaintEvent) -> None:
-        painter, scrolled, seen = QPainter(self.viewport()), self.verticalScrollBar().value(), event.rect()
-        painter.fillRect(seen, theme.current().color("surface"))
-        today, width = self._today(), self.viewport().width() - 2 * _EDGE
-        for top, height, each in self._rows:
-            if seen.top() < top - scrolled + height and top - scrolled <= seen.bottom():
-                room = QRect(_EDGE, top - scrolled, width, height)
+    def _picture(self, scrolled: int, width: int, height: int) -> set[Piece]:
+        """What is in sight, piece by piece."""
+        look, today, pieces = theme.current(), self._today(), set[Piece]()
+        for top, high, each in self._rows:
+            if -high < (top := top - scrolled) < height:
                 if isinstance(each, Part):
-                    self._paint_heading(painter, room.adjusted(_ICON - _EDGE, 2, -12, 0), each)
+                    pieces.update(self._heading(each, top + 2, high - 2, width))
                 else:
-                    self._paint_hit(painter, room, each, today)
-        painter.end()
+                    pieces.update(self._line(each, top, high, width, today, look.px(_HALF)))
+        return pieces
 
-    def _paint_heading(self, painter: QPainter, room: QRect, part: Part) -> None:
-        look, text = theme.current(), part.heading
+    def _heading(self, part: Part, top: int, high: int, width: int) -> Iterator[Piece]:
+        text, font, right = part.heading, ("small", 600), width - _EDGE - _INSET
         if part.count > len(part.hits):
             text = _("{group} · {shown} of {total}", group=text, shown=len(part.hits), total=number(part.count))
-        painter.setFont(look.font("small", 600))
-        painter.setPen(look.color("text2"))
-        painter.drawText(room, _LEFT, text)
+        yield words(text, font, "text2", _ICON, top, right - _ICON, high)
         if self._has_more(part):
-            painter.setPen(look.color("accent_text"))
-            painter.drawText(room, _RIGHT, _("See all"))
+            yield words(_("See all"), font, "accent_text", _ICON, top, right - _ICON, high, is_right=True)
 
-    def _paint_hit(self, painter: QPainter, room: QRect, at: int, today: date) -> None:
-        look, hit = theme.current(), self.hits[at]
+    def _line(self, at: int, top: int, high: int, width: int, today: date, half: int) -> Iterator[Piece]:
+        hit, room, middle = self.hits[at], width - _EDGE - _INSET - _TEXT, top + (high - 1) // 2
         if at in (self.at, self._pointed):
-            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            painter.setPen(Qt.PenStyle.NoPen)
-            painter.setBrush(look.color("selected" if at == self.at else "hover"))
-            painter.drawRoundedRect(QRectF(room), 6, 6)
-        painter.drawPixmap(_ICON, room.center().y() - 7, icon_pixmap(hit.icon, "text2", 16, self.devicePixelRatioF()))
-        room = room.adjusted(_TEXT - _EDGE, 0, -12, 0)
+            yield Piece(Layer.GROUND, _EDGE, top, width - 2 * _EDGE, high, "selected" if at == self.at else "hover")
+        yield Piece(Layer.ICON, _ICON, middle - 7, 16, 16, "text2", hit.icon)
         if aside := hit.aside(today):
-            painter.setFont(look.font("small"))
-            painter.setPen(look.color("text2"))
-            painter.drawText(room, _RIGHT, aside)
-            room.setWidth(room.width() - painter.fontMetrics().horizontalAdvance(aside) - 16)
-        row = look.px(18)
-        first = QRect(room.left(), room.center().y() + 1 - (row if hit.detail.text else row // 2), room.width(), row)
-        _paint_marked(painter, first, hit.title, "bodym", "text3" if hit.is_greyed else "text")
-        _paint_marked(painter, first.translated(0, row), hit.detail, "small", "text3" if hit.is_greyed else "text2")
+            yield (right := words(aside, ("small", 0), "text2", _TEXT, top, room, high, is_right=True))
+            room -= right.width + 16
+        top = middle + 1 - (half if hit.detail.text else half // 2)
+        for said, step, token in ((hit.title, "bodym", "text"), (hit.detail, "small", "text2")):
+            if said.text:
+                piece = words(said.text, (step, 0), "text3" if hit.is_greyed else token, _TEXT, top, room, half)
+                yield from (piece, *marks(piece, said.marks))
+            top += half
 
+    def _show(self) -> None:
+        """Have painted again what differs: at most keys, one more letter is marked."""
+        view, before = self.viewport(), self._pieces
+        self._pieces = self._picture(self.verticalScrollBar().value(), view.width(), view.height())
+        if changed := before ^ self._pieces:
+            view.update(*bounds(changed))
 
-def _paint_marked(painter: QPainter, room: QRect, said: Marked, step: str, token: str) -> None:
-    look = theme.current()
-    metrics = QFontMetrics(look.font(step))
-    text = metrics.elidedText(said.text, Qt.TextElideMode.ElideRight, room.width())
-    for start, end in said.marks:
-        if start < len(text):
-            left, right = (metrics.horizontalAdvance(text[:each]) for each in (start, end))
-            mark = QRect(room.left() + left, room.top() + 1, right - left, room.height() - 2)
-            painter.fillRect(mark, look.color("warn_soft"))
-    painter.setFont(look.font(step))
-    painter.setPen(look.color(token))
-    painter.drawText(room, _LEFT, text)
+    def scrollContentsBy(self, dx: int, dy: int) -> None:
+        self._show()
+
+    def changeEvent(self, event: QEvent) -> None:
+        super().changeEvent(event)
+        if event.type() in (QEvent.Type.StyleChange, QEvent.Type.FontChange):
+            self._show()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        paint(self.viewport(), event.rect(), self._pieces)

@@ -7,7 +7,7 @@ from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QPaintEvent, QResizeEvent
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 from shiboken6 import isValid
 
 from secretariat.base.i18n import _, pgettext
@@ -23,9 +23,8 @@ from secretariat.ui.search.hits import Hit
 from secretariat.ui.search.keys import Keys, hint
 from secretariat.ui.search.lines import Lines
 from secretariat.ui.search.panel import WIDTH, Reading
-from secretariat.ui.widgets.basics import boxed, column, label, line, row
+from secretariat.ui.widgets.basics import Picture, boxed, column, label, line, row
 from secretariat.ui.widgets.chips import ChipBar
-from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.panels import Panel
 
 _WIDEST, _LOWEST, _HIGHEST, _TOP, _EDGE = 1_040, 320, 660, 36, 24
@@ -33,20 +32,8 @@ _NARROW = 1_100
 _KEPT_MS = 60_000
 _READ_MS = 90  # the panel waits for the end of a word
 _ALL = "all"
+_WRITTEN = frozenset(range(0x100)) - {Qt.Key.Key_C, Qt.Key.Key_K}  # keys that only the field answers
 _STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_PageDown: 8, Qt.Key.Key_PageUp: -8}
-
-
-class _Opaque(QWidget):
-    """What changes in it at each key has neither the page below nor its veil painted again."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
-
-    def paintEvent(self, event: QPaintEvent) -> None:
-        painter = QPainter(self)
-        painter.fillRect(event.rect(), theme.current().color("surface"))
-        painter.end()
 
 
 class SearchSheet(QWidget):
@@ -59,12 +46,14 @@ class SearchSheet(QWidget):
         self.hide()
         self._context = context
         self._before: QWidget | None = None  # what had the keyboard
-        self._shown = Shown([])
+        self._shown, self._counted = Shown([]), dict[Group, int]()
         self._is_by_hand = self._is_reading_panel = False
         self._wish: Callable[[], object] | None = None  # a key that came before any answer
         self.finder = Finder(context, self, window.menus)
-        self.field = SearchField(_("A name, a number, a word of the minutes, what you want to do"))
-        self.field.setProperty("large", True)
+        self.field = QLineEdit()  # its edge stands around it, and is not painted again at each key
+        self.field.setPlaceholderText(_("A name, a number, a word of the minutes, what you want to do"))
+        self.field.setAccessibleName(self.field.placeholderText())
+        self.field.setProperty("asking", True)
         self.field.setMaxLength(200)
         self.chips = ChipBar()
         self.chips.add_state(_ALL, _("All"))
@@ -79,12 +68,13 @@ class SearchSheet(QWidget):
         self.said.setContentsMargins(20, 12, 20, 4)
         self.said.setSizePolicy(self.said.sizePolicy().horizontalPolicy(), self.said.sizePolicy().Policy.Preferred)
         self.said.setWordWrap(True)
+        self.said.hide()
         self.lines, self.reading, self.keys = Lines(context.today), Reading(context), Keys()
         self._list = boxed(column(self.said, (self.lines, 1), spacing=0))
         self._rule = line(vertical=True)
-        asking = _Opaque()
-        asking.setLayout(column(self.field, row(self.chips, None, self._tab), spacing=10))
-        self._head = boxed(column(asking, margins=(16, 16, 16, 12)))
+        asking = Panel("asking", margins=(7, 0))
+        asking.add(row(Picture("search"), (self.field, 1), spacing=12))
+        self._head = boxed(column(asking, row(self.chips, None, self._tab), spacing=10, margins=(16, 16, 16, 12)))
         self.frame = Panel("dialog", margins=(0,), spacing=0, parent=self)
         self.frame.setAccessibleName(_("Search everywhere"))
         middle = row((self._list, 1), self._rule, self.reading, spacing=0)
@@ -95,7 +85,7 @@ class SearchSheet(QWidget):
         self._connect()
 
     def _connect(self) -> None:
-        self.field.searched.connect(self._typed)
+        self.field.textChanged.connect(self._typed)
         self.chips.chosen.connect(self._ask)
         self.finder.changed.connect(self._ask_again)
         self.lines.chosen.connect(self._chosen)
@@ -119,7 +109,10 @@ class SearchSheet(QWidget):
             self.setGeometry(self._window.rect())
             self.show()
             self.raise_()
-        self.field.take_focus()
+        # Else the page below and its veil are painted again at each key. A change of theme takes it away.
+        self.field.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
+        self.field.setFocus(Qt.FocusReason.ShortcutFocusReason)
+        self.field.selectAll()
         self.field.installEventFilter(self)  # before what the window puts on the field that has the keyboard
         if text and text != self.field.text():
             self.field.setText(text)
@@ -168,23 +161,27 @@ class SearchSheet(QWidget):
 
     def _answer(self, kept: Hit | None) -> None:
         chip = self.chips.current()
+        said, was = self._shown.said, self.lines.whole_height
         shown = self._shown = self.finder.shown(self.field.text(), None if chip == _ALL else Group(chip))
         if chip not in shown.counts:
             self.chips.chip(chip := _ALL).setChecked(True)
         self._show_counts()
-        self.said.setText(shown.said)
-        self.said.setVisible(bool(shown.said))
+        if shown.said != said:
+            self.said.setText(shown.said)
+            self.said.setVisible(bool(shown.said))
         hits = [hit for part in shown.parts for hit in part.hits]
         same = next((at for at, hit in enumerate(hits) if kept is not None and hit.identity == kept.identity), None)
         at = same if same is not None else -1 if shown.is_nothing else 0
         self.lines.show_parts(shown.parts, at=at, offers_all=chip == _ALL, stays=same is not None)
         self.keys.news.setText(self.finder.news)
-        if self.lines.whole_height > self.lines.height():
+        if self.lines.whole_height > max(was, self.lines.height()):
             self._place()
         self._read_soon.start()
 
     def _show_counts(self) -> None:
-        counts = self._shown.counts
+        if (counts := self._shown.counts) == self._counted:
+            return
+        self._counted = counts
         self.chips.chip(_ALL).set_count(sum(counts.values()) or None)
         for group in Group:
             self.chips.chip(group).setVisible(group in counts)
@@ -299,7 +296,7 @@ class SearchSheet(QWidget):
             event.setAccepted(event.key() != Qt.Key.Key_Q)
             return True
         elif kind == QEvent.Type.KeyPress and isinstance(event, QKeyEvent):
-            if not self._answer_key(event):
+            if event.key() in _WRITTEN or not self._answer_key(event):
                 self.field.keyPressEvent(event)
             return True
         elif kind in (QEvent.Type.FocusOut, QEvent.Type.FocusIn):
@@ -315,7 +312,6 @@ class SearchSheet(QWidget):
     def _answer_key(self, event: QKeyEvent) -> bool:
         key, field = Qt.Key(event.key()), self.field
         has_control = bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier)
-        is_at_end = field.cursorPosition() == len(field.text()) and not field.hasSelectedText()
         if key in _STEPS:
             field.deselect()
             self.lines.step(_STEPS[key])
@@ -326,10 +322,12 @@ class SearchSheet(QWidget):
             self._next_chip(1 if key == Qt.Key.Key_Tab else -1)
         elif key in (Qt.Key.Key_Left, Qt.Key.Key_Escape) and self._is_reading_panel:
             self._show_panel(False)
-        elif key == Qt.Key.Key_Right and is_at_end and self.width() < _NARROW and self.lines.current is not None:
+        elif key == Qt.Key.Key_Right and self.width() < _NARROW and self.lines.current is not None:
+            if field.cursorPosition() < len(field.text()) or field.hasSelectedText():
+                return False
             self._show_panel(True)
-        elif key == Qt.Key.Key_Escape and not field.text():
-            self.leave()
+        elif key == Qt.Key.Key_Escape:
+            field.clear() if field.text() else self.leave()
         elif event.matches(QKeySequence.StandardKey.Copy) and not field.hasSelectedText():
             self.copy()
         elif key == Qt.Key.Key_K and has_control:

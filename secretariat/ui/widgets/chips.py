@@ -34,8 +34,9 @@ class Chip(QPushButton):
 
     def set_count(self, count: int | None) -> None:
         """Show another number after the word."""
-        self._count = count
-        self._say()
+        if count != self._count:
+            self._count = count
+            self._say()
 
     def set_value(self, text: str) -> None:
         """Show the active value of a field chip, or the field's name again for an empty text."""
