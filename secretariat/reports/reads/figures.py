@@ -1,0 +1,60 @@
+"""All figures of a period, each beside that of the period compared."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from secretariat.base.text import fold
+from secretariat.books.rules.periods import Span
+from secretariat.reports.reads import money, network
+from secretariat.reports.reads.bodies import count_bodies
+from secretariat.reports.reads.counting import Count, Ground
+from secretariat.reports.reads.events import count_events
+from secretariat.reports.reads.members import count_members, count_years
+from secretariat.reports.rows import Figure, Line
+from secretariat.reports.rules import IN_OWN_ORDER, Card
+from secretariat.reports.rules.indicators import indicator_of, rank_of
+
+Source = Callable[[Ground, Span], Iterator[Count]]
+
+SOURCES: tuple[Source, ...] = (
+    count_members, count_events, network.count_hours, network.count_letters, count_bodies, money.count_dues,
+)  # fmt: skip
+"""A year in which one of them finds nothing at all was not kept here: nothing is compared with it."""
+
+_ENDED_TOO = frozenset({Card.KINDS, Card.AREAS, Card.PLACES, Card.JOBS, Card.CATEGORIES, Card.MEETINGS, Card.FUNDERS})
+
+
+def count(ground: Ground, span: Span, compared: Span) -> tuple[tuple[Figure, ...], dict[str, tuple[Line, ...]]]:
+    """The figures in the order of their cards, and the lines behind each, by key."""
+    figures: list[Figure] = []
+    lines: dict[str, tuple[Line, ...]] = {}
+    for source in (*SOURCES, count_years):
+        now = {each.key: each for each in source(ground, span)}
+        before = {} if source is count_years else {each.key: each for each in source(ground, compared)}
+        if not any(each.lines for each in before.values()):
+            before = {}
+            if not any(each.lines for each in now.values()):
+                now = {key: each for key, each in now.items() if indicator_of(key).card is Card.HEAD}
+        cards = _ENDED_TOO & {indicator_of(key).card for key in now}
+        for key, each in before.items():  # a kind that was given up has lost all it had
+            if key not in now and each.value and indicator_of(key).card in cards:
+                now[key] = Count(key, 0, (), each.name, aside=None if each.aside is None else 0)
+        figures += (_beside(each, before) for each in now.values())
+        lines |= {key: each.lines for key, each in now.items()}
+    return tuple(sorted(figures, key=_order)), lines
+
+
+def _beside(now: Count, before: dict[str, Count]) -> Figure:
+    then = before.get(now.key)
+    return Figure(
+        key=now.key, name=now.name, value=now.value, whole=now.whole, aside=now.aside,
+        before=then.value if then else 0 if before else None,
+        before_whole=then.whole if then else None, before_aside=then.aside if then else None,
+    )  # fmt: skip
+
+
+def _order(figure: Figure) -> tuple[int, int, str]:
+    if figure.indicator.card in IN_OWN_ORDER:
+        return rank_of(figure.key), 0, ""
+    return rank_of(figure.key), -figure.value, fold(figure.name)

@@ -1,0 +1,34 @@
+"""The figures of money: dues called and collected, subsidies received (domain 10.1)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from sqlalchemy import select
+
+from secretariat.books.rules.periods import Span
+from secretariat.dues.reads.ledger import Ledger, stands
+from secretariat.dues.records import Campaign, Due
+from secretariat.members.records import Category
+from secretariat.reports.reads.counting import Count, Ground, grouped, hundredths, summed
+from secretariat.reports.rules import Lead
+
+
+def count_dues(ground: Ground, span: Span) -> Iterator[Count]:
+    """Those of the campaign of the year, as they stood on the last day of the period."""
+    day = span.last_on
+    ledger = Ledger(day, Due.campaign_id.in_(select(Campaign.id).where(Campaign.year == span.first_on.year)))
+    query = ledger.dues(Due.party_id, Due.category_id, ledger.amount, ledger.paid)
+    found = ground.session.execute(query.where(stands(day), Due.called_on <= day)).all()
+    dues = [
+        (category, ground.line(id_, amount=hundredths(paid), whole=hundredths(called))._replace(lead=Lead.DUES))
+        for id_, category, called, paid in sorted(found, key=lambda row: ground.parties[row.party_id].sort_key)
+        if called or paid
+    ]
+    paid = [(category, line._replace(whole=None)) for category, line in dues if line.amount]
+    yield summed("called", (line._replace(amount=line.whole, whole=None) for _category, line in dues))
+    yield summed("collected", (line for _category, line in paid))
+    yield summed("collection", (line for _category, line in dues))
+    names = dict(ground.session.execute(select(Category.id, Category.name)).all())
+    for category, pairs in grouped(paid, lambda pair: pair[0]).items():
+        yield summed(f"due:{category}", (line for _category, line in pairs), name=names[category])
