@@ -56,6 +56,7 @@ if TYPE_CHECKING:
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
     from secretariat.privacy.service import PrivacyService
+    from secretariat.reports.service import ReportsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
 
@@ -66,6 +67,7 @@ for _tables in (
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
     "objectives.records",
     "books.records", "notes.records", "privacy.records",
+    "reports.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -157,6 +159,7 @@ class Application:
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
+    reports: ReportsService = _service("reports.service:ReportsService")
     directory: DirectoryService = _service("directory.service:DirectoryService")
     lives: LivesService = _service(
         "lives.service:LivesService",
@@ -192,6 +195,7 @@ class Application:
             _later("application.matches:follow_payments"),
             _later("application.matches:follow_locks"),
             _later("meetings.register.entailed:follow_approvals"),
+            _later("reports.entailed:follow_reports"),
         )
         store.checks = (_later("books.entailed:refuse_locked"), _later("dues.entailed:refuse_called_twice"))
         self.copies = Copies(

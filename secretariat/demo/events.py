@@ -84,14 +84,18 @@ def _next_year(today: date) -> list[date]:
     return [day - timedelta(days=max(0, day.weekday() - 4)) for day in coming if day.year > today.year]
 
 
-def _days(random: Random, year: int, count: int, today: date) -> list[date]:
+def working_days(year: int) -> list[date]:
+    """Those on which there may be an event."""
     first = date(year, 1, 7)
-    working = [
+    return [
         day
         for day in (first + timedelta(days=offset) for offset in range(344))
         if day.weekday() < 5 and day.month != 8 and (day.month, day.day) not in ((5, 1), (5, 8), (7, 14), (11, 11))
     ]
-    chosen = sorted(random.choices(working, k=count - 1))
+
+
+def _days(random: Random, year: int, count: int, today: date) -> list[date]:
+    chosen = sorted(random.choices(working_days(year), k=count - 1))
     # One event today, so that the door and the home page have something to show.
     return sorted([*chosen, today])
 

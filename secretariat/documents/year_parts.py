@@ -109,7 +109,8 @@ def tiles_strip(tiles: Sequence[Tile]) -> Strip:
 
 def part_strips(part: Part, heading: Mark) -> list[Strip]:
     """Its title, its lines, its sentence."""
-    strips = [gap(6.0), *paragraph(part.title, size=11.5, pitch=6.0, face=Face.BOLD, keeps_with_next=True, mark=heading)]
+    title = paragraph(part.title, size=11.5, pitch=6.0, face=Face.BOLD, keeps_with_next=True, mark=heading)
+    strips = [gap(5.0), *title]
     if isinstance(part, Stack):
         strips.append(Strip(14.0, draws=partial(_draw_stack, part), keeps_with_next=bool(part.sentence)))
     elif isinstance(part, Facts):

@@ -10,7 +10,7 @@ from decimal import Decimal
 from itertools import chain
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, BinaryIO
+from typing import Any, BinaryIO, NamedTuple
 from xml.sax.saxutils import escape, quoteattr
 
 from secretariat.base.errors import Refusal
@@ -34,27 +34,27 @@ class TooManyRows(Refusal):
     """The list does not fit into one sheet."""
 
 
-def write_xlsx(
-    partial: Path, headers: Sequence[str], first: Sequence[Sequence[Any]], rest: Iterable[Sequence[Any]], title: str
-) -> None:
-    """Write a sheet with frozen, filtered headers; ``first`` rows give the widths, ``rest`` are streamed after them."""
+class Worksheet(NamedTuple):
+    """A sheet to write; its ``first`` rows give the widths, the ``rest`` are streamed after them."""
+
+    title: str
+    headers: Sequence[str]
+    first: Sequence[Sequence[Any]]
+    rest: Iterable[Sequence[Any]]
+
+
+def write_xlsx(partial: Path, *sheets: Worksheet) -> None:
+    """Write sheets of different titles, with frozen, filtered headers."""
     # Our own stream: closed whatever happens, so that Windows lets an unfinished file be removed. The folder is full of
     # members too.
     with (
         TemporaryDirectory(prefix=f"{partial.stem}-", dir=partial.parent) as folder,
         partial.open("wb") as stream,
     ):
-        _write_xlsx(stream, passing(Path(folder)), headers, first, rest, title)
+        _write_xlsx(stream, passing(Path(folder)), sheets)
 
 
-def _write_xlsx(
-    stream: BinaryIO,
-    folder: Path,
-    headers: Sequence[str],
-    first: Sequence[Sequence[Any]],
-    rest: Iterable[Sequence[Any]],
-    title: str,
-) -> None:
+def _write_xlsx(stream: BinaryIO, folder: Path, sheets: Sequence[Worksheet]) -> None:
     import xlsxwriter
     from xlsxwriter.exceptions import XlsxFileError
 
@@ -62,38 +62,13 @@ def _write_xlsx(
         "strings_to_formulas": False,
         "strings_to_urls": False,
         "strings_to_numbers": False,
-        "constant_memory": len(first) >= 20_000,
+        "constant_memory": any(len(sheet.first) >= 20_000 for sheet in sheets),
         "tmpdir": str(folder),
     }
     book = xlsxwriter.Workbook(stream, options)
     try:
-        sheet = book.add_worksheet(_sheet_name(title))
-        bold = book.add_format({"bold": True, "bottom": 1, "valign": "top"})
-        integer = book.add_format({"num_format": "0"})
-        decimal = book.add_format({"num_format": "#,##0.00"})
-        on_day = book.add_format({"num_format": "dd/mm/yyyy"})
-        at_time = book.add_format({"num_format": "dd/mm/yyyy hh:mm"})
-        for column, width in enumerate(_widths(headers, first[:200])):
-            sheet.set_column(column, column, width)
-        for column, header in enumerate(headers):
-            sheet.write_string(0, column, header, bold)
-        line = 0
-        for line, row in enumerate(chain(first, rest), start=1):
-            _check_line(line)
-            for column, value in enumerate(row):
-                if value is None or value == "":
-                    continue
-                if isinstance(value, (bool, str)) or not _fits(value):
-                    sheet.write_string(line, column, _text(value))
-                elif isinstance(value, datetime):
-                    sheet.write_datetime(line, column, value.replace(tzinfo=None), at_time)
-                elif isinstance(value, date):
-                    sheet.write_datetime(line, column, datetime.combine(value, time()), on_day)
-                else:
-                    sheet.write_number(line, column, value, integer if isinstance(value, int) else decimal)
-        sheet.freeze_panes(1, 0)
-        if headers:
-            sheet.autofilter(0, 0, max(line, 1), len(headers) - 1)
+        for sheet in sheets:
+            _add_sheet(book, *sheet)
     finally:
         try:
             book.close()
@@ -102,6 +77,38 @@ def _write_xlsx(
             if isinstance(reason, OSError):  # the library leaves its archive open there: it goes before the stream does
                 traceback.clear_frames(reason.__traceback__)
             raise reason if isinstance(reason, OSError) else OSError(str(error)) from error
+
+
+def _add_sheet(
+    book: Any, title: str, headers: Sequence[str], first: Sequence[Sequence[Any]], rest: Iterable[Sequence[Any]]
+) -> None:
+    sheet = book.add_worksheet(_sheet_name(title))
+    bold = book.add_format({"bold": True, "bottom": 1, "valign": "top"})
+    integer = book.add_format({"num_format": "0"})
+    decimal = book.add_format({"num_format": "#,##0.00"})
+    on_day = book.add_format({"num_format": "dd/mm/yyyy"})
+    at_time = book.add_format({"num_format": "dd/mm/yyyy hh:mm"})
+    for column, width in enumerate(_widths(headers, first[:200])):
+        sheet.set_column(column, column, width)
+    for column, header in enumerate(headers):
+        sheet.write_string(0, column, header, bold)
+    line = 0
+    for line, row in enumerate(chain(first, rest), start=1):
+        _check_line(line)
+        for column, value in enumerate(row):
+            if value is None or value == "":
+                continue
+            if isinstance(value, (bool, str)) or not _fits(value):
+                sheet.write_string(line, column, _text(value))
+            elif isinstance(value, datetime):
+                sheet.write_datetime(line, column, value.replace(tzinfo=None), at_time)
+            elif isinstance(value, date):
+                sheet.write_datetime(line, column, datetime.combine(value, time()), on_day)
+            else:
+                sheet.write_number(line, column, value, integer if isinstance(value, int) else decimal)
+    sheet.freeze_panes(1, 0)
+    if headers:
+        sheet.autofilter(0, 0, max(line, 1), len(headers) - 1)
 
 
 def write_ods(

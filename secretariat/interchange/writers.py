@@ -10,17 +10,17 @@ from datetime import date, datetime
 from decimal import Decimal
 from itertools import chain, islice
 from pathlib import Path
-from typing import TextIO
+from typing import NamedTuple, TextIO
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
 from secretariat.base.writing import replacing
 from secretariat.interchange.delimited import TAKEN_OTHERWISE
-from secretariat.interchange.spreadsheets import write_ods, write_xlsx
+from secretariat.interchange.spreadsheets import Worksheet, write_ods, write_xlsx
 from secretariat.interchange.workbooks import yes_no
 
-__all__ = ["EXTENSIONS", "UnknownExtension", "Value", "csv_bytes", "protect", "write_table"]
+__all__ = ["EXTENSIONS", "Sheet", "UnknownExtension", "Value", "csv_bytes", "protect", "write_sheets", "write_table"]
 
 EXTENSIONS = (".csv", ".xlsx", ".ods")
 
@@ -57,6 +57,23 @@ def write_table(
         )
     with replacing(target) as partial:
         write(partial, [_clean(header) for header in headers], _reported(rows, progress), title)
+
+
+class Sheet(NamedTuple):
+    """One list among those of a workbook."""
+
+    title: str
+    headers: Sequence[str]
+    rows: Iterable[Sequence[Value]]
+
+
+def write_sheets(target: Path, sheets: Sequence[Sheet], *, progress: Progress | None = None) -> None:
+    """Write several lists, of different titles, as one XLSX workbook; whole or not at all, as :func:`write_table`."""
+    with replacing(target) as partial:
+        write_xlsx(partial, *(
+            Worksheet(title, [_clean(header) for header in headers], *_first(_reported(rows, progress)))
+            for title, headers, rows in sheets
+        ))  # fmt: skip
 
 
 def protect(text: str) -> str:
@@ -126,8 +143,7 @@ def french_date(value: date) -> str:
 
 
 def _write_xlsx(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[Value]], title: str) -> None:
-    first, rest = _first(rows)
-    write_xlsx(partial, headers, first, rest, title)
+    write_xlsx(partial, Worksheet(title, headers, *_first(rows)))
 
 
 def _write_ods(partial: Path, headers: Sequence[str], rows: Iterable[Sequence[Value]], title: str) -> None:

@@ -34,6 +34,7 @@ from secretariat.notes.records import Note, PartyFile, Task
 from secretariat.objectives.records import Action, Objective
 from secretariat.privacy.reads.holdings import Fact, Holding, Law, erased, named, stays
 from secretariat.privacy.records import DataRequest, Erasure, Reprieve, Retention
+from secretariat.reports.records import ReportFigure, ReportText, ReportVersion
 from secretariat.store.base import Record
 
 _DAY, _SINCE, _UNTIL, _AMOUNT, _STATE = N_("Day"), N_("Since"), N_("Until"), N_("Sum"), N_("State")
@@ -262,6 +263,7 @@ _NOBODYS = (
     *_nobodys(N_("Dues"), dues.Scale, dues.ScaleLine, dues.ScaleReduction, dues.Campaign, dues.Slip, dues.Allocation,
               bank.BankAccount, bank.BankLayout, association.Lock, AccountNumber),
     *_nobodys(N_("Hours given"), HourRate),
+    *_nobodys(N_("Activity report"), ReportVersion, ReportFigure, ReportText),
     *_nobodys(N_("Settings"), association.Wording, members.Category, members.College, members.OwnField,
               members.CompetenceDomain, members.ImportMapping, members.SavedList, Body, Declaration, Retention,
               Erasure),

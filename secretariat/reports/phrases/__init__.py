@@ -10,11 +10,12 @@ from itertools import pairwise
 from secretariat.base import formats
 from secretariat.base.formats import MINUS, NO_BREAK, NOTHING
 from secretariat.base.i18n import N_, _, ngettext
+from secretariat.bodies.rules.worth import FULL_TIME_HOURS
 from secretariat.events.rules import EventKind
-from secretariat.reports.rows import Figure, Report
+from secretariat.reports.rows import Figure, Line, Report
 from secretariat.reports.rules import COMERS, SHARED_OUT, SIZES, Card, Unit, change, shares
 
-_YEAR_OF_WORK = 1607 * 60
+_YEAR_OF_WORK = FULL_TIME_HOURS * 60
 _KINDS = {
     EventKind.BREAKFAST: N_("Breakfasts"), EventKind.AFTERWORK: N_("After-works"),
     EventKind.CONFERENCE: N_("Conferences"), EventKind.TRAINING: N_("Trainings"), EventKind.WORKSHOP: N_("Workshops"),
@@ -147,9 +148,7 @@ def basis_text(report: Report, figure: Figure) -> str:
     """What a figure rests on: « 155 sur 178 », « effectif connu pour 176 adhérents sur 184 », « 15 événements »."""
     family, aside = figure.key.partition(":")[0], figure.aside or 0
     if figure.unit is Unit.RATE and figure.whole:
-        unit, currency = figure.indicator.of_lines, report.currency
-        part, whole = (amount_text(each, None, unit, currency) for each in (figure.value, figure.whole))
-        return _("{part} out of {whole}", part=part, whole=whole)
+        return line_text(Line("", amount=figure.value, whole=figure.whole), figure.indicator.of_lines, report.currency)
     if family in ("jobs", "job"):
         members = report.value("members" if family == "jobs" else figure.key.replace("job", "place", 1))
         return ngettext("headcount known for {count} member out of {members}",
@@ -157,6 +156,19 @@ def basis_text(report: Report, figure: Figure) -> str:
     if family in ("participations", "kind", "month"):
         return ngettext("{count} event held", "{count} events held", aside)
     return ngettext("{count} different person", "{count} different people", aside) if family == "firm" else ""
+
+
+def line_text(line: Line, unit: Unit, currency: str) -> str:
+    """What a line adds to its figure: « 212 », « 12 sur 16 »; nothing where it is only one of those counted."""
+    part, whole = (amount_text(each, None, unit, currency) for each in (line.amount, line.whole))
+    if line.whole is not None:
+        return _("{part} out of {whole}", part=part, whole=whole)
+    return "" if line.amount is None else part
+
+
+def changed_text(count: int) -> str:
+    """« 3 chiffres ont changé depuis »."""
+    return ngettext("{count} figure has changed since", "{count} figures have changed since", count)
 
 
 def period_text(report: Report) -> str:

@@ -49,7 +49,7 @@ def _beside(now: Count, before: dict[str, Count]) -> Figure:
     then = before.get(now.key)
     return Figure(
         key=now.key, name=now.name, value=now.value, whole=now.whole, aside=now.aside,
-        before=then.value if then else 0 if before else None,
+        before=then.value if then else 0 if before and now.name else None,
         before_whole=then.whole if then else None, before_aside=then.aside if then else None,
     )  # fmt: skip
 

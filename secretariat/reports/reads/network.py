@@ -6,21 +6,24 @@ from collections.abc import Iterator
 
 from sqlalchemy import func, select
 
-from secretariat.bodies.records import HoursGiven
+from secretariat.bodies.reads.hours import hours_between
 from secretariat.books.rules.periods import Span
 from secretariat.mailing.records import Mailing, Message
 from secretariat.newsletter.phrases import NEWSLETTER
-from secretariat.reports.reads.counting import Count, Ground, counted, summed
+from secretariat.reports.reads.counting import Count, Ground, counted, hundredths, summed
 from secretariat.reports.rows import Line
 from secretariat.reports.rules import Lead
 
 
 def count_hours(ground: Ground, span: Span) -> Iterator[Count]:
     """Time given without pay, and what it is worth."""
-    found = ground.session.scalars(select(HoursGiven).where(HoursGiven.given_on.between(*span))).all()
-    lines = [Line(ground.parties[row.person_id].name, Lead.HOURS, row.id, row.given_on, row.minutes) for row in found]
+    rows = hours_between(ground.session, *span)[::-1]
+    lines = [Line(row.person, Lead.HOURS, row.id, row.given_on, row.minutes) for row in rows]
     yield summed("hours", lines)
     yield summed("full_time", lines)
+    valued = [line._replace(amount=hundredths(row.worth)) for row, line in zip(rows, lines, strict=True) if row.worth]
+    if valued:
+        yield summed("worth", valued)
 
 
 def count_letters(ground: Ground, span: Span) -> Iterator[Count]:

@@ -20,11 +20,16 @@ class Indicator(NamedTuple):
     unit: Unit = Unit.COUNT
     of_lines: Unit = Unit.COUNT
 
+    @property
+    def line_unit(self) -> Unit:
+        """The unit of the amounts of its lines."""
+        return {Unit.RATE: self.of_lines, Unit.FULL_TIME: Unit.MINUTES}.get(self.unit, self.unit)
+
 
 _MEMBERS, _JOBS, _CAME = N_("Members"), N_("Jobs represented"), N_("Participations")
 _MEMBER = N_("Member: admitted, and neither gone nor suspended on the last day of the period; late with dues or not.")
 _JOB = N_(
-    "Jobs represented: the sum of the members’ headcounts, the latest known on the last day, else the first known since."
+    "Jobs represented: the sum of the members’ headcounts, the latest known on the last day, else the next one known."
 )
 _PARTICIPATION = N_(
     "Participation: a person noted present or connected, once per event. Cancelled events do not count."
@@ -85,7 +90,8 @@ INDICATORS = {
         "The hours given, divided by the 1,607 of a year’s work."), Unit.FULL_TIME),
     "worth": Indicator(Card.NETWORK, N_("Worth of the hours given"), N_(
         "Each hour at the rate of its day; an hour without a rate counts for nothing."), Unit.MONEY),
-    "actions": Indicator(Card.NETWORK, N_("Actions completed"), N_("The actions that were closed as done in the period.")),
+    "actions": Indicator(Card.NETWORK, N_("Actions completed"), N_(
+        "The actions that were closed as done in the period.")),
     "presented": Indicator(Card.NETWORK, N_("Projects presented"), N_(
         "The projects on which the committee gave an opinion in the period.")),
     "labelled": Indicator(Card.NETWORK, N_("Projects given the label"), N_(

@@ -95,9 +95,10 @@ class ReportsService(Actions):
                 raise Refusal(N_("A report is joined to an ordinary general meeting that is still to come: plan one."))
             if version.approved_on is not None:
                 raise Refusal(N_("This version was approved already. Choose “Make the report again” for another."))
-            if version.meeting_id == meeting.id and (document := versions.report_document(session, meeting.id)):
-                if document.file_name == file_name(versions.frozen_report(session, version)):
-                    return
+            document = versions.report_document(session, meeting.id)
+            is_there = version.meeting_id == meeting.id and version.assembly_on == meeting.held_on
+            if is_there and document and document.file_name == file_name(versions.frozen_report(session, version)):
+                return
             if version.frozen_at is None:
                 changes.freeze(unit, version, compared_year)
             for other in session.scalars(select(ReportVersion).where(ReportVersion.meeting_id == meeting.id)).all():
@@ -106,7 +107,7 @@ class ReportsService(Actions):
             report, paper = versions.frozen_report(session, version), BytesIO()
             write_paper(session, report, paper)
             last = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
-            document = versions.report_document(session, meeting.id) or MeetingDocument(
+            document = document or MeetingDocument(
                 meeting_id=meeting.id, position=(session.scalar(last) or 0) + 1, title=_("Activity report")
             )
             digest = keep(session, paper.getvalue(), file_name=file_name(report), media_type="application/pdf")

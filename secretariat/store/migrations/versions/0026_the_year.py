@@ -28,6 +28,42 @@ def _record(name: str, *parts: sa.schema.SchemaItem) -> None:
 
 def _reports() -> None:
     """The report of a year, once frozen."""
+    _record(
+        "report",
+        sa.Column("year", sa.Integer(), nullable=False),
+        sa.Column("number", sa.Integer(), nullable=False),
+        sa.Column("names_firms", sa.Boolean(), nullable=False),
+        sa.Column("counts_managers", sa.Boolean(), nullable=False),
+        sa.Column("frozen_at", sa.DateTime(timezone=True)),
+        sa.Column("first_on", sa.Date()),
+        sa.Column("last_on", sa.Date()),
+        sa.Column("compared_year", sa.Integer()),
+        sa.Column("meeting_id", _ID),
+        sa.Column("assembly_on", sa.Date()),
+        sa.Column("approved_on", sa.Date()),
+        sa.UniqueConstraint("year", "number", name="uq_report_year_number"),
+    )
+    _record(
+        "report_figure",
+        sa.Column("report_id", _ID, sa.ForeignKey("report.id", name="fk_report_figure_report_id"), nullable=False),
+        sa.Column("key", sa.String(), nullable=False),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.Column("value", sa.BigInteger(), nullable=False),
+        sa.Column("whole", sa.BigInteger()),
+        sa.Column("aside", sa.Integer()),
+        sa.Column("before", sa.BigInteger()),
+        sa.Column("before_whole", sa.BigInteger()),
+        sa.Column("before_aside", sa.Integer()),
+    )
+    op.create_index("ix_report_figure_report_id", "report_figure", ["report_id"])
+    _record(
+        "report_text",
+        sa.Column("report_id", _ID, sa.ForeignKey("report.id", name="fk_report_text_report_id"), nullable=False),
+        sa.Column("card", sa.String(), nullable=False),
+        sa.Column("text", sa.Text(), nullable=False),
+        sa.Column("is_typed", sa.Boolean(), nullable=False),
+        sa.UniqueConstraint("report_id", "card", name="uq_report_text_report_id_card"),
+    )
 
 
 def _hours() -> None:
