@@ -55,7 +55,9 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.objectives.service import ObjectivesService
     from secretariat.privacy.service import PrivacyService
+    from secretariat.projects.service import ProjectsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
 
@@ -64,7 +66,7 @@ for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
-    "objectives.records",
+    "objectives.records", "projects.records",
     "books.records", "notes.records", "privacy.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
@@ -155,6 +157,8 @@ class Application:
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
+    objectives: ObjectivesService = _service("objectives.service:ObjectivesService")
+    projects: ProjectsService = _service("projects.service:ProjectsService")
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
     directory: DirectoryService = _service("directory.service:DirectoryService")

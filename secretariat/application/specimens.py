@@ -32,6 +32,7 @@ from secretariat.meetings.printing.example import DRAFT
 from secretariat.meetings.rules import LOCKED_MINUTES
 from secretariat.members.rows import Reader
 from secretariat.members.rules import State
+from secretariat.projects.phrases.wordings import WORDINGS as PROJECTS
 
 if TYPE_CHECKING:
     from secretariat.application.core import Application
@@ -65,6 +66,10 @@ def _texts(app: Application, kind: WordingKind) -> Iterator[Correspondence]:
     elif kind in EVENTS:
         near = sorted(app.events.year_rows(app.today.year), key=lambda row: abs(row.starts_at - app.clock.now()))
         yield from (app.event_letters.about(row.id, kind.name) for row in near[:_TRIED])
+    elif kind in PROJECTS:
+        voted = [each for each in app.projects.projects() if each.current and each.current.is_complete][:_TRIED]
+        yield from (app.projects.notifications(each.current.meeting_id) for each in voted if each.current)
+        yield from (app.projects.news_requests(each.id) for each in voted)
     elif kind in DUES:
         years = [each.year for each in app.dues.campaign_sheet().campaigns][:2]
         if kind in (DUES_CALL, CERTIFICATE):

@@ -14,11 +14,13 @@ from secretariat.mailing.phrases.wordings import WordingKind, check_wording
 from secretariat.meetings.phrases.wordings import CONVOCATION
 from secretariat.meetings.phrases.wordings import WORDINGS as MEETINGS
 from secretariat.meetings.printing.example import example_values
+from secretariat.projects.phrases.wordings import WORDINGS as PROJECTS
 
 GROUPS: Mapping[str, tuple[WordingKind, ...]] = {
     N_("Meetings"): MEETINGS,
     N_("Dues"): DUES,
     N_("Events"): EVENTS,
+    N_("Labelled projects"): PROJECTS,
     N_("Members"): MEMBERS,
 }
 WORDINGS = tuple(kind for kinds in GROUPS.values() for kind in kinds)

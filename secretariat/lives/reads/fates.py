@@ -34,6 +34,7 @@ from secretariat.members.records import (
 from secretariat.notes.records import Note
 from secretariat.objectives.records import Action
 from secretariat.privacy.records import DataRequest, Reprieve
+from secretariat.projects.records import Project, ProjectPartner, Review
 from secretariat.store.base import Base
 
 
@@ -53,7 +54,7 @@ _SAID: dict[Fate, tuple[Any, ...]] = {
     Fate.FOLLOWS: (
         Party.parent_id, PartyAddress.party_id, PartyDomain.party_id, PartyName.party_id, Headcount.party_id,
         Consent.party_id, Contact.organisation_id, Contact.person_id, PartyMerge.kept_id, NotTwins.one_id,
-        Action.person_id,
+        Action.person_id, Project.carrier_id, ProjectPartner.party_id, Review.person_id,
         NotTwins.other_id, Note.person_id, Message.party_id, Invoice.party_id, Registration.person_id,
         Registration.organisation_id, Mandate.person_id, Mandate.organisation_id, HoursGiven.person_id,
         HoursGiven.organisation_id, Decision.person_id, DataRequest.party_id, Reprieve.party_id,

@@ -107,15 +107,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
                 if unit.changed(Meeting, *Meeting.announced()):
                     hold_convocations(unit, meeting, BY_ITSELF)
                 return meeting.id
-            rules = association_reads.statutes_on(unit.session, command.kind, command.held_on)
-            year = command.held_on.year
-            number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
-            meeting = unit.save(
-                Meeting, None, command, title=title, body_id=body_id,
-                reference=reference_of(command.kind, year, number),
-                time_zone=association_reads.time_zone(unit.session),
-                convened_by=squeeze(command.convened_by) or convener(unit.session, rules, command.held_on),
-            )  # fmt: skip
+            meeting = add_meeting(unit, command, title=title, body_id=body_id)
             if command.with_typical_agenda:
                 self._begin_agenda(unit, meeting)
             return meeting.id
@@ -162,6 +154,20 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
         body_kind = BodyKind.ASSEMBLY if kind in ASSEMBLIES else _BODY_OF[kind]
         body = reads.body_of_kind(unit.session, body_kind)
         return body.id if body else unit.add(Body(kind=body_kind, name=_(body_kind.label))).id
+
+
+def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
+    """A new meeting without an agenda, under the next reference of its kind and year."""
+    assert command.held_on is not None
+    rules = association_reads.statutes_on(unit.session, command.kind, command.held_on)
+    year = command.held_on.year
+    number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
+    return unit.save(
+        Meeting, None, command, title=title, body_id=body_id,
+        reference=reference_of(command.kind, year, number),
+        time_zone=association_reads.time_zone(unit.session),
+        convened_by=squeeze(command.convened_by) or convener(unit.session, rules, command.held_on),
+    )  # fmt: skip
 
 
 def end(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:

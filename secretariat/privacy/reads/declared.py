@@ -34,6 +34,7 @@ from secretariat.notes.records import Note, PartyFile, Task
 from secretariat.objectives.records import Action, Objective
 from secretariat.privacy.reads.holdings import Fact, Holding, Law, erased, named, stays
 from secretariat.privacy.records import DataRequest, Erasure, Reprieve, Retention
+from secretariat.projects import records as projects
 from secretariat.store.base import Record
 
 _DAY, _SINCE, _UNTIL, _AMOUNT, _STATE = N_("Day"), N_("Since"), N_("Until"), N_("Sum"), N_("State")
@@ -241,6 +242,16 @@ _MEETINGS = (
         stays(Action.name, _NAME), stays(Action.due_on, _DAY), stays(Action.state, _STATE), named(Action.responsible),
         stays(Action.standing),
     ), whose=(Action.person_id,), known_by=(Action.responsible,)),
+    Holding(projects.Project, N_("Labelled projects"), beside=(projects.Project.carrier_id,), facts=(
+        stays(projects.Project.received_on, _DAY), stays(projects.Project.title, N_("Project")),
+    )),
+    Holding(projects.ProjectPartner, N_("Partners of projects"), (
+        stays(projects.Project.title, N_("Project")), named(projects.ProjectPartner.name),
+    ), whose=(projects.ProjectPartner.party_id,), known_by=(projects.ProjectPartner.name,)),
+    Holding(projects.Review, N_("Projects read as a rapporteur"), (
+        stays(projects.Project.title, N_("Project")), stays(projects.Review.marks), stays(projects.Review.comment),
+    ), whose=(projects.Review.person_id,)),
+    *_nobodys(N_("Labelled projects"), projects.LabelRules, projects.Examination, projects.FollowUp),
 )  # fmt: skip
 
 _REQUESTS = (

@@ -12,6 +12,7 @@ from secretariat.association.rows import AssociationSheet
 from secretariat.directory.places import (
     Acknowledging,
     AskingHeadcounts,
+    AskingNews,
     CallingDues,
     Certifying,
     Convening,
@@ -19,6 +20,7 @@ from secretariat.directory.places import (
     GivingNotice,
     Identity,
     Invoicing,
+    NotifyingOpinions,
     OneEvent,
     OneMeeting,
     OneMember,
@@ -66,6 +68,10 @@ def reading(place: Writing) -> Read:
             return lambda app, _added: app.dues_letters.invoices(invoice_ids)
         case Certifying(year, party_ids):
             return lambda app, _added: app.dues_letters.certificates(year, party_ids)
+        case NotifyingOpinions(meeting_id, project_id):
+            return lambda app, _added: app.projects.notifications(meeting_id, project_id)
+        case AskingNews(project_id):
+            return lambda app, _added: app.projects.news_requests(project_id)
         case WritingToGuests(event_id, kind, only):
             return lambda app, _added: app.event_letters.about(event_id, kind, only)
         case WritingToMembers(party_ids, kind):

@@ -72,6 +72,8 @@ def family(row: MailingRow) -> str:
             return _("Dues")
         case "event":
             return _("Events")
+        case "project":
+            return _("Labelled projects")
     return _("Mail")
 
 

@@ -361,8 +361,8 @@ class VoteView(QWidget):
         assert entry is not None
         assert moment is not None
         resolution = entry.sheet.resolution
-        # The extraordinary part of a mixed assembly has a quorum of its own (AG-22).
-        is_other = is_done or resolution.part is Part.EXTRAORDINARY
+        # An extraordinary part has a quorum of its own (AG-22); so may an item that somebody leaves.
+        is_other = is_done or resolution.part is Part.EXTRAORDINARY or bool(resolution.recused)
         quorum = entry.sheet.quorum if is_other else moment.quorum
         is_lost = not is_done and not quorum.is_reached
         decision = outlook.decision

@@ -10,16 +10,16 @@ from fractions import Fraction
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association.rules import ASSEMBLIES, PARAMETERS, RuleGroup, Statutes
+from secretariat.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, RuleGroup, Statutes
 from secretariat.base.fields import made_from
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.reads import electors as rolls
 from secretariat.meetings.reads.ruling import statutes_of_part
 from secretariat.meetings.records import Meeting
-from secretariat.meetings.rules import Part
+from secretariat.meetings.rules import Part, quorum_figures
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
-from secretariat.meetings.sitting.rules import Moment
+from secretariat.meetings.sitting.rules import Moment, QuorumNow
 from secretariat.meetings.voting.records import (
     BallotMark,
     Election,
@@ -93,7 +93,23 @@ def moment_of_part(
         rules = replace(sheet.statutes, **{name: getattr(other, name) for name in _OF_QUORUM})
         figures = rolls.roll_sheet(session, meeting, rules, today).quorum
         sheet = replace(sheet, statutes=rules, figures=figures)
-    return with_advance(session, sheet).moment(at)
+    sheet = with_advance(session, sheet)
+    moment = sheet.moment(at)
+    if meeting.kind is MeetingKind.COMMISSION and item_id is not None:
+        of_item = select(Resolution.id).where(Resolution.agenda_item_id == item_id)
+        if aside := frozenset(session.scalars(select(Recusal.party_id).where(Recusal.resolution_id.in_(of_item)))):
+            return replace(moment, quorum=_quorum_without(session, meeting, sheet, aside, at, today))
+    return moment
+
+
+def _quorum_without(
+    session: Session, meeting: Meeting, sheet: SittingSheet, aside: frozenset[int], at: datetime, today: date
+) -> QuorumNow:
+    """In a commission who steps aside is in neither the base nor the count of the quorum of that item (NET-35)."""
+    entries = rolls.roll_sheet(session, meeting, sheet.statutes, today).entries
+    figures = quorum_figures((each for each in entries if each.party_id not in aside), sheet.statutes)
+    electors = tuple(each for each in sheet.electors if each.party_id not in aside)
+    return replace(sheet, electors=electors, figures=figures).moment(at).quorum
 
 
 def with_advance(session: Session, sheet: SittingSheet) -> SittingSheet:

@@ -69,6 +69,59 @@ def _subsidies() -> None:
 def _projects() -> None:
     """Labelled projects."""
 
+    def of(table: str, name: str, *, nullable: bool = False) -> sa.Column[int]:
+        return sa.Column(name, _ID, sa.ForeignKey(f"{table}.id"), nullable=nullable, index=True)
+
+    _record(
+        "label_rules",
+        sa.Column("grid", sa.Text(), nullable=False),
+        *(sa.Column(name, sa.Integer(), nullable=False) for name in ("committee_days", "review_days", "file_days")),
+        sa.Column("members_only", sa.Boolean(), nullable=False),
+    )
+    _record(
+        "project",
+        of("party", "carrier_id"),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("title", "call_title")),
+        *(sa.Column(name, sa.Text(), nullable=False) for name in ("summary", "stop_reason")),
+        *(sa.Column(name, sa.Date(), nullable=False) for name in ("closes_on", "received_on")),
+        *(sa.Column(name, sa.Date(), nullable=True) for name in ("admitted_on", "aid_on", "stopped_on")),
+        *(sa.Column(name, sa.BigInteger(), nullable=True) for name in ("budget", "asked", "aid")),
+        sa.Column("grid", sa.Text(), nullable=True),
+        sa.Column("stop", sa.String(32), nullable=True),
+    )
+    _record(
+        "project_partner",
+        of("project", "project_id"),
+        of("party", "party_id", nullable=True),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.UniqueConstraint("project_id", "party_id"),
+    )
+    _record(
+        "project_review",
+        of("project", "project_id"),
+        of("party", "person_id"),
+        sa.Column("marks", sa.Text(), nullable=True),
+        sa.Column("comment", sa.Text(), nullable=False),
+    )
+    _record(
+        "project_examination",
+        of("project", "project_id"),
+        sa.Column("resolution_id", _ID, nullable=False, index=True),
+        sa.Column("opinion", sa.String(32), nullable=True),
+        *(sa.Column(name, sa.Text(), nullable=False) for name in ("reasons", "advice", "text")),
+        sa.Column("number", sa.String(), nullable=True),
+        sa.Column("issued_on", sa.Date(), nullable=True),
+        sa.UniqueConstraint("number"),
+    )
+    _record(
+        "project_follow_up",
+        of("project", "project_id"),
+        sa.Column("noted_on", sa.Date(), nullable=False),
+        sa.Column("advance", sa.String(32), nullable=False),
+        sa.Column("jobs", sa.Integer(), nullable=True),
+        sa.Column("text", sa.Text(), nullable=False),
+    )
+
 
 def _pledges() -> None:
     """Texts, their versions and signatures."""
