@@ -56,6 +56,10 @@ if TYPE_CHECKING:
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
     from secretariat.objectives.service import ObjectivesService
+    from secretariat.pledges.service import PledgesService
+    from secretariat.pledges.service.papers import PledgePapersService
+    from secretariat.press.service import PressService
+    from secretariat.press.service.papers import PressPapersService
     from secretariat.privacy.service import PrivacyService
     from secretariat.projects.service import ProjectsService
     from secretariat.search.service import SearchService
@@ -68,6 +72,7 @@ for _tables in (
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
     "objectives.records", "projects.records",
     "books.records", "notes.records", "privacy.records",
+    "pledges.records", "press.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -159,6 +164,12 @@ class Application:
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
     objectives: ObjectivesService = _service("objectives.service:ObjectivesService")
     projects: ProjectsService = _service("projects.service:ProjectsService")
+    pledges: PledgesService = _service("pledges.service:PledgesService")
+    pledge_papers: PledgePapersService = _service("pledges.service.papers:PledgePapersService")
+    press: PressService = _service("press.service:PressService")
+    press_papers: PressPapersService = _service(
+        "press.service.papers:PressPapersService", figures="application.releases:release_figures"
+    )
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
     directory: DirectoryService = _service("directory.service:DirectoryService")

@@ -14,6 +14,8 @@ from secretariat.mailing.phrases.wordings import WordingKind, check_wording
 from secretariat.meetings.phrases.wordings import CONVOCATION
 from secretariat.meetings.phrases.wordings import WORDINGS as MEETINGS
 from secretariat.meetings.printing.example import example_values
+from secretariat.pledges.phrases import WORDINGS as PLEDGES
+from secretariat.press.phrases import WORDINGS as PRESS
 from secretariat.projects.phrases.wordings import WORDINGS as PROJECTS
 
 GROUPS: Mapping[str, tuple[WordingKind, ...]] = {
@@ -22,6 +24,7 @@ GROUPS: Mapping[str, tuple[WordingKind, ...]] = {
     N_("Events"): EVENTS,
     N_("Labelled projects"): PROJECTS,
     N_("Members"): MEMBERS,
+    N_("Pledges and press"): (*PLEDGES, *PRESS),
 }
 WORDINGS = tuple(kind for kinds in GROUPS.values() for kind in kinds)
 
