@@ -55,11 +55,13 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.objectives.service import ObjectivesService
     from secretariat.pledges.service import PledgesService
     from secretariat.pledges.service.papers import PledgePapersService
     from secretariat.press.service import PressService
     from secretariat.press.service.papers import PressPapersService
     from secretariat.privacy.service import PrivacyService
+    from secretariat.projects.service import ProjectsService
     from secretariat.reports.service import ReportsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
@@ -69,7 +71,7 @@ for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
-    "objectives.records",
+    "objectives.records", "projects.records",
     "books.records", "notes.records", "privacy.records",
     "reports.records",
     "pledges.records", "press.records",
@@ -162,6 +164,8 @@ class Application:
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
+    objectives: ObjectivesService = _service("objectives.service:ObjectivesService")
+    projects: ProjectsService = _service("projects.service:ProjectsService")
     pledges: PledgesService = _service("pledges.service:PledgesService")
     pledge_papers: PledgePapersService = _service("pledges.service.papers:PledgePapersService")
     press: PressService = _service("press.service:PressService")
