@@ -90,7 +90,8 @@ def _laid_out(report: YearReport) -> list[tuple[tuple[Strip, ...], list[Run]]]:
         if report.contact:
             strips += (gap(5.0), *paragraph(report.contact, size=9.0, face=Face.SEMIBOLD))
         if foot := " ".join(filter(None, (chapter.foot, "" if rank else report.standing))):
-            strips += (gap(4.0), *paragraph(foot, size=7.0, pitch=3.3, fill=INK_FAINT))
+            strips[-1] = strips[-1]._replace(keeps_with_next=True)
+            strips += (gap(4.0, keeps_with_next=True), *paragraph(foot, size=7.0, pitch=3.3, fill=INK_FAINT))
         block = Block(tuple(strips))
         found = paginate([block], first_top=NEXT_TOP if rank else _FIRST_TOP, next_top=NEXT_TOP, bottom=_BOTTOM)
         pages += ((block.strips, runs) for runs in found)

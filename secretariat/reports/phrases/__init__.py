@@ -27,7 +27,7 @@ _OF_PROVINCES = {
     Card.JOBS.label: N_("Jobs by province"), N_("Départements covered"): N_("Provinces covered"),
 }  # fmt: skip
 _ASIDES = {
-    Card.KINDS: N_("events"), Card.MONTHS: N_("events"), Card.AREAS: N_("members"), Card.FIRMS: N_("people"),
+    Card.KINDS: N_("events"), Card.MONTHS: N_("events"), Card.AREAS: N_("Members"), Card.FIRMS: N_("people"),
     Card.JOBS: N_("headcounts known"),
 }  # fmt: skip
 
@@ -76,7 +76,7 @@ def label_of(report: Report, figure: Figure) -> str:
 
 def aside_title(card: Card) -> str:
     """What the small numbers of a card count; nothing where it has none."""
-    return _("share") if card in SHARED_OUT else _(_ASIDES[card]) if card in _ASIDES else ""
+    return _("share") if card in SHARED_OUT else _(_ASIDES[card]).lower() if card in _ASIDES else ""
 
 
 def asides(card: Card, figures: tuple[Figure, ...]) -> list[str]:

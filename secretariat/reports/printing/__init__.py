@@ -23,10 +23,10 @@ _CHAPTERS = (
     (N_("The money"), (Card.MONEY, Card.DUES, Card.FUNDERS)),
 )
 _TILES = {
-    "members": N_("members"), "jobs": N_("jobs"), "events": N_("events"), "participations": N_("participations"),
+    "members": N_("Members"), "jobs": N_("jobs"), "events": N_("events"), "participations": N_("participations"),
     "came": N_("members who came"), "hours": N_("given without pay"),
 }  # fmt: skip
-_MOST = {Card.FIRMS: 10, Card.DOMAINS: 12}
+_MOST = {Card.FIRMS: 5, Card.DOMAINS: 10}
 _IN_PORTRAIT = {Card.PLACES: 5, Card.DOMAINS: 5, Card.KINDS: 5}
 
 
@@ -85,7 +85,7 @@ def _tiled(report: Report) -> list[Figure]:
 
 def _tiles(report: Report) -> tuple[Tile, ...]:
     return tuple(
-        Tile(phrases.value_text(report, each), _(_TILES[each.key]), phrases.before_sentence(report, each))
+        Tile(phrases.value_text(report, each), _(_TILES[each.key]).lower(), phrases.before_sentence(report, each))
         for each in _tiled(report)
     )
 

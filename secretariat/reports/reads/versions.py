@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
@@ -13,7 +13,6 @@ from secretariat.association.reads import association_row, time_zone
 from secretariat.association.rules import MeetingKind, Territory
 from secretariat.base.dates import add_months
 from secretariat.base.errors import NotFound, Refusal
-from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_, _
 from secretariat.books.rules.periods import DAY, Span
 from secretariat.events.records import Event
@@ -82,8 +81,9 @@ def counted_report(
 def frozen_report(session: Session, version: ReportVersion) -> Report:
     """What a frozen version keeps; people are named as their records are today."""
     assert version.frozen_at and version.first_on and version.last_on and version.compared_year  # noqa: PT018
-    query = select(ReportFigure.__table__).where(ReportFigure.report_id == version.id).order_by(ReportFigure.id)
-    figures = [made_from(Figure, row) for row in session.execute(query)]
+    query = select(*(getattr(ReportFigure, each.name) for each in fields(Figure)))
+    found = session.execute(query.where(ReportFigure.report_id == version.id).order_by(ReportFigure.id))
+    figures = [Figure(**row._mapping) for row in found]
     persons = {each.key for each in figures if each.indicator.card is Card.FIRMS and not each.name}
     if persons:
         names = {f"firm:{id_}": name for id_, name in session.execute(select(Party.id, Party.name))}
