@@ -44,6 +44,7 @@ if TYPE_CHECKING:
     from secretariat.meetings.preparing.service import PreparingService
     from secretariat.meetings.register.service import RegisterService
     from secretariat.meetings.service import MeetingsService
+    from secretariat.meetings.service.hours import PresenceHoursService
     from secretariat.meetings.sitting.service import SittingService
     from secretariat.meetings.sitting.service.desk import ProxiesDesk
     from secretariat.meetings.statutes.service import StatutesService
@@ -54,7 +55,14 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.objectives.service import ObjectivesService
+    from secretariat.pledges.service import PledgesService
+    from secretariat.pledges.service.papers import PledgePapersService
+    from secretariat.press.service import PressService
+    from secretariat.press.service.papers import PressPapersService
     from secretariat.privacy.service import PrivacyService
+    from secretariat.projects.service import ProjectsService
+    from secretariat.reports.service import ReportsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
 
@@ -63,7 +71,10 @@ for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
+    "objectives.records", "projects.records",
     "books.records", "notes.records", "privacy.records",
+    "reports.records",
+    "pledges.records", "press.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -117,7 +128,7 @@ class Application:
         withdraw="dues.service.refunds:take_back",
         tickets="events.reads.awaited:tickets",
     )
-    books: BooksService = _service("books.service:BooksService")
+    books: BooksService = _service("books.service:BooksService", volunteered="bodies.reads.hours:volunteered")
     events: EventsService = _service("events.service:EventsService")
     attendance: AttendanceService = _service("events.service.attendance:AttendanceService")
     tickets: TicketsService = _service("events.service.tickets:TicketsService")
@@ -131,6 +142,7 @@ class Application:
         elections="meetings.voting.reads.elections:announced",
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
+    presence_hours: PresenceHoursService = _service("meetings.service.hours:PresenceHoursService")
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")
     proxies: ProxiesDesk = _service(
         "meetings.sitting.service.desk:ProxiesDesk", votes="meetings.voting.service.course:votes_so_far"
@@ -152,8 +164,17 @@ class Application:
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
+    objectives: ObjectivesService = _service("objectives.service:ObjectivesService")
+    projects: ProjectsService = _service("projects.service:ProjectsService")
+    pledges: PledgesService = _service("pledges.service:PledgesService")
+    pledge_papers: PledgePapersService = _service("pledges.service.papers:PledgePapersService")
+    press: PressService = _service("press.service:PressService")
+    press_papers: PressPapersService = _service(
+        "press.service.papers:PressPapersService", figures="application.releases:release_figures"
+    )
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
+    reports: ReportsService = _service("reports.service:ReportsService")
     directory: DirectoryService = _service("directory.service:DirectoryService")
     lives: LivesService = _service(
         "lives.service:LivesService",
@@ -189,6 +210,7 @@ class Application:
             _later("application.matches:follow_payments"),
             _later("application.matches:follow_locks"),
             _later("meetings.register.entailed:follow_approvals"),
+            _later("reports.entailed:follow_reports"),
         )
         store.checks = (_later("books.entailed:refuse_locked"), _later("dues.entailed:refuse_called_twice"))
         self.copies = Copies(

@@ -11,7 +11,7 @@ from functools import partial
 from secretariat.association import records as association
 from secretariat.bank import records as bank
 from secretariat.base.i18n import N_
-from secretariat.bodies.records import Body, Declaration, HoursGiven, Mandate
+from secretariat.bodies.records import Body, Declaration, HourRate, HoursGiven, Mandate
 from secretariat.books.records import AccountNumber, Handover
 from secretariat.dues import records as dues
 from secretariat.dues.records import Due, Invoice, Payment
@@ -31,8 +31,13 @@ from secretariat.members.records import Consent, Contact, Membership, Membership
 from secretariat.members.rules.facts import ADDRESS_FACTS, ANSWERS, PARTY_FACTS, REGISTER, telling
 from secretariat.newsletter.records import Issue, IssueBlock, Tender
 from secretariat.notes.records import Note, PartyFile, Task
+from secretariat.objectives.records import Action, Objective
+from secretariat.pledges.records import Approach, Edition, Pledge, Signature
+from secretariat.press.records import Coverage, PressContact, Release
 from secretariat.privacy.reads.holdings import Fact, Holding, Law, erased, named, stays
 from secretariat.privacy.records import DataRequest, Erasure, Reprieve, Retention
+from secretariat.projects import records as projects
+from secretariat.reports.records import ReportFigure, ReportText, ReportVersion
 from secretariat.store.base import Record
 
 _DAY, _SINCE, _UNTIL, _AMOUNT, _STATE = N_("Day"), N_("Since"), N_("Until"), N_("Sum"), N_("State")
@@ -116,6 +121,24 @@ _PEOPLE = (
         stays(HoursGiven.given_on, _DAY), stays(HoursGiven.minutes, N_("Length in minutes")),
         stays(HoursGiven.task, N_("Task")),
     ), whose=(HoursGiven.person_id,), beside=(HoursGiven.organisation_id,)),
+)  # fmt: skip
+
+_PUBLIC = (
+    Holding(Edition, N_("Pledges"), file=Edition.digest),
+    *_nobodys(N_("Pledges"), Pledge, Approach),
+    Holding(Signature, N_("Texts signed"), (
+        stays(Signature.signed_on, _DAY), stays(Edition.pledge_id, _TEXT), stays(Edition.number, N_("Number of the version")),
+        named(Signature.name, _NAME, tells=True), erased(Signature.email, _EMAIL), erased(Signature.signer, N_("Person")),
+        erased(Signature.capacity, N_("Function")), stays(Signature.is_public, N_("Leave to publish")),
+        stays(Signature.withdrawn_on, N_("Withdrawn on")), stays(Signature.digest),
+    ), whose=(Signature.party_id,), goes=True, file=Signature.digest),
+    Holding(PressContact, N_("Press and partners"), (
+        named(PressContact.name, _NAME, tells=True), erased(PressContact.medium, N_("Medium")),
+        erased(PressContact.email, _EMAIL, tells=True), erased(PressContact.phone, N_("Phone")),
+        erased(PressContact.subjects, N_("Subjects followed")), erased(PressContact.area), erased(PressContact.rhythm),
+        stays(PressContact.heard_on, N_("Last exchange")), stays(PressContact.refused_on, N_("Withdrawn on")),
+    ), known_by=(PressContact.name, PressContact.email), goes=True),
+    *_nobodys(N_("Press and partners"), Release, Coverage),
 )  # fmt: skip
 
 _EVENTS = (
@@ -235,6 +258,21 @@ _MEETINGS = (
         stays(Decision.reference, _REFERENCE), stays(Decision.text, _TEXT), stays(Decision.state, _STATE),
         named(Decision.responsible), stays(Decision.outcome),
     ), whose=(Decision.person_id,)),
+    Holding(Objective, N_("Objectives")),
+    Holding(Action, N_("Actions in charge"), (
+        stays(Action.name, _NAME), stays(Action.due_on, _DAY), stays(Action.state, _STATE), named(Action.responsible),
+        stays(Action.standing),
+    ), whose=(Action.person_id,), known_by=(Action.responsible,)),
+    Holding(projects.Project, N_("Labelled projects"), beside=(projects.Project.carrier_id,), facts=(
+        stays(projects.Project.received_on, _DAY), stays(projects.Project.title, N_("Project")),
+    )),
+    Holding(projects.ProjectPartner, N_("Partners of projects"), (
+        stays(projects.Project.title, N_("Project")), named(projects.ProjectPartner.name),
+    ), whose=(projects.ProjectPartner.party_id,), known_by=(projects.ProjectPartner.name,)),
+    Holding(projects.Review, N_("Projects read as a rapporteur"), (
+        stays(projects.Project.title, N_("Project")), stays(projects.Review.marks), stays(projects.Review.comment),
+    ), whose=(projects.Review.person_id,)),
+    *_nobodys(N_("Labelled projects"), projects.LabelRules, projects.Examination, projects.FollowUp),
 )  # fmt: skip
 
 _REQUESTS = (
@@ -255,12 +293,14 @@ _NOBODYS = (
     *_nobodys(N_("Events"), Event, events.NamedKind, events.Closing, events.EventOption, events.HalfDay),
     *_nobodys(N_("Dues"), dues.Scale, dues.ScaleLine, dues.ScaleReduction, dues.Campaign, dues.Slip, dues.Allocation,
               bank.BankAccount, bank.BankLayout, association.Lock, AccountNumber),
+    *_nobodys(N_("Hours given"), HourRate),
+    *_nobodys(N_("Activity report"), ReportVersion, ReportFigure, ReportText),
     *_nobodys(N_("Settings"), association.Wording, members.Category, members.College, members.OwnField,
               members.CompetenceDomain, members.ImportMapping, members.SavedList, Body, Declaration, Retention,
               Erasure),
 )  # fmt: skip
 
-HOLDINGS = (*_PEOPLE, *_EVENTS, *_MONEY, *_MAIL, *_MEETINGS, *_REQUESTS, *_NOBODYS)
+HOLDINGS = (*_PEOPLE, *_PUBLIC, *_EVENTS, *_MONEY, *_MAIL, *_MEETINGS, *_REQUESTS, *_NOBODYS)
 BY_TABLE = {each.name: each for each in HOLDINGS}
 
 
