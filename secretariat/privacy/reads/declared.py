@@ -36,6 +36,8 @@ from secretariat.pledges.records import Approach, Edition, Pledge, Signature
 from secretariat.press.records import Coverage, PressContact, Release
 from secretariat.privacy.reads.holdings import Fact, Holding, Law, erased, named, stays
 from secretariat.privacy.records import DataRequest, Erasure, Reprieve, Retention
+from secretariat.projects import records as projects
+from secretariat.reports.records import ReportFigure, ReportText, ReportVersion
 from secretariat.store.base import Record
 from secretariat.subsidies import records as subsidies
 
@@ -262,6 +264,16 @@ _MEETINGS = (
         stays(Action.name, _NAME), stays(Action.due_on, _DAY), stays(Action.state, _STATE), named(Action.responsible),
         stays(Action.standing),
     ), whose=(Action.person_id,), known_by=(Action.responsible,)),
+    Holding(projects.Project, N_("Labelled projects"), beside=(projects.Project.carrier_id,), facts=(
+        stays(projects.Project.received_on, _DAY), stays(projects.Project.title, N_("Project")),
+    )),
+    Holding(projects.ProjectPartner, N_("Partners of projects"), (
+        stays(projects.Project.title, N_("Project")), named(projects.ProjectPartner.name),
+    ), whose=(projects.ProjectPartner.party_id,), known_by=(projects.ProjectPartner.name,)),
+    Holding(projects.Review, N_("Projects read as a rapporteur"), (
+        stays(projects.Project.title, N_("Project")), stays(projects.Review.marks), stays(projects.Review.comment),
+    ), whose=(projects.Review.person_id,)),
+    *_nobodys(N_("Labelled projects"), projects.LabelRules, projects.Examination, projects.FollowUp),
 )  # fmt: skip
 
 _REQUESTS = (
@@ -287,6 +299,7 @@ _NOBODYS = (
     *_nobodys(N_("Dues"), dues.Scale, dues.ScaleLine, dues.ScaleReduction, dues.Campaign, dues.Slip, dues.Allocation,
               bank.BankAccount, bank.BankLayout, association.Lock, AccountNumber),
     *_nobodys(N_("Hours given"), HourRate),
+    *_nobodys(N_("Activity report"), ReportVersion, ReportFigure, ReportText),
     *_nobodys(N_("Settings"), association.Wording, members.Category, members.College, members.OwnField,
               members.CompetenceDomain, members.ImportMapping, members.SavedList, Body, Declaration, Retention,
               Erasure),
