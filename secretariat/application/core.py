@@ -177,7 +177,7 @@ class Application:
     subsidies: SubsidiesService = _service(
         "subsidies.service:SubsidiesService",
         figures="application.dossiers:year_figures",
-        frozen_paper="application.dossiers:frozen_paper",
+        frozen_paper="reports.service.given:frozen_paper",
     )
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")

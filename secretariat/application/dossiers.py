@@ -8,14 +8,13 @@ from datetime import datetime
 from sqlalchemy.orm import Session
 
 from secretariat.reports.reads.participations import held_events, participations, span_of
-
-
-def frozen_paper(session: Session, year: int) -> tuple[str, bytes] | None:
-    return None
+from secretariat.reports.service.given import frozen_figures
 
 
 def year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapping[str, int]]:
     """Whether the report is frozen, and the members who ``came``, the ``events``, the ``participations``."""
+    if (frozen := frozen_figures(session, year)) is not None:
+        return True, frozen
     span = span_of(session, year)
     came = participations(session, span, now)
     members = {each.member_id for each in came} - {None}

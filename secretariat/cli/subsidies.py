@@ -209,7 +209,8 @@ def keep(context: CommandContext, arguments: Any) -> None:
 def dossier(context: CommandContext, arguments: Any) -> None:
     """``subsidies dossier``."""
     target = document(arguments.target, ending=".pdf" if arguments.target.lower().endswith(".pdf") else ".zip")
-    left = context.app.subsidies.save_dossier(arguments.id, target, StepKind(arguments.step) if arguments.step else None)
+    left = context.app.subsidies.save_dossier(arguments.id, target, StepKind(arguments.step)
+                                              if arguments.step else None)
     if arguments.json:
         say_json({"file": str(target), "to_supply": left})
     else:

@@ -99,7 +99,8 @@ class _Making:
         service = self._service
         service.date_step(DateStep(**self._days(id_, date(year - 1, 10, 14)), kind=StepKind.REQUEST))
         decided = self._days(id_, date(year, 1, 12))
-        service.record_decision(RecordDecision(**decided, granted=granted * self._units if "done_on" in decided else None))
+        service.record_decision(RecordDecision(**decided, granted=granted * self._units
+                                               if "done_on" in decided else None))
         if "done_on" not in decided:
             return
         if terms:

@@ -151,7 +151,8 @@ def cautions(sheet: SubsidySheet) -> Iterator[Caution]:
             lines.append(_("{payers}, for a cost of {cost}", payers=" + ".join(payers), cost=shown(sheet.cost)))
         yield Caution("bad", _("{amount} are asked for twice", amount=shown(sheet.twice)), "\n".join(lines))
     if sheet.over_ceiling:
-        said = _("{amount} would have to be given back") if sheet.is_spent else _("{amount} over what the budget allows")
+        said = _("{amount} would have to be given back")
+        said = said if sheet.is_spent else _("{amount} over what the budget allows")
         why = _("For a cost of {cost}, {funder} pays {most} at most.", cost=shown(sheet.cost), funder=row.funder,
                 most=shown(sheet.ceiling))
         yield Caution("bad" if sheet.is_spent else "warn", said.format(amount=shown(sheet.over_ceiling)), why)

@@ -156,7 +156,8 @@ class Writer:
                  rows=[*lines, cells("", _("Total"), sheet.planned, sheet.kept)]),
             self._products(sheet.kept),
             Part(title=_("How the expenses are shared"), rows=key,
-                 columns=(*columns[:2], _right(_("Paid in all")), Column(title=_("Shared between the actions"), width=3.3))),
+                 columns=(*columns[:2], _right(_("Paid in all")),
+                          Column(title=_("Shared between the actions"), width=3.3))),
             self._gaps(),
             self._signature(_("Signature")),
         ]  # fmt: skip
@@ -167,7 +168,8 @@ class Writer:
         return self._facts(_("Gaps to the forecast"), *rows)
 
     def _story(self) -> list[Part]:
-        return [Part(title=_("What was done"), texts=tuple(filter(None, self._dossier.story.splitlines()))), self._gaps()]
+        return [Part(title=_("What was done"), texts=tuple(filter(None, self._dossier.story.splitlines()))),
+                self._gaps()]
 
     def _in_charge(self) -> list[Part]:
         """Names and functions only: a funder needs neither homes nor birthdays."""

@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from decimal import ROUND_DOWN, Decimal
 from fractions import Fraction
+from itertools import pairwise
 
 from secretariat.base.money import EUR, Currency, round_half_up
 
@@ -24,7 +25,7 @@ def threshold(euros: int, currency: Currency) -> Decimal:
 def shared(paid: Decimal, percents: Sequence[int], currency: Currency) -> list[Decimal]:
     """What each share keeps of an expense. Running totals are rounded, so that no cent is made or lost."""
     totals = [round_half_up(paid * sum(percents[:at]) / 100, currency) for at in range(len(percents) + 1)]
-    return [after - before for before, after in zip(totals, totals[1:], strict=False)]
+    return [after - before for before, after in pairwise(totals)]
 
 
 def over_shared(paid: Decimal, percents: Sequence[int], currency: Currency) -> Decimal:

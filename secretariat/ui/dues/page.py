@@ -23,12 +23,15 @@ from secretariat.directory.places import (
     MissingCall,
     NewPayment,
     NewSlip,
+    NewSubsidy,
     OnePayment,
     Payments,
     Place,
     Scales,
+    Subsidies,
     YearOfDues,
 )
+from secretariat.subsidies.rules import NEAR_DAYS
 from secretariat.ui.bank.view import BankView
 from secretariat.ui.books.view import AccountsView
 from secretariat.ui.context import UiContext
@@ -40,11 +43,16 @@ from secretariat.ui.dues.pile import PileView
 from secretariat.ui.dues.scale import ScaleView
 from secretariat.ui.live import Live
 from secretariat.ui.page import Page
+from secretariat.ui.shown_list import ShownList
+from secretariat.ui.subsidies.view import SubsidiesView
 from secretariat.ui.widgets.basics import add_page, column
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
-_Part = DebtsView | CampaignView | PaymentsView | BankView | ScaleView | PileView | AccountsView | HeadcountsView
+_Part = (
+    DebtsView | CampaignView | PaymentsView | BankView | SubsidiesView | ScaleView | PileView | AccountsView
+    | HeadcountsView
+)
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
 _IMPORT = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_I)
 
@@ -57,7 +65,7 @@ class DuesPage(Page):
         self.context = context
         self.tabs = SubTabs([
             ("debts", pgettext("dues", "To collect")), ("campaign", _("Campaign")), ("payments", _("Payments")),
-            ("bank", _("Bank")), ("scale", _("Scale")), ("accountant", _("Accountant")),
+            ("bank", _("Bank")), ("subsidies", _("Subsidies")), ("scale", _("Scale")), ("accountant", _("Accountant")),
         ])  # fmt: skip
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
@@ -66,6 +74,7 @@ class DuesPage(Page):
         self.tabs.pointed.connect(self._enter_part)
         self._stack.setCurrentWidget(self._current())
         Live(self, context, lambda app: (*app.dues.owing(), len(app.bank.waiting_days())), self._name_parts)
+        Live(self, context, lambda app: len(app.subsidies.deadlines(NEAR_DAYS)), self._name_subsidies)
 
     @cached_property
     def debts(self) -> DebtsView:
@@ -76,7 +85,7 @@ class DuesPage(Page):
     def help_heading(self) -> str:
         """A word of the heading under which the help tells of the part that is shown."""
         words = {"bank": _("Bank"), "accountant": _("Accountant"), "debts": pgettext("dues", "To collect")}
-        return words.get(self.tabs.current(), "")
+        return (words | {"subsidies": _("Subsidies")}).get(self.tabs.current(), "")
 
     def _show_part(self, within: str = "") -> None:
         self._within = within
@@ -95,6 +104,16 @@ class DuesPage(Page):
             self.tabs.set_text(key, f"{said} · {number(count)}" if count else said)
         if year and not self.__dict__.keys() & {"campaign", "headcounts"}:
             self.tabs.set_text("campaign", _("Campaign {year}", year=year))
+
+    def _name_subsidies(self, count: int) -> None:
+        self.tabs.set_text("subsidies", " · ".join((_("Subsidies"), number(count))) if count else _("Subsidies"))
+
+    @cached_property
+    def subsidies(self) -> SubsidiesView:
+        """What funders are asked for, and owed."""
+        made = SubsidiesView(self.context)
+        add_page(self._stack, made)
+        return made
 
     @cached_property
     def campaign(self) -> CampaignView:
@@ -183,6 +202,8 @@ class DuesPage(Page):
             self.bank.take_focus()
         elif self.tabs.current() == "accountant":
             self.accountant.period.setFocus()
+        elif self.tabs.current() == "subsidies":
+            self.subsidies.activate()
         elif self._within:
             self.new_record()
 
@@ -201,10 +222,21 @@ class DuesPage(Page):
 
     def edit_record(self) -> None:
         """Change the chosen due, whose the chosen payment is, or what is known of the chosen debt."""
-        if isinstance(view := self._current(), (DebtsView, CampaignView, PileView)):
+        if isinstance(view := self._current(), (DebtsView, CampaignView, PileView, SubsidiesView)):
             view.edit_record()
         elif isinstance(view, PaymentsView):
             view.assign_current()
+
+    def repeat_record(self) -> None:
+        """A subsidy for the year that follows; elsewhere the season."""
+        if isinstance(view := self._current(), SubsidiesView):
+            view.repeat_record()
+        else:
+            super().repeat_record()
+
+    def shown_list(self) -> ShownList | None:
+        view = self._current()
+        return view.shown_list() if isinstance(view, SubsidiesView) else super().shown_list()
 
     def export_rows(self) -> None:
         """The list shown; on the accountant's part, the file."""
@@ -250,6 +282,12 @@ class DuesPage(Page):
                 self.headcounts.live.when_shown(self.headcounts.new_record)
             case Accountant():
                 self.activate()
+            case NewSubsidy():
+                self.subsidies.live.when_shown(self.subsidies.new_record)
+            case Subsidies(int(subsidy_id)):
+                self.subsidies.show_subsidy(subsidy_id)
+            case Subsidies():
+                self.subsidies.live.when_shown(self.subsidies.activate)
             case YearOfDues(year):
                 self.campaign.show_year(year)
             case OnePayment(int(shown_id)):
@@ -285,6 +323,8 @@ class DuesPage(Page):
                 return "payments"
             case BankLines():
                 return "bank"
+            case Subsidies():
+                return "subsidies"
             case Scales():
                 return "scale"
             case Accountant():

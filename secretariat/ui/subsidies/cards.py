@@ -64,7 +64,8 @@ def paper_entry(paper: PaperRow, *, pages: str = "", icon: str = "") -> Entry:
     """A paper with where it comes from, and what is left to do."""
     looks = {Readiness.READY: ("ok", "done"), Readiness.AWAITED: ("warn", "part"), Readiness.MISSING: ("bad", "wait")}
     pill = draw.PillSpec(readiness_text(paper), *looks.get(paper.readiness, ("warn", "act")))
-    return Entry(title=paper.title, detail=paper.detail, pills=(pill,), icon=icon, right=pages, tip="\n".join(paper.lacks))
+    return Entry(title=paper.title, detail=paper.detail, pills=(pill,), icon=icon, right=pages,
+                 tip="\n".join(paper.lacks))
 
 
 class PayersCard(Card):
@@ -82,7 +83,8 @@ class PayersCard(Card):
             draw.BarPart(float(amount), token, said.format(amount=phrases.sum_text(amount, subsidy.currency)))
             for amount, token, said in (
                 (subsidy.received, "ok_fill", _("{amount} came")),
-                (ours - subsidy.received, "info_fill", _("{amount} to come") if subsidy.granted else _("{amount} asked for")),
+                (ours - subsidy.received, "info_fill", _("{amount} to come")
+                 if subsidy.granted else _("{amount} asked for")),
                 (sheet.from_others, "plum_fill", _("{amount} from others")),
                 (sheet.cost - ours - sheet.from_others, "neutral_fill", _("{amount} from our own funds")),
             ) if amount > 0
@@ -147,7 +149,8 @@ class PapersCard(Card):
         for at, made in enumerate(self.entries.lines()[known:], known):
             made.clicked.connect(partial(self._choose, at))
         sent_on = dossier.sheet.row.step(dossier.step).done_on
-        self.sent_button.setText(_("Dossier sent on {day}", day=formats.date_text(sent_on)) if sent_on else _("Sent on…"))
+        said = _("Dossier sent on {day}", day=formats.date_text(sent_on)) if sent_on else _("Sent on…")
+        self.sent_button.setText(said)
         self.sent_button.setEnabled(can_write)
 
     def _choose(self, at: int, _checked: bool = False) -> None:

@@ -113,7 +113,8 @@ class CostsCard(Card):
         wide = look.px(48)
         bar = QRectF(box.left(), box.center().y() - 4, box.width() - wide, 10)
         draw.draw_stack_bar(painter, bar, parts, mark=100 if whole > 100 else None)
-        write_line(painter, look.font("small"), "bad" if whole > 100 else "text", phrases.percent_text(cost.own.percent),
+        write_line(painter, look.font("small"), "bad" if whole > 100 else "text",
+                   phrases.percent_text(cost.own.percent),
                    QRect(box.right() - wide + 10, box.top(), wide, box.height()))  # fmt: skip
 
     def _click(self, index: QModelIndex) -> None:
@@ -123,7 +124,8 @@ class CostsCard(Card):
     def show_sheet(self, sheet: SubsidySheet, *, can_write: bool) -> None:
         """Show the costs of another subsidy, or as they are now."""
         self._sheet, look = sheet, theme.current()
-        names = {share.action_id: share.action for cost in sheet.costs for share in cost.shares if share is not cost.own}
+        names = {share.action_id: share.action for cost in sheet.costs for share in cost.shares
+                 if share is not cost.own}
         self._tokens = dict(zip(names, _OTHERS[:_NAMED], strict=False))
         parts = [draw.BarPart(1, "accent", _("this action"))]
         parts += (draw.BarPart(1, token, _short(names[id_])) for id_, token in self._tokens.items())

@@ -158,7 +158,8 @@ class DossierDialog(SheetDialog):
             made.tick.setEnabled(self._can_write)
             made.entry.set_entry(paper_entry(each, pages=_("{count} p.", count=pages) if pages else ""))
         ready = sum(each.readiness is Readiness.READY for each in dossier.wanted)
-        self.count.setText(ngettext("{count} paper of {all} is there already", "{count} papers of {all} are there already",
+        self.count.setText(ngettext("{count} paper of {all} is there already",
+                                    "{count} papers of {all} are there already",
                                     ready, all=len(dossier.wanted)))  # fmt: skip
         cautions = (each.text for each in phrases.cautions(dossier.sheet))
         self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
@@ -207,7 +208,8 @@ class DossierDialog(SheetDialog):
 
     def _want(self, paper: Paper, is_wanted: bool) -> None:
         service, dossier = self._context.opened.subsidies, self.dossier
-        act(self._context, lambda _progress: service.want_papers(dossier.sheet.row.id, dossier.step, {paper: is_wanted}),
+        act(self._context,
+            lambda _progress: service.want_papers(dossier.sheet.row.id, dossier.step, {paper: is_wanted}),
             on_refused=self._refuse, owner=self)  # fmt: skip
 
     def _ask_file(self, paths: Sequence[Path]) -> None:

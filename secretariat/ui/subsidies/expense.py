@@ -45,7 +45,8 @@ def open_expense(page: Page, sheet: SubsidySheet, actions: Sequence[str], cost: 
     others, years = [each for each in actions if each != row.action], range(row.year_from, row.year_to + 1)
     form = Form()
     form.add("label", _("Expense"), QLineEdit(), 6, required=True, missing=_("Type what the expense is."))
-    natures = [(each, _(each.label) if each is Nature.INDIRECT else f"{each.value} · {_(each.label)}") for each in Nature]
+    natures = [(each, _(each.label) if each is Nature.INDIRECT else f"{each.value} · {_(each.label)}")
+               for each in Nature]
     form.add("nature", _("Account of charges"), ComboField(natures), 6)
     if len(years) > 1:
         form.add("year", _("For the year"), ComboField([(each, str(each)) for each in years]))

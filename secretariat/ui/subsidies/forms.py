@@ -47,7 +47,8 @@ def add_removal(page: Page, dialog: FormDialog, text: str, remove: Callable[[], 
     """A button at the left of the foot that removes what the form shows."""
 
     def do() -> None:
-        act(page.context, lambda _progress: remove(), on_done=dialog.finish, on_refused=dialog.show_refusal, owner=dialog)
+        act(page.context, lambda _progress: remove(), on_done=dialog.finish, on_refused=dialog.show_refusal,
+            owner=dialog)
 
     dialog.footer.insertWidget(0, button(text, "danger", icon="trash", on=do))
 
@@ -131,17 +132,19 @@ def open_instalment(
     service, lines = page.context.opened.subsidies, {each.id: each for each in loose}
     if step.line_id and step.done_on and step.amount:
         lines[step.line_id] = GrantLine(id=step.line_id, on=step.done_on, amount=step.amount, text="")
-    choices = [(each.id, " · ".join(filter(None, (short_date(each.on), sum_text(each.amount, row.currency), each.text))))
+    choices = [(each.id,
+                " · ".join(filter(None, (short_date(each.on), sum_text(each.amount, row.currency), each.text))))
                for each in lines.values()]
     notified_on = row.step(StepKind.DECISION).done_on
-    is_first = notified_on and not row.instalments
-    law = _("Unless agreed otherwise, {day}", day=short_date(payment_due(notified_on))) if notified_on and is_first else ""
+    law = ""
+    if notified_on and not row.instalments:
+        law = _("Unless agreed otherwise, {day}", day=short_date(payment_due(notified_on)))
     form = Form()
     form.add("amount", _("Amount"), MoneyEdit(currency=row.currency), 6,
              help=_("{amount} to come", amount=sum_text(row.awaited, row.currency)))
     form.add("kind", _("Kind"), ComboField([(each, _(each.label)) for each in PAID]), 6)
     form.add("due_on", _("Payment expected on"), _day(row, Tense.EITHER), 6, help=law)
-    form.add("done_on", _("Came on"), _day(row, Tense.PAST), 6)
+    form.add("done_on", _("Money came on"), _day(row, Tense.PAST), 6)
     form.add("line_id", _("Line of the bank"), ComboField([(None, NOTHING), *choices]),
              help=_("Class the line as a grant in “Bank”: it finds the payment of its amount by itself."))
 
@@ -156,7 +159,8 @@ def open_instalment(
     dialog = FormDialog(
         page, form, title=_("Payment of the subsidy"), subtitle=f"{row.title} · {row.funder}", verb=_("Save"),
         make=lambda typed: SaveInstalment(subsidy_id=row.id, id=step.id, version=step.version, **typed),
-        send=service.save_instalment, size=QSize(640, 450), draft_name=f"subsidy-payment:{row.id}:{step.id or step.kind}",
+        send=service.save_instalment, size=QSize(640, 450),
+        draft_name=f"subsidy-payment:{row.id}:{step.id or step.kind}",
     )  # fmt: skip
     if (step_id := step.id) is not None:
         add_removal(page, dialog, _("Delete"), lambda: service.remove_instalment(step_id))

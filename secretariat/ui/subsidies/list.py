@@ -74,7 +74,8 @@ class SubsidyList(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.search = SearchField(_("Funder, action…"))
-        self.create_button = icon_button("plus", _("New request for a subsidy"), on=create, kind="secondary", key="Ctrl+N")
+        self.create_button = icon_button("plus", _("New request for a subsidy"), on=create, kind="secondary",
+                                         key="Ctrl+N")
         self.model = RowsModel(
             [Column(key="title", title=lambda: _("Subsidies"), text=_told, tip=_told, paint=_paint, stretch=1,
                     is_sortable=False)],
@@ -89,7 +90,8 @@ class SubsidyList(QFrame):
         foot = Panel("surface", margins=(16, 8, 12, 10), spacing=1)
         foot.add(self.total, self.rules)
         top = row((self.search, 1), self.create_button, margins=(12,))
-        self.setLayout(row((column(top, (self._middle, 1), line(), foot, spacing=0), 1), line(vertical=True), spacing=0))
+        self.setLayout(row((column(top, (self._middle, 1), line(), foot, spacing=0), 1), line(vertical=True),
+                           spacing=0))
         self.model.shown_changed.connect(self._show_middle)
 
     def _show_middle(self) -> None:
@@ -98,9 +100,11 @@ class SubsidyList(QFrame):
     def show_overview(self, overview: Overview) -> None:
         """The foot tells of this year, unless only the last passed a threshold or had money."""
         self.model.replace(overview.rows)
-        year = max(overview.totals, key=lambda each: (each.needs_auditor, each.tells_salaries, each.received > 0, each.year))
+        year = max(overview.totals,
+                   key=lambda each: (each.needs_auditor, each.tells_salaries, each.received > 0, each.year))
         first, *rules = phrases.total_sentences(year, overview.currency)
         self.total.setText(first)
         self.rules.setText(" ".join(rules))
         self.rules.setVisible(bool(rules))
-        self.total.setToolTip("\n".join(phrases.total_sentences(each, overview.currency)[0] for each in overview.totals))
+        both = (phrases.total_sentences(each, overview.currency)[0] for each in overview.totals)
+        self.total.setToolTip("\n".join(both))

@@ -101,7 +101,8 @@ class SubsidiesView(Page):
         self.papers = cards.PapersCard(self.say_sent)
         self._side = boxed(column(self.deadline, self.papers, None, spacing=12))
         self._side.setFixedWidth(theme.current().px(_SIDE))
-        self._main = column(self._cautions, self.loose, row(self.again, None), self.costs, self.payers, self.story, None,
+        self._main = column(self._cautions, self.loose, row(self.again, None), self.costs, self.payers, self.story,
+                            None,
                             spacing=12)  # fmt: skip
         self._columns = row((self._main, 1), self._side, spacing=12)
         body = Panel("window", margins=(24, 12, 16, 12))
@@ -204,7 +205,8 @@ class SubsidiesView(Page):
         if (subsidy := self.row) is None or self.overview is None or not self._can_write:
             return None
         since = subsidy.step(StepKind.DECISION).done_on or subsidy.today
-        return next((each for each in self.overview.loose[::-1] if each.amount <= subsidy.awaited and each.on >= since), None)
+        return next((each for each in self.overview.loose[::-1]
+                     if each.amount <= subsidy.awaited and each.on >= since), None)
 
     def _show_loose(self) -> None:
         if (found := self._loose_line()) is None or self.row is None:
@@ -304,7 +306,8 @@ class SubsidiesView(Page):
         elif kind is StepKind.BALANCE or not subsidy.advances:
             self._open_instalment(subsidy.step(kind))
         else:
-            offers = [(_instalment_text(subsidy, each), partial(self._open_instalment, each)) for each in subsidy.advances]
+            offers = [(_instalment_text(subsidy, each), partial(self._open_instalment, each))
+                      for each in subsidy.advances]
             offers.append((_("Another advance…"), partial(self._open_instalment, StepRow(kind=kind))))
             self._menu(below(self.steps) + QPoint(self.steps.width() // 2, 0), offers)
 
@@ -328,7 +331,8 @@ class SubsidiesView(Page):
         if self.dossier is None or not self.dossier.sheet.spare:
             self.edit_expense(None)
             return
-        offers = [(_("A share of “{label}”, {year}", label=each.label, year=str(each.year)), partial(self.edit_expense, each))
+        offers = [(_("A share of “{label}”, {year}", label=each.label, year=str(each.year)),
+                   partial(self.edit_expense, each))
                   for each in self.dossier.sheet.spare]
         self._menu(below(self.costs.add_button), [(_("A new expense…"), partial(self.edit_expense, None)), *offers])
 

@@ -46,6 +46,7 @@ class Column:
     sign: Callable[[Any], str] | None = None
     second: Callable[[Any], str] | None = None
     tip: Callable[[Any], str] | None = None
+    paint: Callable[[Any, Any, Any], None] | None = None  # given painter, row and box, in the place of the text
     is_hidden: bool = False
     is_brief: bool = False
     is_sortable: bool = True

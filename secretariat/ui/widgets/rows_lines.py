@@ -64,8 +64,13 @@ class CellPainter:
             is_ticked = column.value(row) if column.value else is_ticked
             painter.drawPixmap(left + 12, top + (height - 16) // 2, draw.tick_pixmap(is_ticked, self.ratio))
             return
-        text = column.text(row)
         room = width - lead - PADDING
+        if column.paint is not None:
+            painter.save()
+            column.paint(painter, row, QRect(left + lead, top, room, height))
+            painter.restore()
+            return
+        text = column.text(row)
         if kind == "pill":
             if text:
                 self._pill(painter, column, row, text, left + lead - 2, top, height)
