@@ -193,7 +193,11 @@ class Application:
             _later("application.matches:follow_locks"),
             _later("meetings.register.entailed:follow_approvals"),
         )
-        store.checks = (_later("books.entailed:refuse_locked"), _later("dues.entailed:refuse_called_twice"))
+        store.checks = (
+            _later("books.entailed:refuse_locked"),
+            _later("dues.entailed:refuse_called_twice"),
+            _later("lives.entailed:refuse_absorbed"),
+        )
         self.copies = Copies(
             store,
             count_members=self._member_count,

@@ -33,6 +33,7 @@ from secretariat.mailing.rows import Addressee, DueMessage, File, MessageRow, Ou
 from secretariat.mailing.rules import HELD_S, MessageState, Moot
 from secretariat.meetings.register.entailed import minutes_taken
 from secretariat.meetings.service.convocations import convocation_is_moot, convocations_left, convocations_taken
+from secretariat.members.reads import is_absorbed
 from secretariat.members.rules import Channel
 from secretariat.newsletter.service import letter_is_refused, letter_taken
 from secretariat.privacy.entailed import answers_left
@@ -170,6 +171,8 @@ def is_taken(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
 
 def is_moot(unit: ReadUnit, mailing: Mailing, party_ids: Collection[int], at: datetime) -> Moot | None:
     """Ask who made the text whether it is still true for these members."""
+    if is_absorbed(unit.session, party_ids):
+        return Moot.MERGED
     if convocation_is_moot(unit, mailing, at):
         return Moot.MEETING
     if event_is_moot(unit, mailing):

@@ -179,3 +179,10 @@ def test_a_member_in_person_becomes_the_contact_of_a_firm_and_may_resign(app: Ap
     assert (detail.memberships[0].state, detail.represents[0].function) == (State.RESIGNED, "DSI")
     with pytest.raises(CannotMove, match="seule une personne"):
         app.lives.become_contact(BecomeContact(person_id=firm, organisation_id=firm, since=app.today))
+
+
+def test_a_second_change_before_one_that_lies_ahead_does_not_give_him_two_firms(app: Application) -> None:
+    he = marc(app)
+    move(app, he)
+    with pytest.raises(CannotMove, match="Atelier Brume"):
+        move(app, he, organisation_id=he.members["Doyenne"], since=date(2027, 6, 5), successor_id=None)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+from collections import defaultdict
 from datetime import date, timedelta
 from pathlib import Path
 from random import Random
@@ -19,11 +20,10 @@ from secretariat.members.commands import NewContact
 from secretariat.members.records import Party
 from secretariat.store.reverting import kind_of
 from secretariat.store.store import Store
+from tests.helpers.proofs import rounds, takes_its_time
 from tests.helpers.tables import tables_of
 from tests.services.test_undo_used import make
 from tests.services.twins_sample import merge
-
-_PAIRS = 4
 
 
 def test_a_merge_knows_what_to_do_with_every_column_that_names_a_record() -> None:
@@ -47,26 +47,37 @@ def test_a_row_of_every_table_that_follows_goes_to_the_kept_record_and_back(app:
     assert tables_of(app.store) == before
 
 
-def test_any_two_members_of_a_generated_file_are_merged_and_separated(demonstration: Path, tmp_path: Path) -> None:
-    """With any choices, under a lock, beside sealed minutes and a frozen roll."""
+@takes_its_time
+def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration: Path, tmp_path: Path) -> None:
+    """Two to four of any state, with any choices, separated in any order that is allowed; under a lock, beside sealed
+    minutes and a frozen roll."""
     app, random = Application(Store.open(shutil.copy(demonstration, tmp_path / "demo.secretariat"))), Random(38)
     app.meetings.freeze_roll(app.meetings.find(app.next_assembly_reference()))
     app.books.lock(until := app.today - timedelta(days=90))
     span = Span(date(2020, 1, 1), until)
-    before, figures, rows = tables_of(app.store), app.books.accounts(span).figures, app.directory.rows()
+    before, figures = tables_of(app.store), app.books.accounts(span).figures
     assert app.register.entries()
     with app.store.read() as unit:
         persons = list(unit.session.scalars(select(Party.id).where(Party.kind == "person").order_by(Party.id)))
-    firms = [row.id for row in rows if row.id not in persons]
-    for at in range(_PAIRS):
-        one, other = random.sample(firms if at % 3 else persons, 2)
-        seen = app.lives.compare(one, other, kept_id=one)
-        sources = {each.key: random.choice((one, other)) for each in seen.points}
-        staying = frozenset(random.choice(each.calls).id for each in seen.doubles)
-        made = merge(app, seen.kept.id, seen.absorbed.id, sources=sources, staying=staying)
+    by_status = defaultdict(set)
+    for row in (each for each in app.directory.rows() if each.id not in persons):
+        by_status[row.status].add(row.id)
+    for at in range(rounds(3, 300)):
+        firms = sorted({id_ for ids in by_status.values() for id_ in random.sample(sorted(ids), min(2, len(ids)))})
+        left, made = random.sample(firms if at % 3 else persons, 2 + at % 4 % 3), []
+        while len(left) > 1:
+            one, other = random.sample(left, 2)
+            seen = app.lives.compare(one, other, kept_id=one)
+            sources = {each.key: random.choice((one, other)) for each in seen.points}
+            staying = frozenset(random.choice(each.calls).id for each in seen.doubles)
+            made.append(merge(app, seen.kept.id, seen.absorbed.id, sources=sources, staying=staying))
+            left.remove(seen.absorbed.id)
         assert app.register.verify() is None
         assert app.books.accounts(span).figures == figures
-        app.lives.separate(made)
+        while made:
+            first = next(each for each in random.sample(made, len(made)) if not app.lives.separation(each).obstacle)
+            app.lives.separate(first)
+            made.remove(first)
         assert tables_of(app.store) == before
     assert app.store.integrity() == "ok"
     app.let_go()

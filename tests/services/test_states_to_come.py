@@ -16,6 +16,7 @@ from secretariat.dues.commands import CallDues, SaveScale
 from secretariat.dues.rules.scales import ScaleLineRow
 from secretariat.members.commands import AddMember, BulkChange, ChangeState, SaveCategory
 from secretariat.members.rules import PartyKind, State, next_states
+from secretariat.members.rules.refusals import WrongState
 
 TODAY, LAST_DAY = date(2027, 6, 1), date(2027, 12, 31)
 
@@ -109,6 +110,11 @@ def test_what_a_deceased_member_owes_is_cancelled_when_asked(app: Application, m
     app.undo()
     row = next(row for row in app.directory.rows() if row.id == member)
     assert (row.balance, row.state) == (Decimal(50), State.ACTIVE)
+
+
+def test_a_death_is_not_recorded_ahead(app: Application, member: int) -> None:
+    with pytest.raises(WrongState, match="31/12/2027"):
+        leave(app, member, state=State.DECEASED)
 
 
 def test_a_person_dies_and_an_organisation_is_dissolved(app: Application, member: int) -> None:

@@ -16,7 +16,7 @@ from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_, _
 from secretariat.base.near import near_names
-from secretariat.base.text import search_key, search_words
+from secretariat.base.text import bare, search_key, search_words
 from secretariat.events.reads.tickets import moneys, prices_of
 from secretariat.events.records import Event, NamedKind, Registration
 from secretariat.events.rows import (
@@ -30,7 +30,7 @@ from secretariat.events.rows import (
 )
 from secretariat.events.rules import EXPECTED, NOT_COUNTED, EventState, RegistrationState, instant, status_at
 from secretariat.events.rules.tickets import ZERO, left_of, paid_of
-from secretariat.members.records import Contact, Membership, Party
+from secretariat.members.records import Contact, Membership, Party, PartyName
 from secretariat.members.rules import Gender, PartyKind, State, gender_of
 from secretariat.store.statements import Query, built_once
 
@@ -187,9 +187,13 @@ def phone_of(session: Session, row: Registration) -> str:
 
 
 def member_named(session: Session, name: str) -> int | None:
-    """The one active member organisation of this name, however it is written; ``None`` when two bear it."""
-    found = session.scalars(_member_organisations(Party.id).where(Party.folded_name == name).limit(2)).all()
-    return found[0] if len(found) == 1 else None
+    """The one active member organisation of this name, however it is written, else the one that bore it; ``None``
+    when two do."""
+    found = {*session.scalars(_member_organisations(Party.id).where(Party.folded_name == name).limit(2))}
+    if not found:
+        former = _member_organisations(Party.id, PartyName.name).join(PartyName, PartyName.party_id == Party.id)
+        found = {id_ for id_, borne in session.execute(former) if bare(borne) == bare(name)}
+    return found.pop() if len(found) == 1 else None
 
 
 def people(session: Session, text: str, limit: int) -> tuple[PersonChoice, ...]:

@@ -28,6 +28,7 @@ from secretariat.events.rules.lists.steps import Ground, Seat
 from secretariat.events.rules.lists.tables import lines_of_table
 from secretariat.events.rules.lists.texts import lines_of_text, table_of, with_ids
 from secretariat.events.rules.tickets import ZERO, Footing, Prices, paid_of
+from secretariat.members.reads import former_names
 from secretariat.members.records import Contact, Party
 from secretariat.members.rules import Gender, PartyKind, gender_of
 
@@ -38,7 +39,8 @@ def directory(session: Session) -> Directory:
     """Everybody who is not put away, with the organisations that they speak for now."""
     kept = Party.is_archived.is_(False)
     named = select(Party.id, Party.name, Party.short_name, Party.email).where(kept)
-    firms = {row.id: Firm(*row) for row in session.execute(named.where(Party.kind == PartyKind.ORGANISATION))}
+    named, former = named.where(Party.kind == PartyKind.ORGANISATION), former_names(session)
+    firms = {row.id: Firm(*row)._replace(former_names=former.get(row.id, ())) for row in session.execute(named)}
     query = (
         select(Party.id, Party.name, Party.email, Party.civility)
         .add_columns(Contact.organisation_id, Contact.function, Contact.email)

@@ -19,6 +19,8 @@ from secretariat.lives.reads.fates import Fate, fates
 from secretariat.lives.reads.meetings import is_of_held
 from secretariat.lives.reads.points import CATEGORY, COLLEGE, COLUMNS, EXTRA, HEADCOUNT, NAME
 from secretariat.lives.rules import liveliness
+from secretariat.mailing.records import Message
+from secretariat.mailing.rules import BY_ITSELF, NEVER_ARRIVED, MessageState
 from secretariat.members.changes.names import call, follow_name, set_former_names
 from secretariat.members.reads import former_names
 from secretariat.members.records import Headcount, Membership, MembershipState, Party, PartyAddress, PartyMerge
@@ -145,7 +147,8 @@ def _move_rows(unit: WriteUnit, absorbed_id: int, kept_id: int) -> Iterator[Reco
     session = unit.session
     for column in (column for column, fate in fates().items() if fate in (Fate.FOLLOWS, Fate.UNTIL_HELD)):
         kind = kind_of(column.table.name)
-        for row in session.scalars(select(kind).where(column == absorbed_id).order_by(kind.id)).all():
+        rows = session.scalars(select(kind).where(column == absorbed_id).order_by(kind.id)).all()
+        for row in [each for each in rows if not (isinstance(each, Message) and _is_twice(unit, each, kept_id))]:
             if _may_move(unit, row, column, kept_id):
                 setattr(row, column.name, kept_id)
                 yield row
@@ -155,6 +158,16 @@ def _move_rows(unit: WriteUnit, absorbed_id: int, kept_id: int) -> Iterator[Reco
 def _may_move(unit: WriteUnit, row: Record, column: Column[Any], kept_id: int) -> bool:
     values = values_of(row) | {column.name: kept_id}
     return not is_of_held(unit.session, column.table.name, values) and not clashes(unit.session, column.table, values)
+
+
+def _is_twice(unit: WriteUnit, message: Message, kept_id: int) -> bool:
+    """What has not left, and was written to the kept record too, stays behind, where it does not leave any more; a
+    numbered paper is never the same as another."""
+    if message.state not in {*BY_ITSELF, MessageState.PRINTED} or message.paper:
+        return False
+    same = select(Message.id).filter_by(mailing_id=message.mailing_id, party_id=kept_id)
+    stands = Message.state.not_in((*NEVER_ARRIVED, MessageState.WITHDRAWN))
+    return unit.session.scalar(same.where(stands).limit(1)) is not None
 
 
 def _leave_own_group(unit: WriteUnit, kept: Party) -> None:

@@ -48,6 +48,12 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date, add_item: Add
     person, since = unit.get(Party, contact.person_id), command.since
     if contact.until is not None and contact.until < since:
         raise CannotMove(N_("{person} left on {date} already."), person=person.name, date=short_date(contact.until))
+    if contact.until is not None and contact.until >= today:
+        goes_to = unit.session.query(Contact).filter_by(person_id=person.id, since=contact.until + timedelta(days=1))
+        if (planned := goes_to.first()) is not None:
+            said = N_("{person} is to go to {name} on {date}: first remove this contact from that record.")
+            raise CannotMove(said, person=person.name, name=unit.get(Party, planned.organisation_id).name,
+                             date=short_date(contact.until + timedelta(days=1)))  # fmt: skip
     if contact.since is not None and since < contact.since:
         raise _wrong("since", N_("{person} is known there since {date} only: choose a later day."), person=person.name,
                      date=short_date(contact.since))  # fmt: skip

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import date
 
 from sqlalchemy import select
@@ -16,6 +17,7 @@ from secretariat.members import reads as members
 from secretariat.members.records import Membership, Party, PartyMerge
 from secretariat.members.rows import ContactRow, MemberDetail
 from secretariat.members.rules import ENDED, State
+from secretariat.privacy.records import Erasure
 from secretariat.store.statements import alias
 
 
@@ -30,7 +32,15 @@ def pair(session: Session, one_id: int, other_id: int, on: date) -> tuple[Member
             raise CannotMerge(N_("“{name}” was merged with “{kept}” already."), name=each.name, kept=kept)
     if one.kind is not other.kind:
         raise OtherKinds(N_("A person and an organisation cannot be merged."))
+    if name := anonymous(session, (one_id, other_id)):
+        raise CannotMerge(N_("“{name}” was made anonymous: this record is merged with no other."), name=name)
     return one, other
+
+
+def anonymous(session: Session, party_ids: Collection[int]) -> str | None:
+    """What one of these records is called, if it was made anonymous."""
+    erased = select(Erasure.party_id).where(Erasure.party_id.in_(party_ids))
+    return session.scalar(select(Party.name).where(Party.id.in_(erased)).limit(1))
 
 
 def seniority(detail: MemberDetail) -> tuple[bool, date, int]:

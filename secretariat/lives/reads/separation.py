@@ -11,7 +11,7 @@ from secretariat.association.reads import first_open_day
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.dues.records import Allocation, Due, Invoice
-from secretariat.lives.reads import merge_row
+from secretariat.lives.reads import anonymous, merge_row
 from secretariat.lives.reads.fates import SEALED, fates
 from secretariat.lives.reads.following import counted, names, obstacle
 from secretariat.lives.reads.meetings import is_of_held
@@ -113,4 +113,13 @@ def _obstacle(session: Session, merges: Sequence[Image]) -> CannotSeparate | Non
             name = session.get_one(Party, image.after["kept_id"]).name
             said = N_("“{name}” was itself merged with another record since: first separate those.")
             return CannotSeparate(said, name=name)
-    return obstacle(session, [each.after["kept_id"] for each in merges])
+    kept_ids = [each.after["kept_id"] for each in merges]
+    if name := anonymous(session, kept_ids):
+        return CannotSeparate(N_("“{name}” was made anonymous: these records stay one."), name=name)
+    # A later merge wrote over what this one would put back, and would bring that back in its turn.
+    is_later = PartyMerge.kept_id.in_(kept_ids) & (PartyMerge.id > max(each.first_id for each in merges))
+    if later := session.scalars(select(PartyMerge).where(is_later).order_by(PartyMerge.id.desc())).first():
+        row = merge_row(session, later.within_id or later.id)
+        said = N_("“{name}” was merged with “{kept}” since: first separate those.")
+        return CannotSeparate(said, name=row.name, kept=row.kept)
+    return obstacle(session, kept_ids)

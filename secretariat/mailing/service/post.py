@@ -20,7 +20,7 @@ from secretariat.association.reads import time_zone
 from secretariat.mailing import reads
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import DueMessage
-from secretariat.mailing.rules import BY_ITSELF, MessageState
+from secretariat.mailing.rules import BY_ITSELF, MessageState, Moot
 from secretariat.mailing.rules.replies import next_attempt
 from secretariat.mailing.service.base import OutboxPart
 from secretariat.store.journal import counter
@@ -66,7 +66,13 @@ class PostActions(OutboxPart):
                 if not (moot := self._when_due(unit, mailing, [each.party_id for each in claimed], unit.now)):
                     content = reads.content(unit.session, message, others, ahead)
                     return DueMessage(number=number, kind=mailing.kind, content=content)
-                _become(unit, number, {MessageState.SENDING}, MessageState.WITHDRAWN, more=-1, reply=moot)
+                if moot is Moot.MERGED:  # the others who read there still get theirs
+                    ids = [row.id for row in claimed if self._when_due(unit, mailing, [row.party_id], unit.now) is moot]
+                    held = {"state": MessageState.WITHDRAWN, "reply": moot, "attempts": _COLUMNS.attempts - 1}
+                    unit.session.connection().execute(_CHANGE.where(_COLUMNS.id.in_(ids)).values(held))
+                    _become(unit, number, {MessageState.SENDING}, MessageState.WAITING, more=-1)
+                else:
+                    _become(unit, number, {MessageState.SENDING}, MessageState.WITHDRAWN, more=-1, reply=moot)
             if before is not None:
                 self._tell_if_left(unit, before)
         return None

@@ -41,6 +41,8 @@ def move_state(
             raise WrongState(N_("This membership has ended ({state}). Readmit the member instead."), state=now)
         raise WrongState(N_("A member cannot go from “{now}” to “{then}”."), now=now, then=then)
     refuse_far(since, today)
+    if state is State.DECEASED and since > today:
+        raise WrongState(N_("{date} is still to come: check the day of the death."), date=short_date(since))
     last = (
         unit.session.query(MembershipState)
         .filter_by(membership_id=membership.id)

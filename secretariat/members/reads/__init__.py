@@ -8,7 +8,7 @@ from dataclasses import fields
 from datetime import date
 from typing import Any
 
-from sqlalchemy import BigInteger, Select, cast, func, select
+from sqlalchemy import BigInteger, Select, bindparam, cast, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules.codes import member_numbers
@@ -104,6 +104,14 @@ def absorbed() -> Select[Any]:
 def survivor(session: Session, party_id: int) -> int:
     """The record that an id leads to: the one that absorbed it, else itself."""
     return session.scalar(select(PartyMerge.kept_id).where(PartyMerge.absorbed_id == party_id)) or party_id
+
+
+_ABSORBED = select(PartyMerge.__table__.c.id).where(PartyMerge.__table__.c.absorbed_id == bindparam("id"))
+
+
+def is_absorbed(session: Session, party_ids: Iterable[int]) -> bool:
+    """Whether another record absorbed one of these few; quick enough to be asked before each e-mail."""
+    return any(session.connection().execute(_ABSORBED, {"id": each}).first() for each in party_ids)
 
 
 def with_absorbed(session: Session, party_id: int) -> list[int]:

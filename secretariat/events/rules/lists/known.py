@@ -31,6 +31,7 @@ class Firm(NamedTuple):
     name: str
     short_name: str = ""
     email: str = ""
+    former_names: tuple[str, ...] = ()
 
 
 def firm_key(name: str) -> str:
@@ -65,6 +66,7 @@ class Directory:
         self._at: defaultdict[str, list[Person]] = defaultdict(list)
         self._by_word: defaultdict[str, dict[str, str]] = defaultdict(dict)
         self._firms: defaultdict[str, list[Firm]] = defaultdict(list)
+        self._once: defaultdict[str, list[Firm]] = defaultdict(list)
         self._firms_at: defaultdict[str, list[Firm]] = defaultdict(list)
         for person in people:
             self._named[bare(person.name)].append(person)
@@ -76,6 +78,8 @@ class Directory:
         for firm in firms:
             for key in {firm_key(firm.name), firm_key(firm.short_name)} - {""}:
                 self._firms[key].append(firm)
+            for key in {*map(firm_key, firm.former_names)} - {""}:
+                self._once[key].append(firm)
             self._firms_at[firm.email.lower()].append(firm)
 
     def named(self, name: str) -> list[Person]:
@@ -103,8 +107,8 @@ class Directory:
         return self._at.get(email.lower(), ())
 
     def firm(self, name: str) -> Firm | None:
-        """The one organisation of this name; None when two bear it."""
-        return _only(self._firms.get(firm_key(name), ()) if name else ())
+        """The one organisation of this name, else the one that bore it; None when two do."""
+        return _only(self._firms.get(key := firm_key(name)) or self._once.get(key, ())) if name else None
 
     def firm_at(self, email: str) -> Firm | None:
         """The one organisation whose address this is, or whose name its domain spells."""
