@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from bisect import bisect_left
 from collections import defaultdict
+from collections.abc import Collection
 from typing import Any
 
 from sqlalchemy import select, update
@@ -36,6 +37,7 @@ class _History:
         self._changed = {name: sorted(ids | eraser.found.owners[name].keys()) for name, ids in eraser.changed.items()}
         self._final: set[int] = set()
         self._whose: defaultdict[int, set[int | None]] = defaultdict(set)  # by entry
+        self._near: defaultdict[int, set[int]] = defaultdict(set)
         self._erased: defaultdict[int, set[str]] = defaultdict(set)
 
     def rewrite_images(self, progress: Progress) -> None:
@@ -58,7 +60,9 @@ class _History:
         for row in rows.all():
             was = {"actor": row.actor, "message_values": json.loads(row.message_values),
                    "counter": json.loads(row.counter or "null")}  # fmt: skip
-            now = {name: self._swept(value) for name, value in was.items()} if tells(self._found.traces, was) else was
+            near, now = self._near.get(row.undoes or row.id, ()), was
+            if tells(self._found.traces, was, near):
+                now = {name: self._swept(value, near=near) for name, value in was.items()}
             now = now | {"message_values": self._unquoted(row.undoes or row.id, was["message_values"], now)}
             changes = {name: value for name, value in now.items() if value != was[name]}
             if row.id == first:
@@ -91,15 +95,17 @@ class _History:
     def _row(self, holding: Holding, row_id: int, values: dict[str, Any], entry_id: int) -> dict[str, Any]:
         """Columns that the table has lost since are erased in their rows, and searched in the others."""
         is_own = row_id in self._found.owners[holding.name]
-        if not is_own and not tells(self._found.traces, values):
+        if near := self._found.near[holding.name].get(row_id, set()):
+            self._near[entry_id] |= near
+        if not is_own and not tells(self._found.traces, values, near):
             return values
         now = self._eraser.anonymous(holding, row_id, values)
         now |= {name: None if is_own else self._swept(now[name]) for name in now if name not in holding.table.c}
         self._erased[entry_id].update(texts_in([value for name, value in values.items() if not now[name]]))
         return now
 
-    def _swept(self, value: Any, own: int | None = None) -> Any:
-        return self._found.traces.replaced(value, self._eraser.called, own)
+    def _swept(self, value: Any, own: int | None = None, near: Collection[int] = ()) -> Any:
+        return self._found.traces.replaced(value, self._eraser.called, own, near)
 
     def _unquoted(self, entry_id: int, was: dict[str, Any], now: dict[str, Any]) -> dict[str, Any]:
         """In the sentence of an action on one of them, his name is his, and what it quotes was erased."""

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import delete, update
 
 from secretariat.base.errors import StaleRecord
-from secretariat.base.text import fold
+from secretariat.base.text import bare, fold
 from secretariat.dues.records import Invoice
 from secretariat.members.records import Membership, Party
 from secretariat.members.rules import State
@@ -36,7 +36,11 @@ class Eraser:
     def anonymous(self, holding: Holding, row_id: int, values: Values) -> dict[str, Any]:
         """Some columns of a row, of now or of the journal, as they are to be."""
         owner = self.found.owners[holding.name].get(row_id)
-        return {name: self._value(holding, name, value, owner) for name, value in values.items()}
+        near = self.found.near[holding.name].get(row_id, ())
+        now = {name: self._value(holding, name, value, owner, near) for name, value in values.items()}
+        if owner is None and now.get("folded_name") and now.get("name") != values.get("name"):
+            now["folded_name"] = bare(now["name"])  # it has no words in which a trace would be seen
+        return now
 
     def rewrite_rows(self) -> None:
         """Every row that is theirs or tells them, but those that the law keeps and those that go."""
@@ -76,11 +80,11 @@ class Eraser:
             self.unit.tell(holding.kind)
         self.changed[holding.name].update(ids)
 
-    def _value(self, holding: Holding, name: str, value: Any, owner: int | None) -> Any:
+    def _value(self, holding: Holding, name: str, value: Any, owner: int | None, near: Collection[int]) -> Any:
         fact = holding.fates.get(name) if owner is not None else None
         if fact is None or owner is None or fact.fate is Fate.STAYS or not value:
             is_swept = name in holding.texts and not name.endswith("digest")
-            return self.found.traces.replaced(value, self.called, owner) if is_swept else value
+            return self.found.traces.replaced(value, self.called, owner, near) if is_swept else value
         is_name = fact.fate is Fate.NAMED or (holding is holding_of(Party) and name in _CALLING)
         if is_name and owner in self.found.named and holding.kind is not Invoice:
             return self.found.traces.replaced(value, self.called, owner)

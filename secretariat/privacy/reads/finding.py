@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from functools import cached_property
 from typing import Any
@@ -20,7 +20,9 @@ from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import MeetingState, MinutesState
 from secretariat.members.records import Contact, Party, PartyAddress
 from secretariat.members.rules import PartyKind
-from secretariat.privacy.reads.declared import HOLDINGS
+from secretariat.members.rules.names import bears_name, split_full_name
+from secretariat.notes.records import Note, PartyFile, Task
+from secretariat.privacy.reads.declared import HOLDINGS, holding_of
 from secretariat.privacy.reads.gone import Values, chunks, former_values, gone_rows
 from secretariat.privacy.reads.holdings import Attribute, Fate, Holding, Law, column_of
 from secretariat.privacy.rows import PersonRow
@@ -35,6 +37,7 @@ from secretariat.privacy.rules.traces import (
     texts_in,
     value_traces,
 )
+from secretariat.store.base import Record
 
 _HELD = (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CLOSED)
 _TELLING = tuple(each for each in HOLDINGS if each.kind is PartyAddress or any(fact.tells for fact in each.facts))
@@ -44,7 +47,8 @@ class Finding:
     """By table and by id: ``owners`` gives the person (his id) of each row that is somebody's, deleted ones too, and
     ``rows`` the values of those that are there; ``mentions`` are the other rows in which one of them is told.
 
-    With ``keeping_names`` the names of former officers are no traces.
+    With ``keeping_names``, as erasing asks, the names of former officers are no traces, and ``near`` gives the people
+    of whose firm a note or a task speaks.
     """
 
     def __init__(
@@ -56,6 +60,7 @@ class Finding:
         self.rows: defaultdict[str, dict[int, Values]] = defaultdict(dict)
         self.gone: defaultdict[str, dict[int, Values]] = defaultdict(dict)
         self.mentions: defaultdict[str, dict[int, Values]] = defaultdict(dict)
+        self.near: defaultdict[str, dict[int, set[int]]] = defaultdict(dict)
         self.traces = Traces()
         self.named = frozenset(each.id for each in people if keeping_names and each.is_officer)
         self._deleted: dict[str, dict[int, Values]] = {}
@@ -64,6 +69,8 @@ class Finding:
         for holding in _TELLING:
             self._follow_links(holding)
         self._gather_traces()
+        if keeping_names:
+            self._find_near()
         for done, holding in enumerate(HOLDINGS):
             (progress or Progress()).update(done, len(HOLDINGS), _("Looking through the file"))
             if holding.has_owners and holding not in _TELLING:
@@ -135,9 +142,12 @@ class Finding:
             for row_id, before, _at in reversed(list(former_values(self.session, holding.table, rows))):
                 rows[row_id] = {**rows[row_id], **before}
                 self._add(owners[row_id], _traces(holding, rows[row_id]))
+        lent = self._lent_addresses()
         for holding in _TELLING:
             seen = set()
             for row in map(dict, self.session.execute(_told(holding)).mappings()):
+                if holding.kind is Registration and row["email"].casefold() in lent:
+                    row["email"] = ""
                 if row.pop("id") not in self.owners[holding.name] and (said := tuple(row.values())) not in seen:
                     seen.add(said)
                     self._spare(holding, row)
@@ -146,6 +156,37 @@ class Finding:
             self.traces.spare(trace for value in values for trace in value_traces(value))
             self.traces.spare(place_traces(own.street, own.postcode, own.city))
             self.traces.spare(iter([Trace(key_of(own.name), Form.NAME, own.name)]))
+
+    def _lent_addresses(self) -> set[str]:
+        """Who orders for several gives all places her address: it is that of the person whose name it bears, else of
+        the record that has it, else of the first place."""
+
+        def addresses(*kinds: type[Record]) -> set[str]:
+            return {row["email"].casefold() for kind in kinds for row in self.rows[kind.__tablename__].values()} - {""}
+
+        of_records, places = addresses(Party, Contact), defaultdict(list)
+        theirs, query = of_records | addresses(Registration), _told(holding_of(Registration))
+        for row in self.session.execute(query.order_by(Registration.id)):
+            if row.email.casefold() in theirs:
+                places[row.email.casefold()].append(row)
+        own, lent = self.owners[Registration.__tablename__], set()
+        for address, rows in places.items():
+            bearers = [row for row in rows if bears_name(address, split_full_name(row.name).last_name)]
+            if (bearers or rows)[0].id in own or (address in of_records and not bearers):
+                lent.add(address)
+        return lent
+
+    def _find_near(self) -> None:
+        firms, contacts = defaultdict(set), Contact.__tablename__
+        for id_, row in (self.rows[contacts] | self.gone[contacts]).items():
+            firms[row["organisation_id"]].add(self.owners[contacts][id_])
+        for id_, row in rows_of(self.session, holding_of(Party).table, firms).items():
+            if self.traces.touches(row["name"]):  # « Vasseneix » may be short for « Vasseneix & Fils »
+                del firms[id_]
+        for holding in map(holding_of, (Note, Task, PartyFile)) if firms else ():
+            rows = self._deleted_rows(holding) | rows_of(self.session, holding.table, firms, "party_id")
+            of_firms = {id_: firms.get(row["party_id"]) for id_, row in rows.items()}
+            self.near[holding.name] = {id_: keys for id_, keys in of_firms.items() if keys}
 
     def _add(self, key: int, traces: Iterator[Trace]) -> None:
         self.traces.add(key, (each for each in traces if each.form is Form.VALUE or key not in self.named))
@@ -164,7 +205,7 @@ class Finding:
         told = set()
         query = select(table.c.id, *(table.c[name] for name in holding.texts))
         for row_id, *texts in self.session.execute(query).yield_per(1_000):
-            if row_id not in owners and self.traces.hits(_joined(texts)):
+            if row_id not in owners and tells(self.traces, texts, self.near[holding.name].get(row_id, ())):
                 told.add(row_id)
         for row_id, row in rows_of(self.session, table, told).items():
             key = self._bearer(row, known_by)
@@ -185,9 +226,9 @@ def rows_of(session: Session, table: Table, ids: Any, column: str = "id") -> dic
     return {row["id"]: dict(row) for rows in found for row in rows}
 
 
-def tells(traces: Traces, value: Any) -> bool:
+def tells(traces: Traces, value: Any, near: Collection[int] = ()) -> bool:
     """Whether any text of a structure tells one of the people."""
-    return bool(traces.hits(_joined(value)))
+    return bool(traces.hits(_joined(value), near=near))
 
 
 def _joined(value: Any) -> str:

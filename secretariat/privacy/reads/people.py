@@ -25,6 +25,7 @@ from secretariat.dues.reads.debts import debts
 from secretariat.dues.records import Due, Invoice, Payment
 from secretariat.events.records import Event, Registration
 from secretariat.events.rules import EXPECTED, RegistrationState
+from secretariat.events.rules.lists.lines import host_of
 from secretariat.members.reads import present_memberships
 from secretariat.members.records import Consent, Contact, Membership, Party, PartyMerge
 from secretariat.members.rules import ENDED, PartyKind, Purpose, State
@@ -176,19 +177,22 @@ class _People:
         place = Registration
         query = (
             select(place.id, place.person_id, place.name, place.email, place.organisation_name, place.state,
-                   Event.ends_at, Event.title)
+                   place.event_id, Event.ends_at, Event.title)
             .join(Event, Event.id == place.event_id)
             .where(place.folded_name != "")  # an anonymous one
             .order_by(place.email == "", place.id)
         )  # fmt: skip
-        for row in self._session.execute(query):
+        met: dict[tuple[int, str], _Known] = {}
+        for row in sorted(self._session.execute(query), key=lambda each: bool(host_of(each.name))):
             known, day = self._by_party.get(row.person_id), self._day(row.ends_at)
-            if row.person_id is None:
-                known = self._same(-2 * row.id, row.name, row.email)
+            if row.person_id is None:  # a place that bears only the name of who brought somebody is hers
+                host = host_of(row.name)
+                known = met.get((row.event_id, host)) or self._same(-2 * row.id, host or row.name, row.email)
                 known.registration_ids.add(row.id)
                 known.organisation = known.organisation or row.organisation_name
             if known is None:
                 continue
+            met[row.event_id, row.name] = known
             self._met(known, day, Tie.GUEST)
             if day >= self._today and row.state in _COMING:
                 said = N_("{name} is expected at “{title}”: cancel this registration first.")
@@ -203,7 +207,7 @@ class _People:
                 self._met(known, self._day(at), Tie.DELETED)
         for row_id, (row, at) in gone_rows(self._session, Registration.__table__).items():  # type: ignore[arg-type]
             if row["person_id"] is None and row["folded_name"]:
-                known = self._same(-2 * row_id, row["name"], row["email"])
+                known = self._same(-2 * row_id, host_of(row["name"]) or row["name"], row["email"])
                 known.registration_ids.add(row_id)
                 self._met(known, self._day(at), Tie.DELETED)
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import enum
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import pairwise
@@ -33,7 +33,7 @@ class Form(enum.Enum):
     VALUE = "value"  # an address, a number
     NAME = "name"
     POLITE = "polite"  # « Mme Dupont », « A. Dupont »: two words, the last with a capital
-    HALF = "half"  # one of the two names: it may be any word, so it counts in the person's own rows only
+    HALF = "half"  # one of the two names: it may be any word, so it counts only close to the person
 
 
 class Trace(NamedTuple):
@@ -122,13 +122,16 @@ class Traces:
         found = (each.said for each in self._borne.values() if each.form is form and each.keys and each.is_shared)
         return tuple(sorted(set(found)))
 
-    def hits(self, text: str, own: int | None = None) -> list[Hit]:
-        """Where a text tells one of the people; ``own`` is the one whose row it stands in."""
-        if not any(own is not None or each.form is not Form.HALF for _at, _end, each in self._spans(words(text))):
+    def hits(self, text: str, own: int | None = None, near: Collection[int] = ()) -> list[Hit]:
+        """Where a text tells one of the people; ``own`` is the one whose row it stands in. It was noted of the firm of
+        those who are ``near``: half a name that nobody else bears is theirs."""
+        is_close = own is not None or bool(near)
+        if not any(is_close or each.form is not Form.HALF for _at, _end, each in self._spans(words(text))):
             return []
         found, parts, free = [], list(_WORD.finditer(text)), 0
         for at, end, borne in self._spans([_key(part[0]) for part in parts]):
-            if at < free or (borne.form is Form.HALF and own not in borne.keys) or not _fits(parts[at:end], borne.form):
+            is_word = borne.form is Form.HALF and own not in borne.keys and borne.keys.isdisjoint(near)
+            if at < free or is_word or not _fits(parts[at:end], borne.form):
                 continue
             free = end
             if own in borne.keys or (borne.keys and not borne.is_shared):
@@ -136,9 +139,11 @@ class Traces:
                 found.append(_whole(text, Hit(parts[at].start(), parts[end - 1].end(), key, borne.form)))
         return found
 
-    def replaced(self, value: Any, called: Mapping[int, str], own: int | None = None) -> Any:
+    def replaced(
+        self, value: Any, called: Mapping[int, str], own: int | None = None, near: Collection[int] = ()
+    ) -> Any:
         """A text, or a structure of texts, with what each person is ``called`` for a name and nothing for the rest."""
-        return _each_text(value, lambda text: self._replaced(text, called, own))
+        return _each_text(value, lambda text: self._replaced(text, called, own, near))
 
     def excerpt(self, text: str) -> str:
         """The words around the first trace in a text."""
@@ -150,9 +155,9 @@ class Traces:
         after = after[:_AROUND].rpartition(" ")[0] + " …" if len(after) > _AROUND else after
         return " ".join(f"{before}{text[hit.start : hit.end]}{after}".split())
 
-    def _replaced(self, text: str, called: Mapping[int, str], own: int | None) -> str:
+    def _replaced(self, text: str, called: Mapping[int, str], own: int | None, near: Collection[int]) -> str:
         parts, end = [], 0
-        for hit in self.hits(text, own):
+        for hit in self.hits(text, own, near):
             if hit.start < end:  # within an e-mail address that went whole
                 continue
             if hit.form is Form.VALUE and hit.end - hit.start == len(text):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
@@ -15,6 +16,8 @@ from secretariat.base.text import as_name, squeeze
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules.tickets import ZERO
 from secretariat.members.rules.names import is_civility
+
+_COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(.+)")  # in any language of the file
 
 
 class Order(enum.Enum):
@@ -97,3 +100,8 @@ def sorted_email(typed: str) -> tuple[str, str]:
 def companion_name(name: str, rank: int) -> str:
     """What somebody is called who comes with a person and is not named yet; ``rank`` is 1 for the first."""
     return _("Companion of {name}", name=name) if rank == 1 else _("Companion {rank} of {name}", rank=rank, name=name)
+
+
+def host_of(name: str) -> str:
+    """The name that a :func:`companion_name` was made of; nothing for any other."""
+    return found[1] if (found := _COMPANION.fullmatch(name)) else ""
