@@ -18,7 +18,7 @@ from benchmarks.measure import Bench, NotMeasured, Result
 NAMES = (
     "convene", "cards", "import", "one_record", "check_in", "closing", "growth",
     "usable", "first_visit", "payment", "search", "sort", "memory", "preview",
-    "mailing", "mailing_memory", "matching", "minutes", "search_all",
+    "mailing", "mailing_memory", "matching", "minutes", "search_all", "member_years",
 )  # fmt: skip
 
 

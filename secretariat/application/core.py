@@ -56,6 +56,7 @@ if TYPE_CHECKING:
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
     from secretariat.privacy.service import PrivacyService
+    from secretariat.reports.service.member_year import MemberYearsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
 
@@ -108,6 +109,7 @@ class Application:
     dues_letters: DuesLettersService = _service(
         "dues.service.letters:DuesLettersService",
         next_vote="meetings.reads.ruling:next_vote_on",
+        with_call="reports.service.member_year:with_call",
         at_bank="bank.reads.matching:at_the_bank",
     )
     bank: BankService = _service(
@@ -155,6 +157,7 @@ class Application:
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
+    member_years: MemberYearsService = _service("reports.service.member_year:MemberYearsService")
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
     directory: DirectoryService = _service("directory.service:DirectoryService")

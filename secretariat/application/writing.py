@@ -72,7 +72,7 @@ class WritingOut:
             made.clear()
         letters = self._readers(_PRINTED)
         for start in range(0, len(letters), _TOGETHER):
-            self.text.make_ahead(letters[start : start + _TOGETHER], {self.text.own})
+            self.text.print_ahead(letters[start : start + _TOGETHER], self.enclosures)
             for each in letters[start : start + _TOGETHER]:
                 yield self._printed(each)
                 done += 1

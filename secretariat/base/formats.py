@@ -105,6 +105,11 @@ def day_month(date: date, today: date | None = None) -> str:
     return text if today is None or today.year == date.year else f"{text}{NO_BREAK}{date.year % 100:02d}"
 
 
+def short_month(date: date) -> str:
+    """« janv. »."""
+    return _named(_SHORT_MONTHS, date.month - 1)
+
+
 def month_year(date: date) -> str:
     """« juin 2027 »."""
     return f"{_named(_MONTHS, date.month - 1)} {date.year}"

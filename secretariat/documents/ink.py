@@ -215,7 +215,7 @@ class Ink:
         paint = {(True, True): "B", (True, False): "f", (False, True): "S"}[bool(fill), bool(stroke)]
         style = (f"{colour(fill)} rg " if fill else "") + (f"{colour(stroke)} RG {weight:g} w " if stroke else "")
         if radius:
-            path = _rounded(left, bottom, right, top, radius * MM)
+            path = rounded(left, bottom, right, top, radius * MM)
         else:
             path = f"{left:.2f} {bottom:.2f} {right - left:.2f} {top - bottom:.2f} re"
         self._ops.append(f"q {style}{path} {paint} Q")
@@ -288,7 +288,7 @@ class Part:
         return found
 
 
-def _rounded(left: float, bottom: float, right: float, top: float, radius: float) -> str:
+def rounded(left: float, bottom: float, right: float, top: float, radius: float) -> str:
     """The path of a rectangle with round corners, in points."""
     pull = radius * (1 - _ROUND)
     return (

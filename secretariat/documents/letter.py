@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 from collections.abc import Callable, Hashable, Iterable, Sequence, Sized
 from dataclasses import replace
+from functools import partial
 from typing import TypeVar
 
 from secretariat.base.progress import Progress
@@ -37,6 +38,11 @@ _MOST_KEPT = 500
 
 T = TypeVar("T")
 
+NextPage = Callable[[int, int], object]
+"""Writes one more page behind a letter, given its number and the number of all pages."""
+Following = Callable[[Paper], Callable[[T], Sequence[NextPage]]]
+"""Given the paper: what follows the letter of each reader."""
+
 
 def write_letters(
     target: Target,
@@ -50,27 +56,37 @@ def write_letters(
     invariant: bool = False,
     pages_of: Callable[[T, int, int], None] | None = None,
     factur_x: bytes = b"",
+    following: Following[T] | None = None,
 ) -> tuple[int, ...]:
     """Write the letter of each reader into one PDF of that title, as :func:`write_series` does."""
-
-    def begin(paper: Paper) -> Callable[[T], int]:
-        pages = LetterPages(paper, head)
-        return lambda reader: pages.write(letter_of(reader))
-
+    begin = partial(_writer, head, letter_of, following)
     return write_series(
         target, readers, begin, title=title, author=head.name, on_recto=on_recto, progress=progress,
         invariant=invariant, pages_of=pages_of, factur_x=factur_x,
     )  # fmt: skip
 
 
-def each_letter(head: Letterhead, readers: Iterable[T], letter_of: Callable[[T], Letter], *, title: str) -> list[bytes]:
-    """The letter of each reader as a PDF of its own, to go with an e-mail."""
+def each_letter(
+    head: Letterhead, readers: Iterable[T], letter_of: Callable[[T], Letter], *, title: str,
+    following: Following[T] | None = None,
+) -> list[bytes]:  # fmt: skip
+    """The letter of each reader as a PDF of its own, to go with an e-mail or to be kept."""
+    return each_of_series(readers, partial(_writer, head, letter_of, following), title=title, author=head.name)
 
-    def begin(paper: Paper) -> Callable[[T], int]:
-        pages = LetterPages(paper, head)
-        return lambda reader: pages.write(letter_of(reader))
 
-    return each_of_series(readers, begin, title=title, author=head.name)
+def _writer(
+    head: Letterhead, letter_of: Callable[[T], Letter], following: Following[T] | None, paper: Paper
+) -> Callable[[T], int]:
+    pages, behind = LetterPages(paper, head), following(paper) if following else None
+
+    def write(reader: T) -> int:
+        more = behind(reader) if behind else ()
+        own = pages.write(letter_of(reader), len(more))
+        for number, page in enumerate(more, start=own + 1):
+            page(number, own + len(more))
+        return own + len(more)
+
+    return write
 
 
 def each_of_series(

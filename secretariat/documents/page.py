@@ -68,7 +68,7 @@ class Paper:
         self._document.setAuthor(author)
         self._document.setSubject(subject or title)
         self._document.setCreator("Secrétariat")
-        self._encoder = Encoder(self._document)
+        self.encoder = Encoder(self._document)
         self._xobjects = pdfdoc.PDFDictionary({})
         self._images: dict[bytes, tuple[str, int, int]] = {}
         self._shared: dict[tuple[PlacedPart, ...], int] = {}
@@ -80,7 +80,7 @@ class Paper:
         self.page_count = 0
 
     def ink(self) -> Ink:
-        return Ink(self._encoder, self._width, self._height, is_brief=self.is_brief)
+        return Ink(self.encoder, self._width, self._height, is_brief=self.is_brief)
 
     def page(self, ink: Ink) -> None:
         """Finish one page."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
@@ -17,9 +17,10 @@ from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, _
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
-from secretariat.documents.letter import each_letter, write_letters
+from secretariat.documents.letter import Following, NextPage, each_letter, write_letters
 from secretariat.documents.letter_parts import Letter, Part, Words
 from secretariat.documents.letterhead import Letterhead
+from secretariat.documents.page import Paper
 from secretariat.documents.signatures import Signatory
 from secretariat.documents.target import Target
 from secretariat.mailing.phrases.fields import FACTS, association_values, reader_values
@@ -126,6 +127,10 @@ class Correspondence(ABC):
     def make_ahead(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Make the papers of some hundreds of readers together, who are asked for next: that is many times faster."""
         return
+
+    def print_ahead(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """The same for letters on paper, whose own files are asked for next to be kept."""
+        self.make_ahead(addressees, {self.own})
 
     def printed_subject(self, addressee: Addressee) -> str:
         """The title of his letter on paper."""
@@ -244,6 +249,24 @@ class WrittenLetters(Correspondence):
             pages = each_letter(self.head, addressees, lambda each: self.letter(each, by_email=False), title=title)
             self._ahead.update(zip((each.party_id for each in addressees), pages, strict=True))
 
+    def print_ahead(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        if (following := self._following(keys)) is None:
+            super().print_ahead(addressees, keys)
+            return
+        pages = each_letter(self.head, addressees, lambda each: self.letter(each, by_email=False),
+                            title=_(self.wording.label), following=following)  # fmt: skip
+        self._ahead.update(zip((each.party_id for each in addressees), pages, strict=True))
+
+    def _following(self, keys: Collection[str]) -> Following[Addressee] | None:
+        """The enclosures that are drawn as pages of the letter."""
+        drawn = [each.page for each in self.enclosures if each.page and each.key in keys]
+
+        def on(paper: Paper) -> Callable[[Addressee], list[NextPage]]:
+            pens = [each(paper) for each in drawn]
+            return lambda reader: [page for pen in pens if (page := pen(reader.party_id))]
+
+        return on if drawn else None
+
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:
@@ -252,7 +275,7 @@ class WrittenLetters(Correspondence):
         behind = self.behind(keys)
         written_with(
             target,
-            lambda file, pages_of: self._write(file, addressees, progress, pages_of),
+            lambda file, pages_of: self._write(file, addressees, progress, pages_of, self._following(keys)),
             [
                 [(file.name, file.content) for file in self.files(each, behind) if is_pdf(file.content)]
                 for each in (addressees if behind else ())
@@ -261,12 +284,14 @@ class WrittenLetters(Correspondence):
         )
 
     def _write(
-        self, target: Target, addressees: Sequence[Addressee], progress: Progress | None = None, pages_of: Any = None
-    ) -> None:
+        self, target: Target, addressees: Sequence[Addressee], progress: Progress | None = None, pages_of: Any = None,
+        following: Following[Addressee] | None = None,
+    ) -> None:  # fmt: skip
         write_letters(
             target, self.head, addressees, lambda each: self.letter(each, by_email=False),
             title=_(self.wording.label), on_recto=self.stationery.association.letters_on_recto, progress=progress,
             pages_of=pages_of, factur_x=self.factur_x(addressees[0]) if len(addressees) == 1 else b"",
+            following=following,
         )  # fmt: skip
 
     def _parts(self, addressee: Addressee, values: Mapping[str, Any]) -> tuple[Part, ...]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from typing import Any
 
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, Reason, _
@@ -74,7 +75,8 @@ def addressee(
 class Enclosure:
     """A file that may go with the text: made in each reader's name, or the same for all, unless ``detail`` says more.
 
-    One that the text does not make itself has ``make``, which gives the files of a party; it goes with e-mails only.
+    One that the text does not make itself has ``make``, which gives the files of a party; it goes with e-mails only,
+    unless it has a ``page`` too: given the paper of letters, what draws it behind that of a party, if it has one.
     """
 
     key: str
@@ -84,6 +86,9 @@ class Enclosure:
     is_printed: bool = True  # behind the letters on paper too
     detail: str = ""
     make: Callable[[int], tuple[File, ...]] | None = field(default=None, compare=False)
+    page: Callable[[Any], Callable[[int], Callable[[int, int], object] | None]] | None = field(
+        default=None, compare=False
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

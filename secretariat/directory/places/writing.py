@@ -13,11 +13,15 @@ class Writing(Place):
 
 @dataclass(frozen=True)
 class WritingToMembers(Writing):
-    """A letter to members; ``kind`` is the name of its wording, ``draft`` tells those apart that name nobody."""
+    """A letter to members; ``kind`` is the name of its wording, ``draft`` tells those apart that name nobody.
+
+    What goes with it under the key ``enclosing`` is ticked.
+    """
 
     party_ids: tuple[int, ...] = ()
     kind: str = "letter"
     draft: str = ""
+    enclosing: str = ""
 
 
 @dataclass(frozen=True)

@@ -21,6 +21,7 @@ from secretariat.members.reads.readers import contacts_named, readers
 from secretariat.members.rows import Reader
 from secretariat.members.rules import Role
 from secretariat.privacy.rows import Dossier
+from secretariat.reports.service.member_year import with_letter
 
 
 class MemberLettersService(WritingActions):
@@ -44,6 +45,7 @@ class MemberLettersService(WritingActions):
             if chosen == DATA_ANSWER:
                 found, answer = self._answer(session, party_ids, found, on)
             frame = self._frame(unit, chosen, found.values(), is_paper=chosen == CERTIFICATE, with_card=True)
+            frame["enclosures"] += (with_letter(self._store, found),)
             made = MemberLetters(
                 **frame | answer,
                 title=_(chosen.label),

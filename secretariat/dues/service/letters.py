@@ -60,7 +60,7 @@ from secretariat.dues.rules.headcounts import Outcome
 from secretariat.mailing.phrases.wordings import WordingKind
 from secretariat.mailing.reads import already, bearing, own_paper
 from secretariat.mailing.records import Mailing
-from secretariat.mailing.rows import Addressee, MessageRow, addressee, had_already
+from secretariat.mailing.rows import Addressee, Enclosure, MessageRow, addressee, had_already
 from secretariat.mailing.rules import NEVER_ARRIVED
 from secretariat.mailing.service.annexes import sent_before
 from secretariat.mailing.service.written import WritingActions
@@ -74,7 +74,8 @@ from secretariat.store.units import ReadUnit
 class DuesLettersService(WritingActions):
     """Each method reads all that one kind of letter says, with who is left out of it.
 
-    ``next_vote`` finds the next meeting at which only members up to date vote: meetings stand above dues.
+    ``next_vote`` finds the next meeting at which only members up to date vote: meetings stand above dues. So does
+    what goes ``with_call``, given the year of the dues and the parties.
     """
 
     def __init__(
@@ -83,9 +84,10 @@ class DuesLettersService(WritingActions):
         *,
         next_vote: Callable[[Session, date], date | None] = lambda _session, _on: None,
         at_bank: AtBank | None = None,
+        with_call: Callable[[Store, ReadUnit, int, Collection[int]], Iterable[Enclosure]] = lambda *_given: (),
     ) -> None:
         super().__init__(store)
-        self._next_vote, self._at_bank = next_vote, at_bank
+        self._next_vote, self._at_bank, self._with_call = next_vote, at_bank, with_call
 
     def calls(self, year: int) -> CallLetters:
         """The calls for the dues of a year, with what is still owed of earlier ones. Raises ``NotFound``."""
@@ -104,7 +106,8 @@ class DuesLettersService(WritingActions):
 
             had = already(session, DUES_CALL.name, Campaign.__tablename__, campaign.id, on)
             return CallLetters(
-                **self._frame(unit, DUES_CALL, [each.reader for each in found], with_bank=True),
+                **self._frame(unit, DUES_CALL, [each.reader for each in found], with_bank=True,
+                              annexes=self._with_call(self._store, unit, year, called)),
                 title=_("Call for {year} dues", year=campaign.label or str(year)),
                 about_table=Campaign.__tablename__,
                 about_id=campaign.id,

@@ -120,7 +120,8 @@ class DeskOptions(QFrame):
             box.setChecked(each.key in keys)
             box.toggled.connect(lambda _on: self.enclosed.emit())
             whose = each.detail or (_("In the name of each") if each.is_own else _("The same file for all"))
-            said = label(_("{whose}, by e-mail", whose=whose) if each.make else whose, "small", wrap=True)
+            is_mailed = each.make and not each.page
+            said = label(_("{whose}, by e-mail", whose=whose) if is_mailed else whose, "small", wrap=True)
             if not each.is_printed:
                 said = label(_("By e-mail only: only a PDF is printed with letters"), "small", tone="warn", wrap=True)
             self._enclosures.addWidget(boxed(column(box, row(24, said), spacing=0)))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from secretariat.application import Application
@@ -68,9 +68,14 @@ def reading(place: Writing) -> Read:
             return lambda app, _added: app.dues_letters.certificates(year, party_ids)
         case WritingToGuests(event_id, kind, only):
             return lambda app, _added: app.event_letters.about(event_id, kind, only)
-        case WritingToMembers(party_ids, kind):
-            return lambda app, added: app.member_letters.to((*party_ids, *added), kind, added)
+        case WritingToMembers(party_ids, kind, _draft, key):
+            return lambda app, added: _enclosing(app.member_letters.to((*party_ids, *added), kind, added), key)
     return lambda app, added: app.member_letters.to(added, people=added)
+
+
+def _enclosing(text: Correspondence, key: str) -> Correspondence:
+    ticked = tuple(replace(each, is_on=True) if each.key == key else each for each in text.enclosures)
+    return replace(text, enclosures=ticked) if key else text
 
 
 def place_of(field: MergeField, text: Correspondence, party_id: int) -> Place:

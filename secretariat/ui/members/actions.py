@@ -121,6 +121,8 @@ class MemberActions(QObject):
         menu.addSeparator()
         offer(_("Make a card…"), "card", lambda: self.make_cards((row,)))
         offer(_("Label…"), "tag", lambda: self.make_labels((row,)))
+        if row.state not in (State.PROSPECT, State.CANDIDATE):
+            offer(_("Your year with us"), "file", lambda: self.show_year(row))
         offer(_("Personal data…"), "lock", lambda: self.page.context.go_to(PersonalData(row.id)))
         menu.addSeparator()
         if self.page.filtering.is_archived:
@@ -128,6 +130,11 @@ class MemberActions(QObject):
         else:
             offer(_("Archive"), "folder", lambda: self.archive((row,)))
         offer(_("Delete"), "trash", lambda: self.delete((row,)))
+
+    def show_year(self, row: MemberRow) -> None:
+        from secretariat.ui.members.year_page import open_year
+
+        open_year(self.page.context, self.page, row.id, row.name)
 
     # Changing
 
