@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from secretariat.events.service.attendance import AttendanceService
     from secretariat.events.service.letters import EventLettersService
     from secretariat.events.service.tickets import TicketsService
+    from secretariat.guard.service import GuardService
     from secretariat.lives.service import LivesService
     from secretariat.mailing.accounts import Account
     from secretariat.mailing.rows import Round
@@ -70,6 +71,7 @@ for _tables in (
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
     "objectives.records",
+    "guard.records",
     "books.records", "notes.records", "privacy.records",
     "pledges.records", "press.records",
 ):  # fmt: skip
@@ -140,6 +142,7 @@ class Application:
         elections="meetings.voting.reads.elections:announced",
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
+    guard: GuardService = _service("guard.service:GuardService")
     presence_hours: PresenceHoursService = _service("meetings.service.hours:PresenceHoursService")
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")
     proxies: ProxiesDesk = _service(

@@ -15,7 +15,7 @@ from secretariat.documents.pledges import SigningSheet, Wall, write_signing_shee
 from secretariat.mailing.phrases.fields import reader_values
 from secretariat.mailing.printing import WrittenLetters
 from secretariat.mailing.rows import Addressee, File
-from secretariat.pledges.phrases import edition_words, count_words, public_signer, signer_words, unnamed_words
+from secretariat.pledges.phrases import count_words, edition_words, public_signer, signer_words, unnamed_words
 from secretariat.pledges.rows import PledgeRow, PledgeSheet, SignatoryLine
 from secretariat.pledges.rules import PledgeKind
 

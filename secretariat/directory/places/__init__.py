@@ -241,6 +241,10 @@ class AttendanceSheet(Meetings):
     """The sheet to sign at the meeting that is shown."""
 
 
+class VotersTies(Meetings):
+    """What ties the voters of the assembly that is shown, else of the next one."""
+
+
 class CertifiedExtract(Meetings):
     """An extract of the minutes of the meeting that is shown."""
 

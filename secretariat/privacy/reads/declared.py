@@ -17,6 +17,7 @@ from secretariat.dues import records as dues
 from secretariat.dues.records import Due, Invoice, Payment
 from secretariat.events import records as events
 from secretariat.events.records import Event, Registration, RegistrationPayment
+from secretariat.guard.records import GuardLimits
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.meetings import records as meetings
 from secretariat.meetings.decisions.records import Decision
@@ -281,7 +282,7 @@ _NOBODYS = (
     *_nobodys(N_("Events"), Event, events.NamedKind, events.Closing, events.EventOption, events.HalfDay),
     *_nobodys(N_("Dues"), dues.Scale, dues.ScaleLine, dues.ScaleReduction, dues.Campaign, dues.Slip, dues.Allocation,
               bank.BankAccount, bank.BankLayout, association.Lock, AccountNumber),
-    *_nobodys(N_("Hours given"), HourRate),
+    *_nobodys(N_("Settings"), HourRate, GuardLimits),
     *_nobodys(N_("Settings"), association.Wording, members.Category, members.College, members.OwnField,
               members.CompetenceDomain, members.ImportMapping, members.SavedList, Body, Declaration, Retention,
               Erasure),

@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent
 from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
 
+from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.formats import date_text, weekday
 from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.phrases import (
@@ -245,6 +246,7 @@ class QuorumCard(Card):
     """The quorum that is needed, and who was recorded so far."""
 
     roll_asked = Signal()
+    ties_asked = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
@@ -257,6 +259,7 @@ class QuorumCard(Card):
         self.steps = label("", "small", wrap=True)
         self.steps.hide()
         self.roll = button(_("Electoral roll"), "link", compact=True, on=self.roll_asked.emit)
+        self.ties = button(_("Ties between voters"), "link", compact=True, on=self.ties_asked.emit)
         self.compute = button(_("Show the computation"), "link", compact=True, on=self.toggle)
         self.add(
             self.heading,
@@ -265,6 +268,7 @@ class QuorumCard(Card):
             self.sentence,
             self.steps,
             row(self.roll, None, self.compute),
+            row(self.ties, None),
         )
 
     def toggle(self) -> None:
@@ -274,6 +278,7 @@ class QuorumCard(Card):
 
     def show_roll(self, sheet: MeetingSheet, roll: RollSheet) -> None:
         """Show the quorum of a roll with the presences recorded."""
+        self.ties.setVisible(sheet.kind in ASSEMBLIES)
         quorum = roll.quorum
         parts = [
             BarPart(value=sheet.presences[Presence.PRESENT], token="info_fill", text=_("in the room")),

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtWidgets import QMenu, QWidget
 
+from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.base.leftovers import passing, passing_folder
@@ -187,6 +188,17 @@ class MeetingActions:
 
     # The meeting as a whole
 
+    def show_ties(self) -> None:
+        """The confidential page of the assembly shown; from another meeting, that of the next assembly."""
+        from secretariat.ui.meetings.ties import TiesDialog
+
+        app, sheet = self._app, self._sheet
+        if sheet is not None and sheet.kind in ASSEMBLIES:
+            TiesDialog(self._page, sheet.id).open()
+        else:
+            act(self._context, lambda _progress: app.meetings.find(app.next_assembly_reference()), owner=self._page,
+                on_done=lambda meeting_id: TiesDialog(self._page, meeting_id).open())  # fmt: skip
+
     def menu(self) -> QMenu:
         """All that may be done about the meeting shown."""
         page, sheet = self._page, self._sheet
@@ -197,6 +209,8 @@ class MeetingActions:
         is_over = sheet.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
         menu.addAction(_("Edit the meeting"), page.edit_record).setEnabled(not is_over)
         menu.addAction(_("Electoral roll"), lambda: page.go(MeetingStep.ROLL))
+        if sheet.kind in ASSEMBLIES:
+            menu.addAction(_("Ties between voters"), self.show_ties)
         menu.addAction(_("Register of convocations"), lambda: page.go(MeetingStep.REGISTER))
         menu.addAction(_("Attendance"), lambda: page.go(MeetingStep.ATTEND))
         if self.takes_online():

@@ -25,6 +25,7 @@ from secretariat.directory.places import (
     OneMeeting,
     Place,
     Sitting,
+    VotersTies,
     YourStatutes,
 )
 from secretariat.meetings.preparing.rows import AgendaOffer, MeetingPlan
@@ -144,6 +145,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
                 self.new_record()
             case AttendanceSheet():
                 self._with_meeting(self.actions_of.print_attendance)
+            case VotersTies():
+                self._with_meeting(self.actions_of.show_ties)
             case CertifiedExtract():
                 self._with_meeting(self._ask_extract)
             case Decisions(only_late):
@@ -386,4 +389,5 @@ def connect(page: MeetingsPage) -> None:
     view.documents.open_asked.connect(page.actions_of.files.open_document)
     view.documents.remove_asked.connect(page.actions_of.files.remove_document)
     view.documents.dropped.connect(page.actions_of.files.attach_new)
+    view.quorum.ties_asked.connect(lambda: page.actions_of.show_ties())
     view.quorum.roll_asked.connect(lambda: page.go(MeetingStep.ROLL))

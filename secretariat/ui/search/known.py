@@ -45,6 +45,7 @@ from secretariat.directory.places import (
     Reminding,
     Scales,
     Twins,
+    VotersTies,
     WeeklyLetter,
 )
 
@@ -109,6 +110,8 @@ KNOWN = (
           place=OneMeeting(step=MeetingStep.PROXIES)),
     Known(title=N_("Electoral roll"), words=N_("voters voting list who votes"), icon="vote",
           place=OneMeeting(step=MeetingStep.ROLL)),
+    Known(title=N_("Ties between voters"), words=N_("guard takeover entryism groups newcomers"), icon="link",
+          place=VotersTies()),
     Known(title=N_("Attendance sheet"), words=N_("sign presence present signatures"), icon="sign",
           place=AttendanceSheet()),
     Known(title=N_("Minutes"), words=N_("report PV write up"), icon="note", place=OneMeeting(step=MeetingStep.MINUTES)),

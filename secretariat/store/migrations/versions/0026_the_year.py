@@ -14,6 +14,7 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 def upgrade() -> None:
     _reports()
     _hours()
+    _guard()
     _objectives()
     _subsidies()
     _projects()
@@ -39,6 +40,12 @@ def _hours() -> None:
         sa.Column("amount", sa.BigInteger(), nullable=False),
         sa.UniqueConstraint("since", name=op.f("uq_hour_rate_since")),
     )
+
+
+def _guard() -> None:
+    """From where on ties between voters are marked."""
+    names = ("group_percent", "newcomers_percent", "days", "sponsored", "proxies")
+    _record("guard_limits", *(sa.Column(name, sa.Integer(), nullable=False) for name in names))
 
 
 def _objectives() -> None:
