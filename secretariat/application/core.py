@@ -56,11 +56,14 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.objectives.service import ObjectivesService
     from secretariat.pledges.service import PledgesService
     from secretariat.pledges.service.papers import PledgePapersService
     from secretariat.press.service import PressService
     from secretariat.press.service.papers import PressPapersService
     from secretariat.privacy.service import PrivacyService
+    from secretariat.projects.service import ProjectsService
+    from secretariat.reports.service import ReportsService
     from secretariat.reports.service.member_year import MemberYearsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
@@ -70,9 +73,9 @@ for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
-    "objectives.records",
-    "guard.records",
+    "objectives.records", "projects.records", "guard.records",
     "books.records", "notes.records", "privacy.records",
+    "reports.records",
     "pledges.records", "press.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
@@ -166,6 +169,8 @@ class Application:
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
     member_years: MemberYearsService = _service("reports.service.member_year:MemberYearsService")
+    objectives: ObjectivesService = _service("objectives.service:ObjectivesService")
+    projects: ProjectsService = _service("projects.service:ProjectsService")
     pledges: PledgesService = _service("pledges.service:PledgesService")
     pledge_papers: PledgePapersService = _service("pledges.service.papers:PledgePapersService")
     press: PressService = _service("press.service:PressService")
@@ -174,6 +179,7 @@ class Application:
     )
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
+    reports: ReportsService = _service("reports.service:ReportsService")
     directory: DirectoryService = _service("directory.service:DirectoryService")
     lives: LivesService = _service(
         "lives.service:LivesService",
@@ -209,6 +215,7 @@ class Application:
             _later("application.matches:follow_payments"),
             _later("application.matches:follow_locks"),
             _later("meetings.register.entailed:follow_approvals"),
+            _later("reports.entailed:follow_reports"),
         )
         store.checks = (_later("books.entailed:refuse_locked"), _later("dues.entailed:refuse_called_twice"))
         self.copies = Copies(

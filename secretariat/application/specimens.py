@@ -35,6 +35,7 @@ from secretariat.members.rules import State
 from secretariat.pledges.phrases import REQUEST
 from secretariat.pledges.phrases import WORDINGS as PLEDGES
 from secretariat.press.phrases import RELEASE
+from secretariat.projects.phrases.wordings import WORDINGS as PROJECTS
 
 if TYPE_CHECKING:
     from secretariat.application.core import Application
@@ -68,6 +69,10 @@ def _texts(app: Application, kind: WordingKind) -> Iterator[Correspondence]:
     elif kind in EVENTS:
         near = sorted(app.events.year_rows(app.today.year), key=lambda row: abs(row.starts_at - app.clock.now()))
         yield from (app.event_letters.about(row.id, kind.name) for row in near[:_TRIED])
+    elif kind in PROJECTS:
+        voted = [each for each in app.projects.projects() if each.current and each.current.is_complete][:_TRIED]
+        yield from (app.projects.notifications(each.current.meeting_id) for each in voted if each.current)
+        yield from (app.projects.news_requests(each.id) for each in voted)
     elif kind in PLEDGES:
         make = app.pledge_papers.requests if kind is REQUEST else app.pledge_papers.certificates
         yield from (make(each.id) for each in app.pledges.pledges()[:_TRIED])

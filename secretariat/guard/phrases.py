@@ -49,7 +49,7 @@ def _names(found: Findings, party_ids: Iterable[int]) -> str:
 
 def _link(found: Findings, link: Link, among: frozenset[int] = frozenset()) -> str:
     said = _("{tie}: {value} ({source})", tie=_(link.tie.label), value=link.shown,
-             source=_(_SOURCES.get(link.tie, N_("from the records"))))  # fmt: skip
+             source=_(_SOURCES.get(link.tie, N_("from the records of the members"))))  # fmt: skip
     return said if link.party_ids == among else f"{said} – {_names(found, link.party_ids)}"
 
 

@@ -21,6 +21,8 @@ class Rate(NamedTuple):
 
 
 MINIMUM_WAGE = (
+    Rate(date(2024, 1, 1), Decimal("11.65")),
+    Rate(date(2024, 11, 1), Decimal("11.88")),
     Rate(date(2026, 1, 1), Decimal("12.02")),
     Rate(date(2026, 6, 1), Decimal("12.31")),
     Rate(date(2026, 12, 1), Decimal("12.51")),

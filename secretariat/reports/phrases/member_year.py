@@ -8,22 +8,16 @@ from datetime import datetime
 
 from secretariat.association.rows import Stationery
 from secretariat.base import formats
-from secretariat.base.i18n import N_, _, ngettext, pgettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.text import fold
 from secretariat.bodies.phrases import hours_text
 from secretariat.bodies.rows import HoursRow
 from secretariat.books.rules.periods import Span
 from secretariat.events.rules import EventKind
 from secretariat.members.rules import Gender, gender_of
+from secretariat.reports.phrases import KINDS
 from secretariat.reports.rows.member_year import MemberYear, Visit
 
-_SEVERAL = {
-    EventKind.BREAKFAST: N_("Breakfasts"), EventKind.AFTERWORK: N_("After-works"),
-    EventKind.CONFERENCE: N_("Conferences"), EventKind.TRAINING: N_("Training courses"),
-    EventKind.WORKSHOP: N_("Workshops"), EventKind.CLUB: N_("Club evenings"), EventKind.COMMISSION: N_("Commissions"),
-    EventKind.FAIR: N_("Fairs"), EventKind.VISIT: N_("Visits"), EventKind.WEBINAR: N_("Webinars"),
-    EventKind.OTHER: N_("Various gatherings"),
-}  # fmt: skip
 _DELIVERED = {each.value: each for each in EventKind}
 
 
@@ -109,7 +103,7 @@ def places(visits: Sequence[Visit]) -> str:
 def _several(visit: Visit) -> str:
     """The plural of a kind that has its delivered name."""
     kind = _DELIVERED.get(visit.kind)
-    return _(_SEVERAL[kind]) if kind is not None and visit.kind_name == _(kind.label) else ""
+    return _(KINDS[kind]) if kind is not None and visit.kind_name == _(kind.label) else ""
 
 
 def day_and_hour(at: datetime) -> str:

@@ -29,6 +29,42 @@ def _record(name: str, *parts: sa.schema.SchemaItem) -> None:
 
 def _reports() -> None:
     """The report of a year, once frozen."""
+    _record(
+        "report",
+        sa.Column("year", sa.Integer(), nullable=False),
+        sa.Column("number", sa.Integer(), nullable=False),
+        sa.Column("names_firms", sa.Boolean(), nullable=False),
+        sa.Column("counts_managers", sa.Boolean(), nullable=False),
+        sa.Column("frozen_at", sa.DateTime(timezone=True)),
+        sa.Column("first_on", sa.Date()),
+        sa.Column("last_on", sa.Date()),
+        sa.Column("compared_year", sa.Integer()),
+        sa.Column("meeting_id", _ID),
+        sa.Column("assembly_on", sa.Date()),
+        sa.Column("approved_on", sa.Date()),
+        sa.UniqueConstraint("year", "number", name="uq_report_year_number"),
+    )
+    _record(
+        "report_figure",
+        sa.Column("report_id", _ID, sa.ForeignKey("report.id", name="fk_report_figure_report_id"), nullable=False),
+        sa.Column("key", sa.String(), nullable=False),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.Column("value", sa.BigInteger(), nullable=False),
+        sa.Column("whole", sa.BigInteger()),
+        sa.Column("aside", sa.Integer()),
+        sa.Column("before", sa.BigInteger()),
+        sa.Column("before_whole", sa.BigInteger()),
+        sa.Column("before_aside", sa.Integer()),
+    )
+    op.create_index("ix_report_figure_report_id", "report_figure", ["report_id"])
+    _record(
+        "report_text",
+        sa.Column("report_id", _ID, sa.ForeignKey("report.id", name="fk_report_text_report_id"), nullable=False),
+        sa.Column("card", sa.String(), nullable=False),
+        sa.Column("text", sa.Text(), nullable=False),
+        sa.Column("is_typed", sa.Boolean(), nullable=False),
+        sa.UniqueConstraint("report_id", "card", name="uq_report_text_report_id_card"),
+    )
 
 
 def _hours() -> None:
@@ -75,6 +111,59 @@ def _subsidies() -> None:
 
 def _projects() -> None:
     """Labelled projects."""
+
+    def of(table: str, name: str, *, nullable: bool = False) -> sa.Column[int]:
+        return sa.Column(name, _ID, sa.ForeignKey(f"{table}.id"), nullable=nullable, index=True)
+
+    _record(
+        "label_rules",
+        sa.Column("grid", sa.Text(), nullable=False),
+        *(sa.Column(name, sa.Integer(), nullable=False) for name in ("committee_days", "review_days", "file_days")),
+        sa.Column("members_only", sa.Boolean(), nullable=False),
+    )
+    _record(
+        "project",
+        of("party", "carrier_id"),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("title", "call_title")),
+        *(sa.Column(name, sa.Text(), nullable=False) for name in ("summary", "stop_reason")),
+        *(sa.Column(name, sa.Date(), nullable=False) for name in ("closes_on", "received_on")),
+        *(sa.Column(name, sa.Date(), nullable=True) for name in ("admitted_on", "aid_on", "stopped_on")),
+        *(sa.Column(name, sa.BigInteger(), nullable=True) for name in ("budget", "asked", "aid")),
+        sa.Column("grid", sa.Text(), nullable=True),
+        sa.Column("stop", sa.String(32), nullable=True),
+    )
+    _record(
+        "project_partner",
+        of("project", "project_id"),
+        of("party", "party_id", nullable=True),
+        sa.Column("name", sa.String(), nullable=False),
+        sa.UniqueConstraint("project_id", "party_id"),
+    )
+    _record(
+        "project_review",
+        of("project", "project_id"),
+        of("party", "person_id"),
+        sa.Column("marks", sa.Text(), nullable=True),
+        sa.Column("comment", sa.Text(), nullable=False),
+    )
+    _record(
+        "project_examination",
+        of("project", "project_id"),
+        sa.Column("resolution_id", _ID, nullable=False, index=True),
+        sa.Column("opinion", sa.String(32), nullable=True),
+        *(sa.Column(name, sa.Text(), nullable=False) for name in ("reasons", "advice", "text")),
+        sa.Column("number", sa.String(), nullable=True),
+        sa.Column("issued_on", sa.Date(), nullable=True),
+        sa.UniqueConstraint("number"),
+    )
+    _record(
+        "project_follow_up",
+        of("project", "project_id"),
+        sa.Column("noted_on", sa.Date(), nullable=False),
+        sa.Column("advance", sa.String(32), nullable=False),
+        sa.Column("jobs", sa.Integer(), nullable=True),
+        sa.Column("text", sa.Text(), nullable=False),
+    )
 
 
 def _pledges() -> None:
