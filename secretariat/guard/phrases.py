@@ -13,6 +13,7 @@ from secretariat.base.text import sort_name
 from secretariat.guard.rows import Chapter, Findings, Point, WeighedGroup
 from secretariat.guard.rules import Link, Tie
 
+_RECORDS = N_("from the records of the members")
 _SOURCES = {
     Tie.PAYER: N_("from records and payments"), Tie.REPRESENTATIVE: N_("from the contacts"),
     Tie.DOMAIN: N_("from records and contacts"),
@@ -49,7 +50,7 @@ def _names(found: Findings, party_ids: Iterable[int]) -> str:
 
 def _link(found: Findings, link: Link, among: frozenset[int] = frozenset()) -> str:
     said = _("{tie}: {value} ({source})", tie=_(link.tie.label), value=link.shown,
-             source=_(_SOURCES.get(link.tie, N_("from the records of the members"))))  # fmt: skip
+             source=_(_SOURCES.get(link.tie, _RECORDS)))  # fmt: skip
     return said if link.party_ids == among else f"{said} – {_names(found, link.party_ids)}"
 
 
