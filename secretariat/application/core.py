@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from secretariat.events.service.attendance import AttendanceService
     from secretariat.events.service.letters import EventLettersService
     from secretariat.events.service.tickets import TicketsService
+    from secretariat.guard.service import GuardService
     from secretariat.lives.service import LivesService
     from secretariat.mailing.accounts import Account
     from secretariat.mailing.rows import Round
@@ -55,7 +56,15 @@ if TYPE_CHECKING:
     from secretariat.members.transfer.service import ImportsService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
+    from secretariat.objectives.service import ObjectivesService
+    from secretariat.pledges.service import PledgesService
+    from secretariat.pledges.service.papers import PledgePapersService
+    from secretariat.press.service import PressService
+    from secretariat.press.service.papers import PressPapersService
     from secretariat.privacy.service import PrivacyService
+    from secretariat.projects.service import ProjectsService
+    from secretariat.reports.service import ReportsService
+    from secretariat.reports.service.member_year import MemberYearsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
 
@@ -64,8 +73,10 @@ for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
-    "objectives.records",
+    "objectives.records", "projects.records", "guard.records",
     "books.records", "notes.records", "privacy.records",
+    "reports.records",
+    "pledges.records", "press.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -108,6 +119,7 @@ class Application:
     dues_letters: DuesLettersService = _service(
         "dues.service.letters:DuesLettersService",
         next_vote="meetings.reads.ruling:next_vote_on",
+        with_call="reports.service.member_year:with_call",
         at_bank="bank.reads.matching:at_the_bank",
     )
     bank: BankService = _service(
@@ -133,6 +145,7 @@ class Application:
         elections="meetings.voting.reads.elections:announced",
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
+    guard: GuardService = _service("guard.service:GuardService")
     presence_hours: PresenceHoursService = _service("meetings.service.hours:PresenceHoursService")
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")
     proxies: ProxiesDesk = _service(
@@ -155,8 +168,18 @@ class Application:
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
+    member_years: MemberYearsService = _service("reports.service.member_year:MemberYearsService")
+    objectives: ObjectivesService = _service("objectives.service:ObjectivesService")
+    projects: ProjectsService = _service("projects.service:ProjectsService")
+    pledges: PledgesService = _service("pledges.service:PledgesService")
+    pledge_papers: PledgePapersService = _service("pledges.service.papers:PledgePapersService")
+    press: PressService = _service("press.service:PressService")
+    press_papers: PressPapersService = _service(
+        "press.service.papers:PressPapersService", figures="application.releases:release_figures"
+    )
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
+    reports: ReportsService = _service("reports.service:ReportsService")
     directory: DirectoryService = _service("directory.service:DirectoryService")
     lives: LivesService = _service(
         "lives.service:LivesService",
@@ -192,6 +215,7 @@ class Application:
             _later("application.matches:follow_payments"),
             _later("application.matches:follow_locks"),
             _later("meetings.register.entailed:follow_approvals"),
+            _later("reports.entailed:follow_reports"),
         )
         store.checks = (
             _later("books.entailed:refuse_locked"),

@@ -5,12 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from typing import Any
 
+from secretariat.base.addresses import PostalAddress
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_, Reason, _
+from secretariat.base.text import sort_name
 from secretariat.mailing.rules import Halt, MessageState, Trouble
 from secretariat.members.rows import Reader
 from secretariat.members.rules import Channel
+from secretariat.members.rules.names import split_full_name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,6 +51,17 @@ def mention_of(channel: Channel) -> str:
     return _("Registered letter with acknowledgement of receipt") if channel is Channel.REGISTERED else ""
 
 
+def stranger(key: int, name: str, email: str, *, person: str = "", is_person: bool = False) -> Reader:
+    """An organisation with its ``person``, or a person, known by an e-mail address only; ``key`` is below zero."""
+    told = split_full_name(name if is_person else person)
+    return Reader(
+        party_id=key, number="", name=name, sort_key=sort_name(name), is_organisation=not is_person,
+        civility=told.civility, first_name=told.first_name, last_name=told.last_name, function="",
+        representative=person, channel=Channel.EMAIL, email=email, address=PostalAddress(), address_lines=(),
+        address_problem=(N_("has no e-mail address"), {}),
+    )  # fmt: skip
+
+
 def addressee(
     reader: Reader, detail: str = "", aside: Reason | None = None, *, is_registered: bool = False
 ) -> Addressee:
@@ -74,7 +89,8 @@ def addressee(
 class Enclosure:
     """A file that may go with the text: made in each reader's name, or the same for all, unless ``detail`` says more.
 
-    One that the text does not make itself has ``make``, which gives the files of a party; it goes with e-mails only.
+    One that the text does not make itself has ``make``, which gives the files of a party; it goes with e-mails only,
+    unless it has a ``page`` too: given the paper of letters, what draws it behind that of a party, if it has one.
     """
 
     key: str
@@ -84,6 +100,9 @@ class Enclosure:
     is_printed: bool = True  # behind the letters on paper too
     detail: str = ""
     make: Callable[[int], tuple[File, ...]] | None = field(default=None, compare=False)
+    page: Callable[[Any], Callable[[int], Callable[[int, int], object] | None]] | None = field(
+        default=None, compare=False
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
