@@ -49,6 +49,8 @@ KNOWN = Directory(
         ("Samuel Joubert + 1", ["Samuel Joubert||", "Accompagnant de Samuel Joubert||"]),
         ("2. Julie Petit (+ conjoint), Canal+", ["Julie Petit|Canal+|", "Accompagnant de Julie Petit||"]),
         ("Samuel Joubert + Zoé Lenoir", ["Samuel Joubert||", "Zoé Lenoir||"]),
+        ("Nous serons là avec Luc Roy <s@a.example> et Zoé Lenoir (z@b.example).",
+         ["Luc Roy||s@a.example", "Zoé Lenoir||z@b.example"]),
         ("Bonjour Yasmine Toumi,\nvoici les inscrits :\nnous serons ravis de venir\nMerci ! Cordialement", []),
         (
             "Objet : Atelier\n> Merci d'inscrire Paul Le Goff et yasmine toumi.\n\nCordialement,\n\nZoé Lenoir\n"
@@ -59,6 +61,26 @@ KNOWN = Directory(
 )  # fmt: skip
 def test_a_text_names_these_people_and_nobody_else(text: str, people: list[str]) -> None:
     assert [f"{each.name}|{each.organisation}|{each.email}" for each in lines_of_text(text, KNOWN)] == people
+
+
+@pytest.mark.parametrize(
+    ("text", "coming"),
+    [
+        ("Luc Roy viendra. Par contre Zoé Lenoir ne viendra pas.", ["Luc Roy"]),
+        ("Zoé Lenoir ne pourra finalement pas venir, Luc Roy la remplace", ["Luc Roy"]),
+        ("Luc Roy sera présent, Zoé Lenoir est excusée", ["Luc Roy"]),
+        ("Merci d'inscrire Luc Roy, Zoé Lenoir ne sera pas là", ["Luc Roy"]),
+        ("Merci de désinscrire Zoé Lenoir et d’inscrire Luc Roy", ["Luc Roy"]),
+        ("Zoé Lenoir (absente)\nLuc Roy, Corail", ["Luc Roy"]),
+        ("Hélas Luc Roy, Paul Martin et Zoé Lenoir ne viendront pas", []),
+        ("Excusés : Luc Roy, Zoé Lenoir", []),
+        ("Luc Roy ne mange pas de porc", ["Luc Roy"]),
+    ],
+)
+def test_who_is_said_not_to_come_is_not_registered(text: str, coming: list[str]) -> None:
+    steps = plan(Ground(lines=recognise(lines_of_text(text, KNOWN), KNOWN), today=TODAY), Answers()).steps
+    assert [step.name for step in steps if step.deed is not Deed.DECLINED] == coming
+    assert steps
 
 
 @pytest.mark.parametrize(

@@ -245,6 +245,34 @@ def test_a_file_whose_headers_tell_nothing_is_read_as_its_columns_are_said(app: 
     assert [step.who.organisation_name for step in planned(app, said).steps] == ["Cobalt Sécurité", "Marais"]
 
 
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_no_sign_and_no_negation_of_a_file_is_dropped(app: Application) -> None:
+    event_id = workshop(app)
+    lines = (
+        ticket(1, "Zoé Lenoir", "", "-45,00"),
+        *(ticket(2, "Yves Lebrun", "", amount) for amount in ("45,00", "-45,00")),
+        *(ticket(3, "Anne Petit", "", amount) for amount in ("45,00", "-15,00")),
+        ticket(4, "Luc Roy", "", status="Non payé"),
+        ticket(5, "Paul Martin", "", status="Contesté"),
+        ticket(6, "Marc Fontanel", "", status="Non remboursé"),
+    )
+    take_twice(app, of_file(event_id, HELLOASSO, *lines))
+    take_twice(app, of_file(event_id, "Nom;Prénom;Montant;Payé", "Joubert;Samuel;90;non", "Toumi;Yasmine;90;oui"))
+    assert {name: row.paid for name, row in people(app, event_id).items()} == {
+        "Anne Petit": 30, "Luc Roy": 0, "Paul Martin": 0, "Marc Fontanel": 45, "Samuel Joubert": 0, "Yasmine Toumi": 90,
+    }  # fmt: skip
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_a_ticket_that_was_not_scanned_did_not_come(app: Application, clock: FixedClock) -> None:
+    event_id = workshop(app)
+    clock.instant = datetime(2027, 6, 16, 9, tzinfo=PARIS)
+    lines = (ticket(1, "Luc Roy", "", status="Scanné"), ticket(2, "Zoé Lenoir", "", status="Non scanné"))
+    assert [step.deed for step in planned(app, of_file(event_id, HELLOASSO, *lines)).steps] == [
+        Deed.PRESENT, Deed.REGISTER
+    ]  # fmt: skip
+
+
 def test_an_amount_that_is_none_and_a_cancelled_event_are_refused(app: Application) -> None:
     event_id = workshop(app)
     with pytest.raises(WrongList, match="Ligne 3"):

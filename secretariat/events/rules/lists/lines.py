@@ -36,7 +36,8 @@ class ListLine:
 
     ``email`` may be that of who ordered for several (``is_payers_email``). ``amount`` is what the place was sold for,
     ``extras`` what its options were, by name, before the ``discount``; without an amount a list may say that the price
-    ``is_settled``. ``came`` is None where a list does not tell who was there.
+    ``is_settled``. An amount that ``is_given_back`` was written with a minus. ``came`` is None where a list does not
+    tell who was there.
     """
 
     id: str
@@ -61,6 +62,7 @@ class ListLine:
     discount: Decimal = ZERO
     is_paid: bool = False
     is_settled: bool = False
+    is_given_back: bool = False
     method: PaymentMethod = PaymentMethod.UNKNOWN
     is_online: bool = False
     options: Mapping[str, str] = field(default_factory=dict)

@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from itertools import pairwise
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
@@ -32,7 +33,10 @@ _METHODS = {
 _CANCELLED = (
     "annul", "cancel", "refus", "abandon", "echec", "echou", "expir", "delet", "supprim", "transferred", "desinscri",
 )  # fmt: skip
-_UNPAID = ("attente", "pending", "unpaid", "impaye", "door", "invoice")
+_UNPAID = ("attente", "pending", "unpaid", "impaye", "door", "invoice", "payer", "regler")
+_DISPUTED = ("contest", "litige", "disput", "chargeback")
+_PAID = ("pay", "regl", "paid", "encaiss", "recu", "valid")
+_NOT = ("non", "not", "pas")
 _CAME = ("checked", "scanne", "enregistre", "present")
 _SETTLED = frozenset(("oui", "yes", "x", "ok", "paye", "regle", "vrai", "true", "paid"))
 
@@ -57,7 +61,7 @@ def lines_of_table(
         for row in table.rows
         for line in reader.places(row)
     ]
-    return _told_apart(lines)
+    return _told_apart(_netted(lines))
 
 
 class _Reader:
@@ -130,25 +134,30 @@ class _Reader:
         status, means, said_paid = cell(Held.STATUS), cell(Held.METHOD), cell(Held.PAID)
         amount = self._amount(row, self._at.get(Held.AMOUNT))
         is_told = self._is_sold or any(map(str.isdecimal, said_paid))
+        told = [row.cells[self._at[each]] for each in (Held.AMOUNT, Held.PAID) if each in self._at]
+        is_back = any((amount_of(each, self._mark) or 0) < 0 for each in told if each)
         if amount is None and is_told and (amount := self._amount(row, self._at.get(Held.PAID))) is not None:
             net = amount - (self._amount(row, self._at.get(Held.FEES)) or ZERO)
             amount = net if amount not in self._prices and net in self._prices else amount
         method = next((_METHODS[word] for word in words(f"{means} {said_paid}") if word in _METHODS), None)
         is_online = self._is_sold and method in (None, PaymentMethod.CARD) and "hors" not in words(status)
-        is_part = _says(status, ("partiel", "partial"))
+        is_part, is_disputed = _says(status, ("partiel", "partial")), _says(status, _DISPUTED)
+        is_unpaid = is_disputed or _says(f"{status} {means}", _UNPAID) or _denies(f"{status} {means}", _PAID)
+        is_unpaid = is_unpaid or _says(said_paid, _UNPAID) or (bool(said_paid) and not is_taken(said_paid))
         return ListLine(
             id=str(row.line), number=row.line, name=name, last_name=tidy_name(last), email=email,
             organisation=cell(Held.ORGANISATION), payer_email=cell(Held.PAYER_EMAIL) or email,
             is_payers_email=not own and bool(payer) and not is_same_name(payer, name),
-            note=" · ".join(filter(None, (cell(Held.NOTE), unusable, status if is_part else ""))),
+            note=" · ".join(filter(None, (cell(Held.NOTE), unusable, status if is_part or is_disputed else ""))),
             ticket=cell(Held.TICKET) or (cell(Held.ORDER) and f"{cell(Held.ORDER)}/"), reference=cell(Held.ORDER),
             ordered_on=day_of(cell(Held.DAY), self._days), status=status, tariff=cell(Held.TARIFF), amount=amount,
-            order=Order.STANDS if is_part else _order(status, cell(Held.ATTENDS)),
+            order=Order.REFUNDED if is_back else Order.STANDS if is_part else _order(status, cell(Held.ATTENDS)),
+            is_given_back=is_back,
             extras={
                 self._question(asked): price for at, asked in self._priced.items() if (price := self._amount(row, at))
             },
             discount=self._amount(row, self._at.get(Held.DISCOUNT)) or ZERO,
-            is_paid=amount is not None and (is_told or bool(said_paid)) and not _says(f"{status} {means}", _UNPAID),
+            is_paid=amount is not None and (is_told or bool(said_paid)) and not is_unpaid,
             is_settled=amount is None and " ".join(words(said_paid)) in _SETTLED | _METHODS.keys(),
             method=method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN), is_online=is_online,
             options={
@@ -176,7 +185,30 @@ class _Reader:
 
 
 def _says(cell: str, beginnings: tuple[str, ...]) -> bool:
-    return any(word.startswith(beginnings) for word in words(cell))
+    """Whether a word begins so, and is not denied: « non remboursé » says no refund."""
+    return any(word.startswith(beginnings) and before not in _NOT for before, word in pairwise(("", *words(cell))))
+
+
+def _denies(cell: str, beginnings: tuple[str, ...]) -> bool:
+    said = (word for word in words(cell) if word not in ("encore", "yet"))
+    return any(word.startswith(beginnings) and before in _NOT for before, word in pairwise(said))
+
+
+def _netted(lines: Sequence[ListLine]) -> list[ListLine]:
+    """A negative line takes back the place that another line sold, or a part of its price."""
+    sold: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
+    found = dict(enumerate(lines))
+    for at, line in found.items():
+        if line.order is Order.STANDS and line.paid:
+            sold[line.ticket, bare(line.name)].append(at)
+    for at, back in enumerate(lines):
+        if back.is_given_back and back.order is Order.REFUNDED and (same := sold[back.ticket, bare(back.name)]):
+            line, amount = found[same[-1]], found.pop(at).amount or ZERO
+            if amount < line.paid:
+                found[same[-1]] = replace(line, discount=line.discount + amount)
+            else:
+                found[same.pop()] = replace(line, order=Order.REFUNDED)
+    return list(found.values())
 
 
 def _order(status: str, attends: str) -> Order:

@@ -9,8 +9,9 @@ from dataclasses import replace
 
 from secretariat.base.text import bare, fold, squeeze, words
 from secretariat.events.rules.lists.columns import NAMING, held_by_headers
+from secretariat.events.rules.lists.declining import declines
 from secretariat.events.rules.lists.known import Directory
-from secretariat.events.rules.lists.lines import ListLine, companion_name, sorted_email, tidy_name
+from secretariat.events.rules.lists.lines import ListLine, Order, companion_name, sorted_email, tidy_name
 from secretariat.interchange.shapes import Row, Table
 from secretariat.members.rules.names import bears_name, is_civility, is_first_name, is_of_firm, is_of_person
 
@@ -69,12 +70,21 @@ def lines_of_text(text: str, directory: Directory) -> list[ListLine]:
         people = _listed(typed, start, directory, is_signature) or list(_spoken(typed, start, directory))
         has_signed = is_signature or (bool(people) and bool(_CLOSING.match(fold(typed))))
         is_signature = is_signature or bool(_CLOSING.match(fold(typed)))
-        for line in people:
+        for line in (_heeded(each, typed, start) for each in people):
             if not line.name and found and not found[-1].email and bears_name(line.email, found[-1].last_name):
                 found[-1] = replace(found[-1], email=line.email)
             elif line.name or not (is_signature and found):
                 found.append(line)
     return with_ids(found)
+
+
+def _heeded(line: ListLine, typed: str, start: int) -> ListLine:
+    """With what its sentence says of it; a line that names one person is his whole."""
+    if line.span is None:
+        return line
+    begins, ends = (each - start for each in line.span)
+    is_declined = declines(typed, begins, begins if (begins, ends) == (0, len(typed)) else ends)
+    return replace(line, order=Order.DECLINED) if is_declined else line
 
 
 def with_ids(lines: Sequence[ListLine]) -> list[ListLine]:
@@ -126,7 +136,7 @@ def _spoken(typed: str, start: int, directory: Directory) -> Iterator[ListLine]:
     """Whom a sentence names: known people, first names with a family name, and addresses; not who is greeted."""
     emails = list(_EMAIL.finditer(typed))
     said = list(_WORD.finditer(_EMAIL.sub(lambda found: "\0" * len(found[0]), typed)))
-    found = [(email.start(), _line("", "", email[1], (start + email.start(), start + email.end()))) for email in emails]
+    found: list[tuple[int, ListLine]] = []
     at = 0
     while at < len(said):
         runs = [said[at : at + count] for count in (4, 3, 2) if at + count <= len(said)]
@@ -136,9 +146,13 @@ def _spoken(typed: str, start: int, directory: Directory) -> Iterator[ListLine]:
         count, name = known or next((each for each in texts if _is_written_name(each[1])), (1, ""))
         is_greeted = at == 1 and _GREETING.match(fold(typed)) and "," not in typed[: said[at].start()]
         if name and not is_greeted and not (at and fold(said[at - 1][0]) in _NAMED_AFTER):
-            begins = start + said[at].start()
-            found.append((said[at].start(), _line(name, "", "", (begins, begins + len(name)))))
+            begins, ends = said[at].start(), said[at].start() + len(name)
+            # Only an address in brackets is surely that of the name before it.
+            own = [each for each in emails if each[0][0] in "<([" and typed[ends : each.end()].strip() == each[0]]
+            emails = [each for each in emails if each not in own]
+            found.append((begins, _line(name, "", own[0][1] if own else "", (start + begins, start + ends))))
         at += count
+    found += ((each.start(), _line("", "", each[1], (start + each.start(), start + each.end()))) for each in emails)
     return (line for _at, line in sorted(found, key=lambda each: each[0]))
 
 
