@@ -5,6 +5,7 @@ Whoever does not bring the secret gets the same empty answer, whatever was asked
 
 from __future__ import annotations
 
+import io
 import ipaddress
 import logging
 import re
@@ -17,6 +18,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler
 from time import monotonic
 from typing import Any
 
@@ -27,7 +29,6 @@ logger = logging.getLogger("secretariat")
 
 SECRET_BYTES = 24
 _TURN_S = 0.1
-_FIRST_LINE = re.compile(r"([A-Z]+) /([\w-]+)/ HTTP/1\.[01]", re.ASCII)
 _ALWAYS = {
     "Cache-Control": "no-store",
     "Connection": "close",
@@ -100,6 +101,7 @@ class WebServer(socketserver.ThreadingTCPServer):
         self._host = f"{host}:{self.socket.getsockname()[1]}"
         self.link = f"http://{self._host}/{self._secret}/"
         self._served: dict[socket.socket, str] = {}
+        self._strangers: dict[socket.socket, None] = {}  # those of them that showed no secret yet, the oldest first
         self._lock, self._closing = threading.Lock(), threading.Event()
         self._thread = threading.Thread(target=self._listen, name="web", daemon=True)
         self._thread.start()
@@ -130,14 +132,21 @@ class WebServer(socketserver.ThreadingTCPServer):
         address = client_address[0]
         with self._lock:
             counts = Counter(self._served.values())
-            has_room = counts.total() < self._limits.connections and counts[address] < self._limits.from_one
-            if is_taken := has_room and is_local(address):
-                self._served[request] = address
-        return is_taken
+            if counts[address] >= self._limits.from_one or not is_local(address):
+                return False
+            if counts.total() >= self._limits.connections:
+                if (oldest := next(iter(self._strangers), None)) is None:
+                    return False
+                del self._strangers[oldest], self._served[oldest]
+                with suppress(OSError):
+                    oldest.shutdown(socket.SHUT_RDWR)
+            self._served[request], self._strangers[request] = address, None
+        return True
 
     def close_request(self, request: Any) -> None:
         with self._lock:
             self._served.pop(request, None)
+            self._strangers.pop(request, None)
         request.close()
 
     def handle_error(self, request: Any, client_address: Any) -> None:
@@ -145,7 +154,7 @@ class WebServer(socketserver.ThreadingTCPServer):
 
     def finish_request(self, request: Any, client_address: Any) -> None:
         try:
-            answer = self._answer(_Incoming(request, self._limits))
+            answer = self._answer(_Request(request, self._limits))
         except _Refused as refused:
             answer = Answer(refused.status)
         except OSError:
@@ -156,57 +165,70 @@ class WebServer(socketserver.ThreadingTCPServer):
             request.settimeout(self._limits.seconds)
             request.sendall("\r\n".join(lines).encode() + answer.body)
 
-    def _answer(self, incoming: _Incoming) -> Answer:
-        first, *lines = incoming.head().split("\r\n")
-        headers = {name.lower(): value.strip() for name, _colon, value in (line.partition(":") for line in lines)}
-        asked = _FIRST_LINE.fullmatch(first)
-        if not asked or not secrets.compare_digest(asked[2], self._secret) or headers.get("host") != self._host:
+    def _answer(self, asked: _Request) -> Answer:
+        is_known = secrets.compare_digest(asked.path.partition("?")[0].encode(), f"/{self._secret}/".encode())
+        if not is_known or asked.header("Host") != self._host:
             raise _Refused(HTTPStatus.NOT_FOUND)
-        if asked[1] == "GET":
+        with self._lock:
+            self._strangers.pop(asked.request, None)
+        if asked.command == "GET":
             return self._page
-        if asked[1] != "POST":
+        if asked.command != "POST":
             raise _Refused(HTTPStatus.METHOD_NOT_ALLOWED)
         # No form can send this type, and the script of another site must ask first, which is refused above.
-        if headers.get("content-type") != "application/json":
+        if asked.header("Content-Type") != "application/json":
             raise _Refused(HTTPStatus.UNSUPPORTED_MEDIA_TYPE)
-        length = headers.get("content-length", "")
-        if not re.fullmatch(r"[0-9]{1,12}", length) or "transfer-encoding" in headers:
+        length = asked.header("Content-Length")
+        if not re.fullmatch(r"[0-9]{1,12}", length) or "Transfer-Encoding" in asked.headers:
             raise _Refused(HTTPStatus.LENGTH_REQUIRED)
         if int(length) > self._limits.body:
             raise _Refused(HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
-        return self._exchange(incoming.body(int(length)))
+        return self._exchange(asked.body(int(length)))
 
 
-class _Incoming:
+class _Request(BaseHTTPRequestHandler):
+    """The head of one request, as the standard library reads it, within our limits; it answers nothing by itself."""
+
+    def __init__(self, connection: socket.socket, limits: Limits) -> None:
+        self.request, self._incoming = connection, _Incoming(connection, limits)
+        self.rfile = io.BufferedReader(self._incoming)
+        self.raw_requestline = self.rfile.readline()
+        if not self.parse_request():
+            raise _Refused(HTTPStatus.NOT_FOUND)
+
+    def send_error(self, code: int, message: str | None = None, explain: str | None = None) -> None:
+        """What cannot be read gets the same nothing as what has no secret."""
+
+    def header(self, name: str) -> str:
+        """Nothing for one that is given twice."""
+        values = self.headers.get_all(name, [])
+        return str(values[0]).strip() if len(values) == 1 else ""
+
+    def body(self, length: int) -> bytes:
+        self._incoming.allowed += length
+        return self.rfile.read(length)
+
+
+class _Incoming(io.RawIOBase):
     """The bytes of one request, which has one time for all of them: dripping them holds no connection longer."""
 
     def __init__(self, connection: socket.socket, limits: Limits) -> None:
-        self._connection, self._most = connection, limits.head
+        self._connection, self.allowed = connection, limits.head
         self._until = monotonic() + limits.seconds
-        self._read = b""
 
-    def head(self) -> str:
-        while b"\r\n\r\n" not in self._read[: self._most]:
-            if len(self._read) >= self._most:
-                raise _Refused(HTTPStatus.NOT_FOUND)
-            self._read_more()
-        head, _blank, self._read = self._read.partition(b"\r\n\r\n")
-        return head.decode("latin-1")
+    def readable(self) -> bool:
+        return True
 
-    def body(self, length: int) -> bytes:
-        while len(self._read) < length:
-            self._read_more()
-        return self._read[:length]
-
-    def _read_more(self) -> None:
-        left = self._until - monotonic()
-        if left <= 0:
+    def readinto(self, buffer: Any) -> int:
+        if self.allowed <= 0:
+            raise _Refused(HTTPStatus.NOT_FOUND)
+        if (left := self._until - monotonic()) <= 0:
             raise TimeoutError
         self._connection.settimeout(left)
-        more = self._connection.recv(16_384)
-        if not more:
+        if not (count := self._connection.recv_into(buffer, min(len(buffer), self.allowed))):
             raise ConnectionAbortedError
-        self._read += more
+        self.allowed -= count
+        return count
 
 
 def _listening(host: str, port: int, backlog: int) -> socket.socket:

@@ -71,6 +71,8 @@ def test_a_stranger_gets_the_same_nothing_whatever_he_asks(web: WebServer) -> No
         )
     ]  # fmt: skip
     asked.append("GET {path} HTTP/1.1\r\nHost: rebound.example\r\n\r\n")
+    asked.append("GET {path} HTTP/1.1\r\nHost: rebound.example\r\nHost: {host}\r\n\r\n")
+    asked += ["GET {path}\r\n\r\n", "GET {path} HTTP/9.9\r\n\r\n", "\r\n\r\n"]
     (answer,) = {ask(web, each) for each in asked}
     assert answer.startswith(b"HTTP/1.1 404 ")
     assert answer.endswith(b"Content-Length: 0\r\n\r\n")
@@ -83,6 +85,7 @@ def test_a_stranger_gets_the_same_nothing_whatever_he_asks(web: WebServer) -> No
         ("OPTIONS", "Origin: https://elsewhere.example\r\n", 405),
         ("POST", "Content-Type: text/plain\r\nContent-Length: 0\r\n", 415),
         ("POST", JSON + "Content-Length: -1\r\n", 411),
+        ("POST", JSON + "Content-Length: 9\r\nContent-Length: 0\r\n", 411),
         ("POST", JSON + "Content-Length: 0\r\nTransfer-Encoding: chunked\r\n", 411),
         ("POST", JSON + "Content-Length: 200000000\r\n", 413),
     ],
@@ -111,6 +114,18 @@ def test_one_address_holds_few_connections_and_closing_leaves_nothing() -> None:
     assert set(threading.enumerate()) <= threads
     with pytest.raises(ConnectionRefusedError):
         connect(server)
+
+
+def test_the_link_holds_with_what_a_messenger_adds_to_it(web: WebServer) -> None:
+    assert ask(web, "GET {path}?from=chat HTTP/1.1\r\nHost: {host}\r\n\r\n").endswith(b"the page")
+
+
+def test_strangers_who_say_nothing_give_way_to_who_has_the_link() -> None:
+    with ExitStack() as stack:
+        server = stack.enter_context(closing(serving(connections=3, seconds=600)))
+        held = [stack.enter_context(connect(server)) for _each in range(3)]
+        assert ask(server).endswith(b"the page")
+        assert rest(held[0]) == b""
 
 
 def test_a_port_that_is_taken_gives_way_to_another(web: WebServer) -> None:

@@ -23,7 +23,7 @@ from secretariat.base.errors import EnvironmentFault
 from secretariat.base.i18n import language, set_language
 from secretariat.events.commands import Register
 from secretariat.events.rows import RegistrationRow
-from secretariat.events.rules import RegistrationState
+from secretariat.events.rules import EventKind, RegistrationState
 from secretariat.store.store import Store
 from tests.services.test_events import PARIS, draft, person
 
@@ -96,6 +96,24 @@ def test_a_check_in_has_the_hour_of_the_touch_and_is_not_the_laptops_to_undo(
     assert arrived_at is not None
     assert (arrived_at.time(), app.history(limit=1)[0].actor) == (time(8, 10), "Téléphone 1")
     assert app.undo_log.next_undo() == last
+
+
+def test_an_hour_that_cannot_be_is_that_of_the_laptop(app: Application, event_id: int, door: OpenDoor) -> None:
+    told(door, gesture("in", person=app.events.registrations(event_id)[0].id, age=2**31 - 1))
+    assert app.events.registrations(event_id)[0].arrived_at == app.clock.now()
+
+
+def test_who_came_in_the_morning_of_a_training_is_expected_again_after_lunch(
+    app: Application, event_id: int, clock: FixedClock
+) -> None:
+    made = app.events.create_event(draft("RGPD", kind=EventKind.TRAINING, starts=time(9), ends=time(17)))
+    luc = app.events.add_walk_in(Register(event_id=made, name="Luc Roy")).registration_id
+    with closing(OpenDoor(app, made, "127.0.0.1", port=0)) as door:
+        assert exchange(door)["people"][0]["here"]
+        clock.instant = datetime(2027, 6, 1, 13, 20, tzinfo=PARIS)
+        assert not exchange(door)["people"][0]["here"]
+        assert exchange(door, gesture("in", person=luc))["people"][0]["here"]
+    assert len(app.attendance.sheet(made).attended[luc]) == 2
 
 
 def test_a_gesture_sent_again_is_not_done_again_even_by_another_door(

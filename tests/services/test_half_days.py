@@ -27,6 +27,7 @@ from secretariat.events.commands.half_days import SaveHalfDay
 from secretariat.events.rules import EventKind, RegistrationState
 from secretariat.events.rules.half_days import Hours, day_count, likely, minutes
 from secretariat.events.service.attendance import HalfDayStays, NoCertificate, NotHeldYet
+from secretariat.events.service.desk import AlreadyPresent, NotPresent
 from tests.documents.hearing import hear
 from tests.documents.papers import image, ink_box, texts
 from tests.helpers.tables import assert_undoable
@@ -130,6 +131,24 @@ def test_who_attended_a_half_day_is_present_and_keeps_it_from_being_removed(app:
     app.events.mark_registration(paul, RegistrationState.ABSENT)
     assert service.sheet(training).attended[paul] == ()
     service.drop_half_day(training, MORNING)
+
+
+def test_the_door_ticks_the_half_day_that_people_come_for(app: Application, training: int, clock: FixedClock) -> None:
+    paul, zoe = ids(app, training)
+    assert_undoable(app, lambda: app.events.check_in(paul))
+    with pytest.raises(AlreadyPresent):
+        app.events.check_in(paul)
+    clock.instant = datetime(2027, 6, 2, 8, 45, tzinfo=PARIS)
+    assert app.attendance.awaited_again(training) == {paul}
+    for each in (paul, zoe):
+        app.events.check_in(each)
+    luc = app.events.add_walk_in(Register(event_id=training, name="Luc Roy")).registration_id
+    assert app.attendance.sheet(training).attended == {paul: (MORNING, THIRD), zoe: (THIRD,), luc: (THIRD,)}
+    for each in (paul, zoe):
+        app.events.undo_check_in(each)
+    assert app.attendance.sheet(training).attended == {paul: (MORNING,), zoe: (), luc: (THIRD,)}
+    with pytest.raises(NotPresent):
+        app.events.undo_check_in(paul)
 
 
 def test_at_an_event_of_one_half_day_the_door_says_who_attended(app: Application, training: int) -> None:

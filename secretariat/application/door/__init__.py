@@ -60,7 +60,7 @@ class OpenDoor:
         self._app, self._event_id, self._desk = app, event_id, PhoneDesk(app, sheet)
         self._phones: dict[str, Phone] = {}
         self._list: dict[str, Any] = {}
-        self._revision, self._is_old = 0, True
+        self._revision, self._is_old, self._read_at = 0, True, now
         self._turn = threading.Lock()  # one exchange at a time: a gesture that comes twice waits for its own answer
         self._server = WebServer(
             host, port, page=door_page(sheet), exchange=self._exchange,
@@ -121,9 +121,10 @@ class OpenDoor:
         return said if asked.revision == self._revision else {**said, "revision": self._revision, **self._list}
 
     def _read_list(self) -> None:
-        if self._is_old or not self._list:
-            self._is_old = False
+        minute = self._app.clock.now().replace(second=0, microsecond=0)  # a half-day ends without any change
+        if self._is_old or not self._list or minute != self._read_at:
+            self._is_old, self._read_at = False, minute
             self._desk.sheet = self._app.events.sheet(self._event_id)
-            found = list_of(self._desk.sheet)
+            found = list_of(self._desk.sheet, self._app.attendance.awaited_again(self._event_id))
             if found != self._list:
                 self._list, self._revision = found, self._revision + 1

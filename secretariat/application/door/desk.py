@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from secretariat.application.door.gestures import Act, Gesture
@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger("secretariat")
 _REMEMBERED = 20_000
+_OLDEST = timedelta(days=7)  # beyond, the clock of the telephone was set meanwhile
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +69,7 @@ class PhoneDesk:
             if self._app.store.has_recorded(operation):  # before the door was closed and opened again
                 return Told("ok", _("Recorded already"))
             with operation.carried_out():
-                return self._done(gesture, now - gesture.age)
+                return self._done(gesture, now - gesture.age if gesture.age < _OLDEST else now)
         except EnvironmentFault:
             raise
         except Refusal as refusal:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import base64
 import hashlib
 import json
+from collections.abc import Collection
+from dataclasses import replace
 from html import escape
 from http import HTTPStatus
 from string import Template
@@ -44,11 +46,15 @@ def door_page(sheet: EventSheet) -> Answer:
     return Answer(HTTPStatus.OK, page.encode(), headers)
 
 
-def list_of(sheet: EventSheet) -> dict[str, Any]:
-    """What a telephone is told of an event: who is on its list, by family name, and has still to pay; no address."""
+def list_of(sheet: EventSheet, again: Collection[int] = ()) -> dict[str, Any]:
+    """What a telephone is told of an event: who is on its list, by family name, and has still to pay; no address.
+
+    Those who are awaited ``again`` are not here yet.
+    """
     listed = (row for row in sheet.registrations if row.state is not RegistrationState.CANCELLED)
     people = sorted(listed, key=family_first)
     when = when_text(sheet.row)
+    people = [replace(row, state=RegistrationState.REGISTERED) if row.id in again else row for row in people]
     told = [_person(row, sheet) for row in people]
     return {"title": sheet.row.title, "when": when[:1].upper() + when[1:], "people": told}
 

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from datetime import datetime
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.events import reads
-from secretariat.events.records import HalfDay, Presence
+from secretariat.events.records import Event, HalfDay, Presence
 from secretariat.events.rows import EventRow
 from secretariat.events.rows.half_days import HalfDaysSheet
 from secretariat.events.rules import TAKES_A_PLACE, EventKind, RegistrationState
@@ -31,6 +32,26 @@ def to_sign(session: Session, event: EventRow) -> tuple[Hours, ...]:
     """The half-days that people sign for: those recorded; else those that a training is likely to have; else none."""
     found = tuple(recorded(session, event.id))
     return found or (likely(event.starts_at, event.ends_at) if event.kind is EventKind.TRAINING else ())
+
+
+def at_the_door(session: Session, event: Event, at: datetime) -> Hours | None:
+    """The half-day that somebody comes for at an instant, where people sign for several: that day's next to end."""
+    zone = ZoneInfo(event.time_zone)
+    starts_at, ends_at, at = (each.astimezone(zone) for each in (event.starts_at, event.ends_at, at))
+    usual = likely(starts_at, ends_at) if event.kind is EventKind.TRAINING else ()
+    signed = tuple(recorded(session, event.id)) or usual
+    to_end = (each for each in signed if each.on(starts_at.date()) == at.date() and at.time() < each.ends)
+    return next(to_end, None) if len(signed) > 1 else None
+
+
+def awaited_again(session: Session, event_id: int, *, now: datetime) -> frozenset[int]:
+    """The registrations of those who are present, and not ticked for the half-day :func:`at_the_door`."""
+    event = session.get(Event, event_id)
+    if event is None or (hours := at_the_door(session, event, now)) is None:
+        return frozenset()
+    sheet = half_days_sheet(session, event_id, now=now)
+    present = (row.id for row in sheet.people if row.state is RegistrationState.PRESENT)
+    return frozenset(id_ for id_ in present if hours not in sheet.attended[id_])
 
 
 def half_days_sheet(session: Session, event_id: int, *, now: datetime) -> HalfDaysSheet:

@@ -17,12 +17,12 @@ from secretariat.events import reads
 from secretariat.events.commands.half_days import SaveHalfDay
 from secretariat.events.printing.badges import badges
 from secretariat.events.printing.completion import certificates
-from secretariat.events.reads.half_days import half_days_sheet, presences, recorded
-from secretariat.events.records import Event, HalfDay, Presence, Registration
+from secretariat.events.reads.half_days import awaited_again, half_days_sheet, presences
+from secretariat.events.records import HalfDay, Presence, Registration
 from secretariat.events.rows.half_days import HalfDaysSheet
 from secretariat.events.rules import EventState, RegistrationState
 from secretariat.events.rules.half_days import Hours, day_count
-from secretariat.store.units import WriteUnit
+from secretariat.events.service.half_days import written_down
 
 _GONE = N_("This half-day was changed or removed meanwhile: look at the list again.")
 _OUTSIDE = N_("{day} is not a day of the event: change the half-day, or the dates of the event.")
@@ -49,13 +49,18 @@ class AttendanceService(Actions):
         with self._store.read() as unit:
             return half_days_sheet(unit.session, event_id, now=self._store.clock.now())
 
+    def awaited_again(self, event_id: int) -> frozenset[int]:
+        """The registrations of those who are present, and whom the door did not see for the half-day that runs."""
+        with self._store.read() as unit:
+            return awaited_again(unit.session, event_id, now=self._store.clock.now())
+
     def save_half_day(self, command: SaveHalfDay) -> None:
         """Add a half-day, or change one: who attended it keeps it.
 
         Raises ``Invalid`` for a day that is none of the event's and for hours that another half-day has.
         """
         with self._store.write("") as unit:
-            sheet, rows = _recorded(unit, command.event_id)
+            sheet, rows = written_down(unit, command.event_id)
             event = sheet.event
             hours = Hours((command.starts_on - event.starts_on).days, command.starts, command.ends)
             unit.label(N_("Half-day of {day} recorded"), day=date_text(command.starts_on))
@@ -73,7 +78,7 @@ class AttendanceService(Actions):
     def drop_half_day(self, event_id: int, hours: Hours) -> None:
         """Remove a half-day that nobody attended. Raises ``HalfDayStays``."""
         with self._store.write("") as unit:
-            sheet, rows = _recorded(unit, event_id)
+            sheet, rows = written_down(unit, event_id)
             unit.label(N_("Half-day of {day} removed"), day=date_text(hours.on(sheet.event.starts_on)))
             if hours not in rows:
                 raise NotFound(_GONE)
@@ -91,7 +96,7 @@ class AttendanceService(Actions):
         Who attended one is present at the event; who attended none is expected again, unless the door saw them come.
         """
         with self._store.write("") as unit:
-            sheet, rows = _recorded(unit, event_id)
+            sheet, rows = written_down(unit, event_id)
             if not rows.keys() >= set(half_days) or not sheet.attended.keys() >= set(registration_ids):
                 raise NotFound(N_("The list was changed meanwhile: look at it again."))
             if is_present and (sheet.event.state in _OFF or not half_days or not set(sheet.begun) >= set(half_days)):
@@ -143,23 +148,3 @@ class AttendanceService(Actions):
             sheet = reads.event_sheet(unit.session, event_id, now=self._store.clock.now())
             association, logo = association_reads.association_sheet(unit.session), association_reads.logo(unit.session)
         return badges(association, logo, sheet, only=only, blank=blank)
-
-
-def _recorded(unit: WriteUnit, event_id: int) -> tuple[HalfDaysSheet, dict[Hours, HalfDay]]:
-    """The sheet of an event, which is held until the end of the unit, and its half-days, with the tables made to say
-    just what the sheet says: what was only likely or understood is written, what no longer counts is removed."""
-    unit.session.get(Event, event_id, with_for_update=True)
-    sheet = half_days_sheet(unit.session, event_id, now=unit.now)
-    rows = recorded(unit.session, event_id) or {
-        each: unit.add(HalfDay(event_id=event_id, days_after=each.day, starts=each.starts, ends=each.ends))
-        for each in sheet.half_days
-    }
-    missing = {(person, rows[each].id) for person, attended in sheet.attended.items() for each in attended}
-    for presence in presences(unit.session, event_id):
-        if (key := (presence.registration_id, presence.half_day_id)) in missing:
-            missing.remove(key)
-        else:
-            unit.delete(presence)
-    for registration_id, half_day_id in sorted(missing):
-        unit.add(Presence(registration_id=registration_id, half_day_id=half_day_id))
-    return sheet, rows

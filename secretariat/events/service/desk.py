@@ -19,6 +19,7 @@ from secretariat.events.records import Event, Registration
 from secretariat.events.rows import CheckIn, Placed, Promoted, RegistrationRow
 from secretariat.events.rules import TAKES_REGISTRATIONS, EventState, RegistrationState, free_places, gives_places
 from secretariat.events.rules.tickets import ZERO, Footing, paid_of
+from secretariat.events.service.half_days import signing
 from secretariat.members.records import Party
 from secretariat.members.rules import Gender, gender_of
 from secretariat.store.units import WriteUnit
@@ -76,21 +77,30 @@ class RegistrationDesk(Actions):
             _refuse_cancelled(event)
             row = _registration(unit, event, command)
             _refuse_twice(unit, event, row)
+            half_day = signing(unit, event, at)
             row.is_walk_in = True
             row.state = RegistrationState.PRESENT
             row.arrived_at = _arrival(unit, event, at)
             unit.label(N_("{name} added at the door of “{title}”"), name=row.name, title=event.title)
-            return _checked(unit, unit.add(row), event)
+            unit.add(row)
+            if half_day:
+                half_day.tick(row)
+            return _checked(unit, row, event)
 
     def check_in(self, registration_id: int, at: datetime | None = None) -> CheckIn:
-        """Note that a person has arrived; somebody from the waiting list takes a place by being there."""
+        """Note that a person has arrived; somebody from the waiting list takes a place by being there.
+
+        Where people sign for several half-days, the one that they come for is ticked, and they come again for the next.
+        """
         with self._store.write(N_("{name} checked in")) as unit:
             row, event = _both(unit, registration_id)
             unit.label(N_("{name} checked in"), name=row.name)
             _refuse_cancelled(event)
-            if row.state is RegistrationState.PRESENT and row.arrived_at is None:
+            half_day = signing(unit, event, at)
+            is_here = half_day.has(row) if half_day else row.state is RegistrationState.PRESENT
+            if is_here and row.arrived_at is None:
                 raise AlreadyPresent(N_("{name} is noted as present already."), name=row.name)
-            if row.state is RegistrationState.PRESENT and row.arrived_at is not None:
+            if is_here and row.arrived_at is not None:
                 raise AlreadyPresent(
                     N_("{name} is already here, checked in at {time}."),
                     name=row.name,
@@ -99,6 +109,8 @@ class RegistrationDesk(Actions):
             had_waited = row.state is RegistrationState.WAITING
             row.state = RegistrationState.PRESENT
             row.arrived_at = _arrival(unit, event, at)
+            if half_day:
+                half_day.tick(row)
             return replace(_checked(unit, row, event), had_waited=had_waited)
 
     def undo_check_in(self, registration_id: int, version: int | None = None) -> Placed:
@@ -106,9 +118,15 @@ class RegistrationDesk(Actions):
         with self._store.write(N_("Check-in of {name} withdrawn")) as unit:
             row, event = _both(unit, registration_id, version)
             unit.label(N_("Check-in of {name} withdrawn"), name=row.name)
-            if row.state is not RegistrationState.PRESENT:
+            half_day = signing(unit, event)
+            stays = half_day is not None and half_day.has_another(row)
+            if row.state is not RegistrationState.PRESENT or (half_day and stays and not half_day.has(row)):
                 raise NotPresent(N_("{name} was not checked in."), name=row.name)
             row.arrived_at = None
+            if half_day:
+                half_day.untick(row)
+            if stays:
+                return _placed(unit, row, ())
             row.state = RegistrationState.CANCELLED if row.is_walk_in else RegistrationState.WAITING
             unit.session.flush()
             if not row.is_walk_in and free_places(event.capacity, reads.states_of(unit.session, event.id)) != 0:
