@@ -63,6 +63,8 @@ def test_what_is_left_out_to_answer_quickly_changes_nothing(
         for length in range(1, len(text) + 1):
             sheet.field.setText(text[:length])
             QApplication.sendPostedEvents()
+            sheet.lines.step(length % 2)
+            QApplication.sendPostedEvents()
             view = sheet.lines.viewport()
             corner = view.mapTo(window, QPoint())
             shown = window.screen().grabWindow(window.winId(), corner.x(), corner.y(), view.width(), view.height())
