@@ -17,6 +17,7 @@ from secretariat.demo.bodies import is_woman
 from secretariat.demo.dues import call_and_pay, save_scale
 from secretariat.demo.events import Guest, give_to_groups, make_events, sign_last_training
 from secretariat.demo.figures import PROFILES, Profile
+from secretariat.demo.hours import note_hours, tie_members
 from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
@@ -123,6 +124,8 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     others = [each for each in _distinct(people, figures.board + _OTHERS) if each not in seated]
     board = save_meetings(services, random, figures, place, today, [*alternating, *others], active=active)
     give_to_groups(services, board.bodies, today)
+    note_hours(services, figures, board.bodies, today)
+    tie_members(services, figures, {each.organisation_id for each in board.people})
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
     save_request(services, people[-1], today)
     save_notes(services, people, today)
