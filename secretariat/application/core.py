@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from secretariat.events.service.attendance import AttendanceService
     from secretariat.events.service.letters import EventLettersService
     from secretariat.events.service.tickets import TicketsService
+    from secretariat.guard.service import GuardService
     from secretariat.lives.service import LivesService
     from secretariat.mailing.accounts import Account
     from secretariat.mailing.rows import Round
@@ -63,6 +64,7 @@ if TYPE_CHECKING:
     from secretariat.privacy.service import PrivacyService
     from secretariat.projects.service import ProjectsService
     from secretariat.reports.service import ReportsService
+    from secretariat.reports.service.member_year import MemberYearsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
     from secretariat.subsidies.service import SubsidiesService
@@ -72,7 +74,7 @@ for _tables in (
     "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
     "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
     "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
-    "objectives.records", "projects.records",
+    "objectives.records", "projects.records", "guard.records",
     "books.records", "notes.records", "privacy.records",
     "reports.records",
     "pledges.records", "press.records",
@@ -119,6 +121,7 @@ class Application:
     dues_letters: DuesLettersService = _service(
         "dues.service.letters:DuesLettersService",
         next_vote="meetings.reads.ruling:next_vote_on",
+        with_call="reports.service.member_year:with_call",
         at_bank="bank.reads.matching:at_the_bank",
     )
     bank: BankService = _service(
@@ -144,6 +147,7 @@ class Application:
         elections="meetings.voting.reads.elections:announced",
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
+    guard: GuardService = _service("guard.service:GuardService")
     presence_hours: PresenceHoursService = _service("meetings.service.hours:PresenceHoursService")
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")
     proxies: ProxiesDesk = _service(
@@ -166,6 +170,7 @@ class Application:
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")
+    member_years: MemberYearsService = _service("reports.service.member_year:MemberYearsService")
     objectives: ObjectivesService = _service("objectives.service:ObjectivesService")
     projects: ProjectsService = _service("projects.service:ProjectsService")
     pledges: PledgesService = _service("pledges.service:PledgesService")
@@ -221,7 +226,11 @@ class Application:
             _later("meetings.register.entailed:follow_approvals"),
             _later("reports.entailed:follow_reports"),
         )
-        store.checks = (_later("books.entailed:refuse_locked"), _later("dues.entailed:refuse_called_twice"))
+        store.checks = (
+            _later("books.entailed:refuse_locked"),
+            _later("dues.entailed:refuse_called_twice"),
+            _later("lives.entailed:refuse_absorbed"),
+        )
         self.copies = Copies(
             store,
             count_members=self._member_count,
