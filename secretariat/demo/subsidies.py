@@ -62,12 +62,15 @@ def save_subsidies(services: Any, figures: Profile, today: date) -> None:
     making.follow(main, last, 120_000, 72_000, date(today.year, 6, 30), cap_percent=75, reference=f"{last}-118")
     making.follow(fair, last, 45_000, 45_000, date(today.year, 1, 1), reference=f"FNADT-{last}-07")
     making.follow(firms, last, 20_000, 20_000, date(today.year, 1, 1))
-    making.sign(main, last)
+    making.keep(main, StepKind.REPORT, Paper.CONVENTION, f"Convention {last}-118")
+    making.keep(main, StepKind.REPORT, Paper.VOUCHERS, f"Factures et paies {last}")
     again = services.subsidies.repeat(main)
     making.follow(again, today.year, 120_000, 72_000, date.max, cap_percent=75, reference=f"{today.year}-096")
     green = making.ask(europe, _GREEN, 54_000, today.year + 1)
     for label, nature, planned in (("Chargée de mission", Nature.STAFF, 52_000), ("Diagnostics", Nature.FEES, 38_000)):
         making.spend(label, nature, today.year + 1, 0, ((_GREEN, 100),), {green: (100, planned)})
+    making.keep(green, StepKind.REQUEST, Paper.ACCOUNTS, f"Comptes {last - 1}")
+    making.keep(green, StepKind.REQUEST, Paper.BUDGET, f"Budget {today.year}")
     services.subsidies.save_answers(SaveAnswers(subsidy_id=green, answers=_REQUEST))
     services.subsidies.date_step(DateStep(subsidy_id=green, kind=StepKind.REQUEST, due_on=today + timedelta(days=75)))
 
@@ -112,9 +115,9 @@ class _Making:
                 service.save_instalment(SaveInstalment(**self._days(id_, date(year + 1, 9, 15)), kind=StepKind.BALANCE,
                                                        amount=(granted - advance) * self._units))  # fmt: skip
 
-    def sign(self, subsidy_id: int, year: int) -> None:
-        made, title = BytesIO(), f"Convention {year}-118"
-        part = Part(title="Objet", texts=("Document d’exemple : ici se range la convention signée.",))
+    def keep(self, subsidy_id: int, step: StepKind, paper: Paper, title: str) -> None:
+        made = BytesIO()
+        part = Part(title="Document d’exemple", prose=("Ici se range le vrai document de l’association.",))
         head = letterhead(self._services.association.sheet(), None)
         write_summary(made, Summary(letterhead=head, title=title, notes=(), parts=(part,)))
-        self._service.keep(subsidy_id, StepKind.REPORT, Paper.CONVENTION, [(f"{title}.pdf", made.getvalue())])
+        self._service.keep(subsidy_id, step, paper, [(f"{title}.pdf", made.getvalue())])

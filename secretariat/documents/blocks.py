@@ -172,6 +172,8 @@ def _kept_height(blocks: Sequence[Block], rank: int, at: int) -> float:
                 return total
             at += 1
         rank, at = rank + 1, 0
+        if rank < len(blocks) and (header := blocks[rank].header):
+            total += header.height
     return total
 
 

@@ -20,13 +20,14 @@ from secretariat.documents.target import Target
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """Cells are formatted texts, one per column; ``leads`` stand above them, ``texts`` below."""
+    """Cells are formatted texts, one per column; ``leads`` stand above them, ``texts`` below; ``prose`` is set larger."""
 
     title: str
     leads: tuple[str, ...] = ()
     columns: tuple[Column, ...] = ()
     rows: Sequence[Sequence[str]] = ()
     texts: tuple[str, ...] = ()
+    prose: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,12 +60,13 @@ def write_summaries(target: Target, summaries: Sequence[Summary], progress: Prog
 
 def _blocks(paper: Paper, summary: Summary) -> list[Block]:
     blocks = [Block(tuple(heading_strips(summary.title, summary.notes, wide=TEXT_WIDTH)))]
-    for part in (part for part in summary.parts if part.rows or part.texts or part.leads):
+    for part in (part for part in summary.parts if part.rows or part.texts or part.leads or part.prose):
         title = paragraph(part.title, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
         blocks.append(Block((gap(3.0), *title, gap(1.0))))
         for text in part.leads:
             lead = paragraph(text, size=8.5, pitch=4.0, fill=INK_SOFT, keeps_with_next=bool(part.rows))
             blocks.append(Block((*lead, gap(1.0))))
+        blocks += (Block((*paragraph(text), gap(2.0))) for text in part.prose)
         if part.rows:
             shape = TableShape(part.columns)
             header = shaded(shape.header(part.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)

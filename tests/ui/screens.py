@@ -27,6 +27,7 @@ from secretariat.directory.places import (
     OneMeeting,
     Scales,
     Sitting,
+    Subsidies,
     WeeklyLetter,
     YourStatutes,
 )
@@ -95,6 +96,8 @@ SCREENS: dict[str, Way] = {
     "debts": lambda window: window.go_to(LateDues()),
     "payments": _payments,
     "pile": lambda window: window.go_to(NewSlip()),
+    "subsidies": lambda window: window.go_to(Subsidies()),
+    "subsidy": lambda window: window.go_to(Subsidies(1)),
     "accountant": lambda window: window.go_to(Accountant()),
     "headcounts": lambda window: window.go_to(Headcounts()),
     "bank": _bank,

@@ -88,6 +88,7 @@ from tests.ui.hands import Hands
 from tests.ui.interview import open_statutes
 from tests.ui.signing import header_of
 from tests.ui.test_mail_page import SENDER, write_to
+from tests.ui.test_subsidies import subsidies
 from tests.ui.trainings import a_half_day
 from tests.ui.windows import settle
 
@@ -345,6 +346,12 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     "dues, campaign": [
         ("dues/payment.py", in_campaign(lambda page: page.new_record())),
         ("dues/side.py", in_campaign(lambda page: page.edit_record())),
+    ],
+    "dues, subsidies": [
+        ("subsidies/forms.py", lambda window: subsidies(window).new_record()),
+        ("subsidies/forms.py", lambda window: subsidies(window, 5).say_sent()),
+        ("subsidies/expense.py", lambda window: subsidies(window, 5).edit_expense(None)),
+        ("subsidies/answers.py", lambda window: subsidies(window, 5).papers.entries.lines()[0].click()),
     ],
     "dues, instalments": [("dues/side.py", instalments)],
     "dues, exchange": [("dues/side.py", an_exchange)],

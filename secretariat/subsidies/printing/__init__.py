@@ -48,7 +48,7 @@ class Writer:
 
     def left(self, lines: Sequence[str]) -> bytes:
         """The page of what is still to supply."""
-        part = Part(title=_("Take this page off before sending"), texts=tuple(lines))
+        part = Part(title=_("Take this page off before sending"), prose=tuple(lines))
         return self._written(_("Still to supply"), (part,), self._about)
 
     @property
@@ -168,7 +168,7 @@ class Writer:
         return self._facts(_("Gaps to the forecast"), *rows)
 
     def _story(self) -> list[Part]:
-        return [Part(title=_("What was done"), texts=tuple(filter(None, self._dossier.story.splitlines()))),
+        return [Part(title=_("What was done"), prose=tuple(filter(None, self._dossier.story.splitlines()))),
                 self._gaps()]
 
     def _in_charge(self) -> list[Part]:
@@ -189,7 +189,7 @@ class Writer:
         said = _("{giver}, legal representative of {association}, gives power to {signer} to sign the request for a "
                  "subsidy “{title}” addressed to {funder}.", giver=giver, association=self._association.name,
                  signer=self._sheet.answers.get("signer", ""), title=row.title, funder=row.funder)  # fmt: skip
-        return [Part(title=row.title, texts=(said,)), self._signature(_("Signature"), signer=giver)]
+        return [Part(title=row.title, prose=(said,)), self._signature(_("Signature"), signer=giver)]
 
 
 def _right(title: str, width: float = 1.1) -> Column:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 from io import BytesIO
-from pathlib import PureWindowsPath
+from pathlib import PurePosixPath
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from secretariat.base.i18n import _
@@ -41,7 +41,7 @@ def named_pieces(dossier: Dossier, pieces: Sequence[Piece]) -> dict[str, Piece]:
     stems, named = _stems(dossier), {}
     for number, paper in enumerate(dossier.wanted, 1):
         for piece in (each for each in pieces if each.paper is paper.paper):
-            own, stem = PureWindowsPath(piece.name), f"{number:02}-{stems[piece.paper]}"
+            own, stem = PurePosixPath(piece.name.replace("/", "-")), f"{number:02}-{stems[piece.paper]}"
             stem += f"-{_plain(own.stem)}".rstrip("-") if piece.paper in SEVERAL else ""
             ending = ".pdf" if piece.shown else f".{_plain(own.suffix)}".rstrip(".")
             names = (f"{stem}{f'-{rank}' * (rank > 1)}{ending}" for rank in range(1, len(pieces) + 1))

@@ -63,8 +63,9 @@ def _paid(subsidy: SubsidyRow, kind: StepKind) -> Step:
 def paper_entry(paper: PaperRow, *, pages: str = "", icon: str = "") -> Entry:
     """A paper with where it comes from, and what is left to do."""
     looks = {Readiness.READY: ("ok", "done"), Readiness.AWAITED: ("warn", "part"), Readiness.MISSING: ("bad", "wait")}
-    pill = draw.PillSpec(readiness_text(paper), *looks.get(paper.readiness, ("warn", "act")))
-    return Entry(title=paper.title, detail=paper.detail, pills=(pill,), icon=icon, right=pages,
+    tone, sign = looks.get(paper.readiness, ("warn", "act"))
+    pill = draw.PillSpec(text=readiness_text(paper), tone=tone, sign=sign)
+    return Entry(title=paper.title, detail=paper.detail, pills=(pill,) * paper.is_wanted, icon=icon, right=pages,
                  tip="\n".join(paper.lacks))
 
 
@@ -80,7 +81,8 @@ class PayersCard(Card):
         subsidy = sheet.row
         ours = subsidy.received + subsidy.awaited if subsidy.granted else subsidy.asked
         parts = [
-            draw.BarPart(float(amount), token, said.format(amount=phrases.sum_text(amount, subsidy.currency)))
+            draw.BarPart(value=float(amount), token=token,
+                         text=said.format(amount=phrases.sum_text(amount, subsidy.currency)))
             for amount, token, said in (
                 (subsidy.received, "ok_fill", _("{amount} came")),
                 (ours - subsidy.received, "info_fill", _("{amount} to come")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from decimal import Decimal
 
-from PySide6.QtCore import QModelIndex, QRect, QRectF, Signal
+from PySide6.QtCore import QModelIndex, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
@@ -42,7 +42,6 @@ class _Total(QWidget):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter, header, cells = QPainter(self), self._table.horizontalHeader(), CellPainter()
-        painter.fillRect(0, 0, self.width(), 1, theme.current().color("border_strong"))
         for at, column in enumerate(self._table.rows_model().columns):
             if column.key in self.texts and not header.isSectionHidden(at):
                 total = Column(key=column.key, title=column.title, text=lambda text: text, align=column.alignment,
@@ -68,6 +67,7 @@ class CostsCard(Card):
         self.hint.setContentsMargins(_LEAD, 4, _LEAD, 8)
         self.model = RowsModel(self._columns(), parent=self)
         self.table = RowsView(self.model, row_height=_ROW, lead=_LEAD, name=_("Expenses of the action"))
+        self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.total = _Total(self.table)
         self.add(row(self.title, None, self.carry_button, self.add_button, margins=(_LEAD, 0, 8, 0)), self.hint,
                  self.table, self.total, row(self.legend, margins=(_LEAD, 0, 8, 2)))  # fmt: skip
@@ -107,9 +107,9 @@ class CostsCard(Card):
     def _paint_bar(self, painter: QPainter, cost: CostRow, box: QRect) -> None:
         look, whole = theme.current(), sum(each.percent for each in cost.shares)
         others = (each for each in cost.shares if each is not cost.own)
-        parts = [draw.BarPart(cost.own.percent, "accent"),
-                 *(draw.BarPart(each.percent, self._tokens.get(each.action_id, _OTHERS[-1])) for each in others)]
-        parts += [draw.BarPart(100 - whole, "neutral_fill")] * (whole < 100)
+        parts = [_part(cost.own.percent, "accent"),
+                 *(_part(each.percent, self._tokens.get(each.action_id, _OTHERS[-1])) for each in others)]
+        parts += [_part(100 - whole, "neutral_fill")] * (whole < 100)
         wide = look.px(48)
         bar = QRectF(box.left(), box.center().y() - 4, box.width() - wide, 10)
         draw.draw_stack_bar(painter, bar, parts, mark=100 if whole > 100 else None)
@@ -127,11 +127,11 @@ class CostsCard(Card):
         names = {share.action_id: share.action for cost in sheet.costs for share in cost.shares
                  if share is not cost.own}
         self._tokens = dict(zip(names, _OTHERS[:_NAMED], strict=False))
-        parts = [draw.BarPart(1, "accent", _("this action"))]
-        parts += (draw.BarPart(1, token, _short(names[id_])) for id_, token in self._tokens.items())
-        parts += [draw.BarPart(1, _OTHERS[-1], _("other actions"))] * (len(names) > _NAMED)
+        parts = [_part(1, "accent", _("this action"))]
+        parts += (_part(1, token, _short(names[id_])) for id_, token in self._tokens.items())
+        parts += [_part(1, _OTHERS[-1], _("other actions"))] * (len(names) > _NAMED)
         if any(sum(share.percent for share in cost.shares) < 100 for cost in sheet.costs):
-            parts.append(draw.BarPart(1, "neutral_fill", _("no action")))
+            parts.append(_part(1, "neutral_fill", _("no action")))
         self.legend.set_parts(parts)
         self.title.setText(_("What the action cost") if sheet.is_spent else _("What the action will cost"))
         self.model.replace(sheet.costs)
@@ -155,3 +155,7 @@ def _shares(cost: CostRow) -> str:
 
 def _short(name: str) -> str:
     return name if len(name) <= _LONGEST_NAME else name[: _LONGEST_NAME - 1] + "…"
+
+
+def _part(value: int, token: str, text: str = "") -> draw.BarPart:
+    return draw.BarPart(value=value, token=token, text=text)

@@ -94,7 +94,7 @@ def open_expense(page: Page, sheet: SubsidySheet, actions: Sequence[str], cost: 
     form.changed.connect(add_up)
     dialog = FormDialog(
         page, form, title=_("Change the expense") if cost else _("Add an expense"), subtitle=row.title, verb=_("Save"),
-        make=make, send=service.save_expense, size=QSize(720, 400 + 68 * (count + (len(years) > 1))),
+        make=make, send=service.save_expense, size=QSize(720, 350 + 63 * (count + (len(years) > 1))),
         draft_name=f"subsidy-expense:{row.id}:{cost.id if cost else 'new'}",
     )  # fmt: skip
     dialog.body.insertWidget(1, told)

@@ -102,6 +102,7 @@ class FilesDialog(SheetDialog):
         self.table.current_changed.connect(self._offer)
         DropVeil(self, lambda: sheet.row.title if can_write else "", self._ask)
         self._show(sheet)
+        (self.table if sheet.files else self.adding).setFocus()
         Live(self, context, lambda app: app.subsidies.sheet(sheet.row.id), self._show)
 
     def _show(self, sheet: SubsidySheet) -> None:

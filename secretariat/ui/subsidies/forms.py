@@ -72,7 +72,7 @@ def open_subsidy(page: Page, overview: Overview, row: SubsidyRow | None, then: C
         page, form, title=_("Change the subsidy") if row else _("New request for a subsidy"), verb=_("Save"),
         make=lambda values: SaveSubsidy(id=row.id if row else None, version=row.version if row else None, **values),
         send=lambda command: saved.append(service.save_subsidy(command)), then=lambda: then(saved[-1]),
-        size=QSize(600, 480 if row else 420), draft_name=f"subsidy:{row.id if row else 'new'}",
+        size=QSize(600, 440 if row else 380), draft_name=f"subsidy:{row.id if row else 'new'}",
     )  # fmt: skip
     dialog.begin({"year_from": overview.year} if row is None else {
         "funder": row.funder, "action": row.action, "asked": row.asked, "year_from": row.year_from, "aid": row.aid,
@@ -118,7 +118,7 @@ def open_step(page: Page, row: SubsidyRow, kind: StepKind, *, is_sent: bool = Fa
     dialog = FormDialog(
         page, form, title=_(kind.label), subtitle=f"{row.title} · {row.funder}", verb=_("Save"),
         make=lambda typed: make(**named, **typed), send=send, draft_name=f"subsidy-step:{row.id}:{kind}",
-        size=QSize(640, {2: 280, 4: 430}.get(len(form.fields), 350)),
+        size=QSize(640, {2: 280, 4: 410}.get(len(form.fields), 320)),
     )  # fmt: skip
     dialog.begin(values)
     form.focus("done_on")
@@ -159,7 +159,7 @@ def open_instalment(
     dialog = FormDialog(
         page, form, title=_("Payment of the subsidy"), subtitle=f"{row.title} · {row.funder}", verb=_("Save"),
         make=lambda typed: SaveInstalment(subsidy_id=row.id, id=step.id, version=step.version, **typed),
-        send=service.save_instalment, size=QSize(640, 450),
+        send=service.save_instalment, size=QSize(640, 410),
         draft_name=f"subsidy-payment:{row.id}:{step.id or step.kind}",
     )  # fmt: skip
     if (step_id := step.id) is not None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from PySide6.QtCore import QRect
+from PySide6.QtCore import QRect, Qt
 from PySide6.QtGui import QFontMetrics, QPainter
 from PySide6.QtWidgets import QFrame
 
@@ -83,6 +83,7 @@ class SubsidyList(QFrame):
         )  # fmt: skip
         self.table = RowsView(self.model, row_height=61, name=_("Subsidies"))
         self.table.horizontalHeader().hide()
+        self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.search.serve(self.table)
         nothing = EmptyState("search", _("No subsidy matches"), "", [button(_("Show them all"), on=self.search.clear)])
         self._middle = stacked(self.table, centred(nothing))

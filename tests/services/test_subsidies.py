@@ -1,0 +1,422 @@
+"""Subsidies: steps, money, shared expenses, thresholds, the dossier."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import UTC, date, datetime, time
+from decimal import Decimal
+from io import BytesIO
+from pathlib import Path
+from typing import Any
+from zipfile import ZipFile
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.association.records import Association, StatuteText
+from secretariat.association.rules import MeetingKind, YearKind
+from secretariat.bank.commands import MatchLine
+from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.rules.proposals import Share
+from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Invalid, NotFound, Refusal, StaleRecord
+from secretariat.base.text import squeeze
+from secretariat.bodies.records import Body, Mandate
+from secretariat.bodies.rules import BodyKind, Function
+from secretariat.directory.agenda import Facts, MemberFigures
+from secretariat.directory.agenda.subsidies import subsidy_lines
+from secretariat.meetings.commands import SaveDocument, SaveMeeting
+from secretariat.meetings.records import Meeting
+from secretariat.meetings.rules import MeetingState
+from secretariat.members.records import Party
+from secretariat.store.attachments import keep
+from secretariat.subsidies import phrases
+from secretariat.subsidies.commands import (
+    DateStep,
+    RecordConvention,
+    RecordDecision,
+    SaveAnswers,
+    SaveExpense,
+    SaveInstalment,
+    SaveSubsidy,
+)
+from secretariat.subsidies.rows import SubsidyRow
+from secretariat.subsidies.rules import Aid, Nature, Standing, StepKind
+from secretariat.subsidies.rules.papers import Paper
+from secretariat.subsidies.service.base import Settled
+from tests.helpers.reading import pages_of
+from tests.helpers.seats import elsewhere
+from tests.helpers.statutes_pdf import statutes_pdf
+from tests.helpers.tables import assert_undoable, tables_of
+
+NOTIFIED, PAID_ON, TODAY = date(2026, 1, 12), date(2026, 4, 3), date(2027, 6, 1)
+
+
+@pytest.fixture(autouse=True)
+def _association(app: Application) -> None:
+    with app.store.write("Sample") as unit:
+        unit.add(Association(id=1, name="Arvenne Numérique", city="Niort", siret="91234567500017",
+                             iban="FR7699999000010001234567809"))  # fmt: skip
+
+
+def settings(app: Application, **values: object) -> None:
+    with app.store.write("Sample") as unit:
+        for name, value in values.items():
+            setattr(unit.get(Association, 1), name, value)
+
+
+def asked(app: Application, amount: int = 120_000, **other: Any) -> int:
+    told = {"funder": "Région", "action": "Animation", "year_from": 2026} | other
+    return app.subsidies.save_subsidy(SaveSubsidy(asked=Decimal(amount), **told))
+
+
+def granted(app: Application, amount: int = 120_000, **other: Any) -> int:
+    id_ = asked(app, amount, **other)
+    app.subsidies.record_decision(RecordDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(amount)))
+    return id_
+
+
+def pay(app: Application, id_: int, amount: int | str, **other: Any) -> int:
+    told = {"done_on": PAID_ON} | other
+    return app.subsidies.save_instalment(SaveInstalment(subsidy_id=id_, amount=Decimal(amount), **told))
+
+
+def spend(app: Application, id_: int, label: str, paid: int, planned: int = 0, **other: Any) -> int:
+    told = {"nature": Nature.STAFF, "year": 2026, "shares": (("Animation", 100),)} | other
+    command = SaveExpense(subsidy_id=id_, label=label, paid=Decimal(paid), planned=Decimal(planned), **told)
+    return app.subsidies.save_expense(command)
+
+
+def render(app: Application, id_: int, on: date | None = TODAY) -> None:
+    app.subsidies.date_step(DateStep(subsidy_id=id_, kind=StepKind.REPORT, done_on=on))
+
+
+def row(app: Application, id_: int) -> SubsidyRow:
+    return app.subsidies.sheet(id_).row
+
+
+def plain(text: str) -> str:
+    return " ".join(squeeze(text).split())
+
+
+def cautions(app: Application, id_: int) -> str:
+    return plain(" | ".join(" ".join(each[1:]) for each in phrases.cautions(app.subsidies.sheet(id_))))
+
+
+def classed(app: Application, amount: int, day: str = "2026-04-03") -> int:
+    app.bank.import_file(f"Date;Libellé;Débit;Crédit\n{day};VIR PAIERIE;;{amount}.00".encode(), file_name="r.csv")
+    line_id = app.bank.waiting()[0].id
+    share = Share(MatchKind.CLASSED, Decimal(amount), heading=Heading.GRANT)
+    app.bank.match([MatchLine(line_id=line_id, shares=(share,))])
+    return line_id
+
+
+def assembly(app: Application, held_on: date, *documents: str) -> int:
+    id_ = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), with_typical_agenda=True)
+    )
+    for title in documents:
+        app.meetings.save_document(SaveDocument(meeting_id=id_, title=title, content=statutes_pdf(), file_name="a.pdf"))
+    if held_on < TODAY:
+        with app.store.write("Sample") as unit:
+            unit.get(Meeting, id_).state = MeetingState.CLOSED
+    return id_
+
+
+def test_each_step_moves_a_subsidy_on_and_can_be_undone(app: Application) -> None:
+    service, id_ = app.subsidies, assert_undoable(app, lambda: asked(app, year_from=2027))
+    steps: list[Callable[[], object]] = [
+        lambda: service.date_step(DateStep(subsidy_id=id_, kind=StepKind.REQUEST, done_on=date(2025, 10, 14))),
+        lambda: service.record_decision(RecordDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(100_000))),
+        lambda: service.record_convention(RecordConvention(subsidy_id=id_, done_on=date(2026, 3, 12))),
+        lambda: pay(app, id_, 60_000),
+        lambda: render(app, id_),
+        lambda: pay(app, id_, 35_000, kind=StepKind.BALANCE),
+    ]
+    for kind, step in zip(StepKind, steps, strict=True):
+        assert row(app, id_).current is kind
+        assert_undoable(app, step)
+    assert (row(app, id_).standing, row(app, id_).received, row(app, id_).awaited) == (Standing.SETTLED, 95_000, 0)
+
+
+def test_a_settled_subsidy_is_only_read_until_its_account_is_opened_again(app: Application) -> None:
+    id_ = granted(app, 1000)
+    pay(app, id_, 1000)
+    render(app, id_)
+    for change in (lambda: spend(app, id_, "Salles", 10), lambda: asked(app, id=id_)):
+        with pytest.raises(Settled):
+            change()
+    render(app, id_, None)
+    assert spend(app, id_, "Salles", 10)
+
+
+def test_names_are_the_same_however_they_are_spelt(app: Application) -> None:
+    one, other = row(app, asked(app)), row(app, asked(app, funder="region", action="ANIMATION", year_from=2027))
+    assert (one.funder_id, one.action_id, other.title) == (other.funder_id, other.action_id, "Animation 2027")
+
+
+def test_several_years_are_accounted_for_after_the_last_financial_one(app: Application) -> None:
+    settings(app, year_kind=YearKind.FIXED, year_start_month=9)
+    found = row(app, granted(app, 46_000, year_from=2025, year_to=2026))
+    assert (found.years, found.report_due_on, found.needs_convention) == ("2025-2027", date(2028, 2, 29), False)
+
+
+_REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
+    "no funder": (lambda app, _id: asked(app, funder=" "), "funder"),
+    "a long name": (lambda app, _id: asked(app, action="x" * 201), "action"),
+    "nothing asked": (lambda app, _id: asked(app, 0), "asked"),
+    "years backwards": (lambda app, _id: asked(app, year_to=2025), "year_to"),
+    "granted and refused": (lambda _app, id_: RecordDecision(subsidy_id=id_, granted=Decimal(1), refusal="x"),
+                            "refusal"),
+    "no day": (lambda _app, id_: RecordDecision(subsidy_id=id_, granted=Decimal(1)), "done_on"),
+    "no answer": (lambda _app, id_: RecordDecision(subsidy_id=id_, done_on=TODAY), "granted"),
+    "refused once paid": (lambda app, id_: app.subsidies.record_decision(RecordDecision(subsidy_id=id_)), "granted"),
+    "a ceiling of 101": (lambda _app, id_: RecordConvention(subsidy_id=id_, cap_percent=101), "cap_percent"),
+    "done tomorrow": (lambda app, id_: render(app, id_, date(2027, 6, 2)), "done_on"),
+    "paid before granted": (lambda app, id_: pay(app, id_, 1, done_on=date(2026, 1, 11)), "done_on"),
+    "more than granted": (lambda app, id_: pay(app, id_, 120_001), "amount"),
+    "a third decimal": (lambda app, id_: pay(app, id_, "1.005"), "amount"),
+    "no amount": (lambda _app, id_: SaveInstalment(subsidy_id=id_), "amount"),
+    "two balances": (lambda app, id_: pay(app, id_, 1, kind=StepKind.BALANCE), "kind"),
+    "no payment": (lambda app, id_: pay(app, id_, 1, kind=StepKind.REPORT), "kind"),
+    "no grant": (lambda app, id_: pay(app, id_, 1, line_id=9), "line_id"),
+    "a minus": (lambda app, id_: spend(app, id_, "Loyer", -1), "paid"),
+    "another year": (lambda app, id_: spend(app, id_, "Loyer", 1, year=2027), "year"),
+    "typed twice": (lambda app, id_: spend(app, id_, "salaires", 1), "label"),
+    "no share": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=()), "shares"),
+    "a share of 0": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("Animation", 0),)), "shares"),
+    "one action twice": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("a", 1), ("A", 1))), "shares"),
+    "not its own": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("Salon", 5),)), "shares"),
+    "a novel": (lambda _app, id_: SaveAnswers(subsidy_id=id_, answers={"story": "x" * 20_001}), "story"),
+    "deleted with payments": (lambda app, id_: app.subsidies.remove_subsidy(id_), ""),
+    "nothing to carry": (lambda app, id_: app.subsidies.carry_key(id_), ""),
+    "a payment that is gone": (lambda app, id_: pay(app, id_, 1, id=99), ""),
+    "two conventions": (
+        lambda app, id_: app.subsidies.keep(id_, StepKind.REPORT, Paper.CONVENTION, [("a", b"1"), ("b", b"2")]), ""),
+    "a foreign paper": (lambda app, id_: app.subsidies.keep(id_, StepKind.REQUEST, Paper.STORY, [("a", b"1")]), ""),
+}  # fmt: skip
+
+
+def test_what_cannot_be_is_refused_at_its_field_and_changes_nothing(app: Application) -> None:
+    id_ = granted(app)
+    spend(app, id_, "Salaires", 10)
+    pay(app, id_, 1, kind=StepKind.BALANCE)
+    before = tables_of(app.store)
+    for name, (do, field) in _REFUSED.items():
+        with pytest.raises(Refusal) as refused:
+            do(app, id_)
+        assert "".join(getattr(refused.value, "errors", "")) == field, name
+    assert tables_of(app.store) == before
+
+
+def test_nothing_is_paid_signed_or_rendered_before_it_is_granted(app: Application) -> None:
+    id_ = asked(app)
+    signing = RecordConvention(subsidy_id=id_, done_on=TODAY)
+    for do in (lambda: pay(app, id_, 1), lambda: render(app, id_), lambda: app.subsidies.record_convention(signing)):
+        with pytest.raises(Refusal, match="accordé"):
+            do()
+    assert_undoable(app, lambda: app.subsidies.remove_subsidy(id_))
+    with pytest.raises(NotFound):
+        app.subsidies.sheet(id_)
+
+
+def test_francs_have_no_decimals(app: Application) -> None:
+    settings(app, currency="XPF")
+    id_ = granted(app, 2_744_630)
+    with pytest.raises(Invalid):
+        pay(app, id_, "480.50")
+    assert not row(app, id_).needs_convention
+    assert row(app, granted(app, 1, action="Salon")).needs_convention
+
+
+def test_a_colleague_is_not_overwritten(app: Application) -> None:
+    shown = row(app, granted(app))
+    with elsewhere(app) as other:
+        render(other, shown.id)
+    with pytest.raises(StaleRecord):
+        app.subsidies.date_step(DateStep(subsidy_id=shown.id, version=shown.version, kind=StepKind.REPORT))
+
+
+def test_a_line_classed_as_a_grant_pays_the_instalment_of_its_amount_as_long_as_it_is_one(app: Application) -> None:
+    id_ = granted(app)
+    pay(app, id_, 72_000, done_on=None)
+    line_id = classed(app, 72_000)
+    assert (row(app, id_).received, row(app, id_).advances[0].done_on) == (72_000, PAID_ON)
+    app.undo()
+    assert row(app, id_).received == 0
+    app.redo()
+    classed(app, 48_000, "2027-05-20")
+    assert (row(app, id_).awaited, row(app, id_).step(StepKind.BALANCE).amount) == (0, 48_000)
+    app.bank.unmatch(line_id)
+    assert row(app, id_).received == 48_000
+
+
+def test_a_payment_that_was_typed_is_not_counted_again_with_its_line(app: Application) -> None:
+    id_ = granted(app)
+    pay(app, id_, 60_000, done_on=date(2026, 4, 1))
+    classed(app, 60_000)
+    assert (row(app, id_).received, app.subsidies.overview().loose) == (60_000, ())
+
+
+def test_a_line_that_fits_two_subsidies_waits_to_be_tied_and_pays_one(app: Application) -> None:
+    one, other = granted(app, 5000), granted(app, 5000, funder="État")
+    line_id = classed(app, 5000)
+    assert [each.id for each in app.subsidies.overview().loose] == [line_id]
+    step_id = app.subsidies.save_instalment(SaveInstalment(subsidy_id=one, line_id=line_id))
+    with pytest.raises(Invalid):
+        app.subsidies.save_instalment(SaveInstalment(subsidy_id=other, line_id=line_id))
+    assert [(each.funder, each.amount) for each in app.subsidies.received_in(PAID_ON, PAID_ON)] == [("Région", 5000)]
+    assert_undoable(app, lambda: app.subsidies.remove_instalment(step_id))
+    assert app.subsidies.overview().loose
+
+
+def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> None:
+    id_, fair = granted(app, 10_000), granted(app, 1000, action="Salon", funder="État")
+    shares = (("Animation", 60), ("Salon", 30), ("Siège", 20))
+    cost_id = assert_undoable(app, lambda: spend(app, id_, "Salles", 30_500, shares=shares))
+    for each in (id_, fair):
+        assert cautions(app,
+                        each).startswith("3 050 € sont demandés deux fois Salles : 3 050 € de trop (Animation 60 %")
+    spend(app, id_, "Salles", 30_500, id=cost_id, shares=(*shares[:2], ("Siège", 10)))
+    assert (cautions(app, id_), app.subsidies.sheet(id_).kept, app.subsidies.sheet(fair).kept) == ("", 18_300, 9150)
+    assert_undoable(app, lambda: app.subsidies.remove_expense(id_, cost_id))
+    assert (app.subsidies.sheet(id_).costs, app.subsidies.sheet(fair).kept) == ((), 9150)
+
+
+def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
+    id_, _other = granted(app, 8000), granted(app, 6000, funder="État", year_to=2027)
+    spend(app, id_, "Salles", 10_000)
+    assert cautions(app,
+                    id_) == "1 000 € sont demandés deux fois Région 8 000 € + État 3 000 €, pour un coût de 10 000 €"
+
+
+def test_above_the_ceiling_the_subsidy_falls(app: Application) -> None:
+    id_ = granted(app)
+    app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
+    cost_id = spend(app, id_, "Salaires", 166_600)
+    said = plain(phrases.share_sentence(app.subsidies.sheet(id_)))
+    assert (said, cautions(app, id_)) == ("72 % par Région, qui en accepte 75 %", "")
+    spend(app, id_, "Salaires", 150_000, id=cost_id)
+    assert cautions(app, id_).startswith("7 500 € seraient à rendre")
+
+
+def test_only_public_money_counts_for_the_thresholds_tv_net_03(app: Application) -> None:
+    given = (("État", 60_000, Aid.MONEY), ("Région", 80_000, Aid.MONEY), ("Agglo", 13_000, Aid.MONEY),
+             ("Ville", 9000, Aid.IN_KIND), ("Fondation", 20_000, Aid.PRIVATE), ("Région", 12_000, Aid.SERVICE))
+    for funder, amount, aid in given:
+        pay(app, granted(app, amount, funder=funder, aid=aid), amount)
+    found = app.subsidies.overview()
+    assert (found.totals[0].received, found.totals[0].needs_auditor) == (153_000, False)
+    assert [(each.funder, each.amount) for each in found.rows if each.needs_convention] == [g[:2] for g in given[:2]]
+    pay(app, granted(app, 1, funder="Agglo"), 1)
+    assert app.subsidies.overview().totals[0].needs_auditor
+
+
+def test_de_minimis_aid_is_added_up_over_three_years(app: Application) -> None:
+    ids = [asked(app, 110_000, year_from=year, aid=Aid.DE_MINIMIS) for year in (2023, 2025, 2026, 2027)]
+    assert ["de minimis" in cautions(app, each) for each in ids] == [False, False, False, True]
+
+
+def test_the_account_gives_its_gaps_and_the_share_of_the_subsidy_tv_net_04(app: Application) -> None:
+    id_ = granted(app, 15_000)
+    app.subsidies.record_convention(RecordConvention(subsidy_id=id_, volunteering=Decimal(1231)))
+    for label, nature, planned, paid in (("Personnel", "64", 18_000, 19_350), ("Locations", "61", 3000, 3000),
+                                         ("Honoraires", "62", 9000, 7200), ("Siège", "indirect", 3000, 3150)):
+        spend(app, id_, label, paid, planned, nature=nature)
+    dossier = app.subsidies.dossier(id_)
+    text = plain(pages_of(app.subsidies.gather(dossier)[0].content))
+    for line in ("61 · Locations 3 000 € 3 000 € 100 % 0 € · 0 %", "9 000 € 7 200 € 80 % −1 800 € · −20 %",
+                 "18 000 € 19 350 € 108 % +1 350 € · +7,5 %", "3 000 € 3 150 € 105 % +150 € · +5 %",
+                 "33 000 € 32 700 € 99 % −300 € · −0,9 %", "Total 33 931 €", "15 000 € représente 44,2 % du total"):
+        assert line in text
+    assert [each.label for each in dossier.sheet.gaps] == ["Honoraires"]
+
+
+def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Application) -> None:
+    id_ = granted(app, 1000)
+    pay(app, id_, 1000)
+    assembly(app, date(2027, 6, 29))
+    assert cautions(app, id_) == "L’AG est trop tard de 4 jours : prévenir Région"
+    assert cautions(app, asked(app, year_from=2028)).startswith("Rendez d’abord compte de « Animation 2026 »")
+    tones = []
+    for month, day in ((4, 30), (5, 1), (5, 30), (5, 31)):
+        app.store.clock = FixedClock(now := datetime(2027, month, day, 10, tzinfo=UTC))
+        facts = Facts(now=now, period=app.association.period(), members=MemberFigures(), recipient_counts={},
+                      subsidies=app.subsidies.deadlines())  # fmt: skip
+        tones.append([each.tone for each in subsidy_lines(facts)])
+    assert tones == [[], ["warn"], ["warn"], ["bad"]]
+
+
+def test_asking_again_keeps_the_key_and_the_answers_but_nothing_that_was_paid(app: Application) -> None:
+    id_ = granted(app)
+    spend(app, id_, "Salaires", 900, 500, shares=(("Animation", 60), ("Salon", 40)))
+    app.subsidies.save_answers(SaveAnswers(subsidy_id=id_, answers={"aims": "Aider", "staff": "3", "story": "Fait"}))
+    sheet = app.subsidies.sheet(assert_undoable(app, lambda: app.subsidies.repeat(id_)))
+    assert (sheet.row.title, sheet.row.granted, sheet.answers) == ("Animation 2027", None,
+                                                                   {"aims": "Aider", "staff": "3"})
+    assert ([each.percent for each in sheet.costs[0].shares], sheet.kept, sheet.planned) == ([60, 40], 0, 500)
+    with pytest.raises(Refusal, match="2027"):
+        app.subsidies.repeat(id_)
+
+
+def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app: Application, tmp_path: Path) -> None:
+    id_, target = asked(app, year_from=2028), tmp_path / "demande.zip"
+    app.subsidies.save_answers(SaveAnswers(subsidy_id=id_, answers={"signer": "Baptiste Fournel"}))
+    app.subsidies.want_papers(id_, StepKind.REQUEST, {Paper.AUDITOR: True})
+    app.subsidies.save_dossier(id_, target)
+    missing = plain(ZipFile(target).read("00-a-fournir.txt").decode("utf-8-sig"))
+    assert ZipFile(target).namelist() == ["00-a-fournir.txt", "01-demande.pdf", "08-rib.pdf", "09-pouvoir.pdf"]
+    for name in ("02 · Statuts", "03 · Liste des personnes", "04 · Comptes", "05 · Rapport du commissaire",
+                 "06 · Rapport d’activité 2026 : bilan à figer", "07 · Budget", "Objectifs de l’action", "à signer"):
+        assert name in missing
+    with app.store.write("Sample") as unit:
+        digest = keep(unit.session, statutes := statutes_pdf(), file_name="s.pdf", media_type="application/pdf")
+        unit.add(StatuteText(effective_on=NOTIFIED, file_name="s.pdf", digest=digest))
+        person = unit.add(Party(kind="person", name="Inès Roy", first_name="Inès", last_name="Roy", sort_key="roy",
+                                folded_name="inesroy", street="3, rue Privée"))  # fmt: skip
+        board = unit.add(Body(kind=BodyKind.BOARD, name="Conseil"))
+        unit.add(Mandate(body_id=board.id, person_id=person.id, function=Function.PRESIDENT, starts_on=NOTIFIED))
+    assembly(app, date(2027, 5, 20), "Comptes 2026", "Rapport du commissaire aux comptes", "Budget 2027",
+             "Rapport moral")
+    app.reports.freeze(2026)
+    left = app.subsidies.save_dossier(id_, target)
+    assert " ".join(ZipFile(target).namelist()).replace(".pdf", "") == (
+        "00-a-fournir.txt 01-demande 02-statuts 03-administrateurs 04-comptes 05-commissaire 06-rapport-activite "
+        "07-budget 08-rib 09-pouvoir"
+    )
+    assert ([each[:2] for each in left], ZipFile(target).read("02-statuts.pdf")) == (["01", "09"], statutes)
+    officers = pages_of(ZipFile(target).read("03-administrateurs.pdf"))
+    assert ("Inès Roy" in officers, "Privée" in officers) == (True, False)
+
+
+def test_the_papers_that_a_funder_wants_are_remembered(app: Application, tmp_path: Path) -> None:
+    id_ = asked(app)
+    app.subsidies.want_papers(id_, StepKind.REQUEST, dict.fromkeys(Paper, False))
+    assert app.subsidies.dossier(asked(app, funder="État")).wanted
+    with pytest.raises(Refusal, match="Cochez"):
+        app.subsidies.save_dossier(asked(app, action="Salon"), tmp_path / "d.zip")
+
+
+def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(app: Application, tmp_path: Path) -> None:
+    service, id_, target = app.subsidies, granted(app, 1000), tmp_path / "d.zip"
+    _first, second = spend(app, id_, "Salaires", 900), spend(app, id_, "Salles", 900)
+    files = [("..\\../Facture été.jpg", b"jpeg"), ("facture ete.jpg", b"other")]
+    assert_undoable(app, lambda: service.keep(id_, StepKind.REPORT, Paper.VOUCHERS, files, second))
+    with pytest.raises(Refusal, match="déjà"):
+        service.keep(id_, StepKind.REPORT, Paper.VOUCHERS, files[:1])
+    left = service.save_dossier(id_, tmp_path / "d.pdf")
+    assert "« 02-facture ete.jpg » n’est pas un PDF" in plain(pages_of((tmp_path / "d.pdf").read_bytes(), 1))
+    assert "1 à compléter (Salaires)" in plain(" ".join(left))
+    service.save_dossier(id_, target)
+    assert row(app, id_).current is StepKind.REPORT
+    sent = target.read_bytes()
+    assert [name for name in ZipFile(BytesIO(sent)).namelist() if "justif" in name] == [
+        "03-justificatif-02-facture-ete.jpg", "03-justificatif-02-facture-ete-2.jpg"
+    ]
+    render(app, id_)
+    spend(app, id_, "Loyer", 5)
+    service.save_dossier(id_, target)
+    (kept,) = (each for each in service.sheet(id_).files if each.paper is Paper.DOSSIER)
+    assert service.file_content(kept.id) == sent != target.read_bytes()
+    with pytest.raises(Refusal, match="envoyé"):
+        service.remove_file(kept.id)

@@ -1,0 +1,145 @@
+"""« Financements » in the real window."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QApplication, QLineEdit
+
+from secretariat.directory.places import BankLines, Subsidies
+from secretariat.subsidies.rules import Standing
+from secretariat.subsidies.rules.papers import Paper
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.subsidies.dossier import DossierDialog
+from secretariat.ui.subsidies.view import SubsidiesView
+from tests.helpers.statutes_pdf import statutes_pdf
+from tests.ui.forms import open_form
+from tests.ui.hands import Hands
+from tests.ui.windows import settle
+
+pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
+
+
+def subsidies(window: MainWindow, subsidy_id: int | None = None) -> SubsidiesView:
+    window.go_to(Subsidies(subsidy_id))
+    settle(window)
+    return window.current_page().subsidies  # type: ignore[no-any-return,union-attr]
+
+
+def fill(window: MainWindow, hands: Hands, **typed: str) -> None:
+    """Type over what stands in the fields of the form that is open, and send it."""
+    form = open_form(window)
+    form.window().activateWindow()
+    for key, text in typed.items():
+        form.focus(key)
+        hands.type(text)
+        control = form.fields[key].control
+        if isinstance(control, QLineEdit) and control.completer() and control.completer().popup().isVisible():
+            control.completer().popup().hide()
+    hands.press("Ctrl+Return")
+    settle(window)
+    assert not isinstance(QApplication.activeModalWidget(), type(form.window())), form.values()
+
+
+def step(view: SubsidiesView, hands: Hands, rank: int) -> None:
+    hands.click(view.steps, QPoint(view.steps.width() * rank // 6 + 30, 14))
+
+
+def cautions(view: SubsidiesView) -> list[str]:
+    return [" ".join(each.text.text().split()) for each in view.strips if each.isVisible()]
+
+
+def prepared(window: MainWindow, hands: Hands, target: Path) -> tuple[DossierDialog, ZipFile]:
+    """Ctrl+Entrée opens the dossier, and saves it."""
+    window.context.ask_save = lambda *_given: target
+    window.activateWindow()
+    window.current_page().subsidies.steps.setFocus()  # type: ignore[union-attr]
+    hands.press("Ctrl+Return")
+    dialog = QApplication.activeModalWidget()
+    assert isinstance(dialog, DossierDialog)
+    dialog.activateWindow()
+    hands.wait(600)
+    hands.press("Ctrl+Return")
+    settle(window)
+    return dialog, ZipFile(target)
+
+
+def test_a_subsidy_is_followed_from_its_request_to_its_final_account(
+    opened: MainWindow, hands: Hands, home: Path
+) -> None:
+    view, year = subsidies(opened), opened.context.today().year - 2
+    hands.click(view.list.create_button)
+    fill(opened, hands, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
+    assert (view.title.whole_text(), view.pill.text()) == (f"Cyber {year}", "Demande à finir")
+
+    hands.click(view.costs.add_button)
+    fill(opened, hands, label="Paies", paid="61000", planned="30000", percent="60", action0="Forum", percent0="30",
+         action1="Prix", percent1="15")  # fmt: skip
+    assert cautions(view) == ["3 050 € sont demandés deux fois"]
+    assert "Paies" in view.strips[0].detail.text()
+    table = view.costs.table
+    hands.click(table.viewport(), table.visualRect(view.costs.model.index(0, 2)).center())
+    fill(opened, hands, percent1="10")
+    assert (cautions(view), view.costs.total.texts["kept"]) == ([], "36\u202f600\xa0€")
+
+    dialog, request = prepared(opened, hands, home / "demande.zip")
+    assert {"01-demande.pdf", "03-administrateurs.pdf"} < set(request.namelist())
+    assert "02 · Statuts en vigueur" in request.read("00-a-fournir.txt").decode()
+    assert view.pill.text() == "Demande à finir"
+    hands.click(dialog.sent_button)
+    fill(opened, hands, done_on=f"02/01/{year}")
+    assert view.pill.text() == "Décision attendue"
+
+    step(view, hands, 1)
+    fill(opened, hands, done_on=f"12/01/{year}", granted="24000")
+    assert "convention écrite" in cautions(view)[0]
+    step(view, hands, 2)
+    fill(opened, hands, done_on=f"12/03/{year}", cap_percent="75")
+    step(view, hands, 3)
+    fill(opened, hands, amount="14400")
+
+    opened.context.opened.bank.import_file(f"Date;Libellé;Débit;Crédit\n03/04/{year};PAIERIE;;14400,00".encode(),
+                                           file_name="r.csv")
+    opened.go_to(BankLines())
+    settle(opened)
+    hands.click(opened.current_page().bank.line.headings["grant"])  # type: ignore[union-attr]
+    subsidies(opened)
+    assert "14\u202f400\xa0€ reçus" in view.steps.accessibleDescription()
+
+    hands.click(view.story.edit_button)
+    gap = next(key for key in open_form(opened).fields if key != "story")
+    fill(opened, hands, **{gap: "Un poste"})
+    (home / "signee.pdf").write_bytes(statutes_pdf())
+    opened.context.ask_open = lambda *_given: home / "signee.pdf"
+    hands.click(view.papers.entries.lines()[2])
+    dialog = QApplication.activeModalWidget()
+    settle(opened)
+    hands.click(dialog.supply)
+    settle(opened)
+    assert (dialog.paper, dialog.preview.page_count()) == (Paper.CONVENTION, 2)
+    dialog.reject()
+    dialog, account = prepared(opened, hands, home / "compte.zip")
+    assert {"01-compte-rendu.pdf", "03-convention.pdf", "06-recit.pdf"} < set(account.namelist())
+    left = account.read("00-a-fournir.txt").decode()
+    assert ("04 · Justificatifs" in left, "Récit" in left, "Convention" in left) == (True, False, False)
+    hands.click(dialog.sent_button)
+    fill(opened, hands)
+    step(view, hands, 5)
+    fill(opened, hands, done_on="hier")
+    assert view.row is not None
+    assert (view.row.standing, view.row.received, view.costs.add_button.isVisible()) == (Standing.SETTLED, 24000, False)
+
+
+def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_subsidy_and_back(opened: MainWindow, hands: Hands) -> None:
+    opened.resize(910, 485)
+    view = subsidies(opened)
+    opened.activateWindow()
+    hands.wait()
+    assert (view.list.table.hasFocus(), view.detail.isVisible()) == (True, False)
+    hands.press("Return")
+    assert (view.steps.hasFocus(), view.list.isVisible()) == (True, False)
+    hands.press("Esc")
+    assert view.list.table.hasFocus()
