@@ -22,8 +22,9 @@ def hours_text(minutes: int) -> str:
 
 
 def given_to(entry: HoursRow) -> str:
-    """The body, the event and the task, those that are known."""
-    return " · ".join(part for part in (entry.body, entry.event, entry.task) if part)
+    """The body, the event and the task, those that are known; an event may bear the name of its body."""
+    body = "" if entry.event.startswith(entry.body) else entry.body
+    return " · ".join(part for part in (body, entry.event, entry.task) if part)
 
 
 def rate_text(rate: Rate, currency: str) -> str:

@@ -32,7 +32,8 @@ def note_hours(services: Any, profile: Profile, bodies: Mapping[BodyKind, int], 
 def tie_members(services: Any, profile: Profile, seated: set[int]) -> None:
     """A company and its two subsidiaries, none of which sits on the board."""
     meeting_id = services.meetings.find(services.next_assembly_reference())
-    voters = [each.party_id for each in services.meetings.roll(meeting_id).entries if each.may_vote]
+    roll = services.meetings.roll(meeting_id).entries
+    voters = [each.party_id for each in roll if each.may_vote and each.college == "Entreprises"]
     head, *others = [each for each in voters if each not in seated][-9::3]
     for party_id in others:
         version = services.members.member(party_id).version

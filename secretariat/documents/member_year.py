@@ -195,8 +195,10 @@ class YearPages:
         if width(name, Face.REGULAR, 8.5) <= 38.0 * MM:
             return self._text(MARGIN, y, name, _PLAIN, 38.0)
         first, *others = [line[0][1] for line in break_lines(name, 7.5, 38.0)]
-        rest = others[0].rstrip() + "…" * (len(others) > 1) if others else ""
         small = Style(7.5)
+        if not others:
+            return self._text(MARGIN, y, name, small, 39.0)
+        rest = others[0].rstrip() + "…" * (len(others) > 1)
         return f"{self._text(MARGIN, y - 1.6, first, small, 39.0)} {self._text(MARGIN, y + 1.3, rest, small, 39.0)}"
 
     def _events(self, page: YearPage, top: float) -> float:

@@ -71,7 +71,7 @@ def members_year(session: Session, year: int, now: datetime, party_ids: Collecti
 def _objecting(session: Session) -> set[int]:
     """Who took back, or refused, that the name be published, and has not agreed since."""
     asked = session.execute(
-        select(Consent.party_id, Consent.withdrawn_on).where(Consent.purpose == Purpose.PUBLICATION)
+        select(Consent.party_id, Consent.withdrawn_on).where(Consent.purpose == Purpose.PUBLICATION.value)
     ).all()
     return {party_id for party_id, _on in asked} - {party_id for party_id, on in asked if on is None}
 
@@ -83,7 +83,7 @@ def _visits(session: Session, span: Span, now: datetime, unnamed: set[int]) -> d
     held = select(Event.id, Event.guest_price, Body.name).outerjoin(Body, Body.id == Event.body_id)
     events = {id_: (price, group or "") for id_, price, group in session.execute(held.where(Event.id.in_(ids)))}
     paid = select(Registration.id, Registration.price).where(Registration.event_id.in_(ids))
-    prices = dict(session.execute(paid).tuples().all())
+    prices = dict(session.execute(paid).all())
     for each in counted:
         event = each.event
         guest_price, group = events[event.id]
