@@ -13,7 +13,7 @@ from secretariat.association.reads import association_row
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.base import formats
 from secretariat.base.fields import made_from
-from secretariat.base.text import bare
+from secretariat.base.text import bare, words
 from secretariat.dues.records import Allocation, Due, Payment
 from secretariat.guard.records import GuardLimits
 from secretariat.guard.rows import Findings, Holder, WeighedGroup
@@ -127,7 +127,7 @@ def _of_records(parties: dict[int, Party], voters: Collection[int]) -> Iterator[
             (id_, Tie.PARENT, head.id, head.name),
             (id_, Tie.DOMAIN, domain, domain),
             (id_, Tie.PAYER, party.iban, _account(party.iban)),
-            (id_, Tie.ADDRESS, party.street and (bare(party.street), party.postcode), street),
+            (id_, Tie.ADDRESS, party.street and (words(party.street), party.postcode), street),
             (id_, Tie.SPONSOR, bare(sponsor), sponsor),
         )
         if party.kind is PartyKind.PERSON:

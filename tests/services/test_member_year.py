@@ -215,7 +215,7 @@ def test_the_page_goes_with_the_call_behind_a_letter_and_beside_an_e_mail(app: A
     event(app, "Soirée", MARCH, (ids["Horizon"], "Luc Morin"))
     calls = app.dues_letters.calls(2027)
     (offered,) = (each for each in calls.enclosures if each.key == KEY)
-    assert flat(offered.detail) == "2026 : 1 adhérent venu, une page courte pour les 3 autres"
+    assert flat(offered.detail) == "2026 : 1 adhérent venu, une page courte pour les 6 autres"
     keys = [each.key for each in calls.enclosures if each.is_on]
     ways = {ids["Horizon"]: {Channel.EMAIL}, ids["Nuage"]: {Channel.PAPER}, ids["Écume"]: {Channel.PAPER}}
     mailing = app.write_out(calls, ways, enclosures=keys, letters_to=tmp_path / "calls.pdf")

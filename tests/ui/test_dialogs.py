@@ -176,6 +176,7 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "LabelsDialog": on_members(lambda acts, rows: acts.make_labels(rows)),
     "AdmissionDialog": on_members(lambda acts, rows: acts.admit([each for each in rows if each.state == "candidate"])),
     "BulkDialog": on_members(lambda acts, _rows: acts.change("category_id")),
+    "TiesDialog": on_meeting(lambda page, _sheet: page.actions_of.show_ties()),
     "FormDialog": on_members(lambda acts, _rows: acts.change_state()),
     "ConflictDialog": conflict,
     "LineReader": on_members(lambda acts, rows: acts.page.noting.open(

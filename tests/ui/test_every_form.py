@@ -36,6 +36,7 @@ from secretariat.directory.places import (
     MailToRedo,
     PersonalData,
     Sitting,
+    VotersTies,
     WeeklyLetter,
 )
 from secretariat.directory.rows import MemberRow
@@ -56,6 +57,7 @@ from secretariat.ui.mailing.redo import RedoLine
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.meeting_papers import ExtractDialog
 from secretariat.ui.meetings.minutes_course import MinutesCourse
+from secretariat.ui.meetings.ties import TiesDialog
 from secretariat.ui.members import moves
 from secretariat.ui.members.admission import AdmissionDialog
 from secretariat.ui.members.bulk import BulkDialog
@@ -92,6 +94,12 @@ from tests.ui.trainings import a_half_day
 from tests.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
+
+def the_limits(window: MainWindow) -> None:
+    window.go_to(VotersTies())
+    settle(window)
+    next(each for each in window.findChildren(TiesDialog) if each.isVisible()).ask_limits()
+
 
 def company(window: MainWindow) -> MemberRow:
     page = members(window)
@@ -369,6 +377,8 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("bodies/editors.py", lambda window: in_bodies(window, lambda view: view.new_mandate())),
         ("bodies/hours.py", lambda window: in_bodies(window, lambda view: view._open_hours(None))),
     ],
+    "meetings, rate": [("bodies/hours_actions.py", lambda window: in_bodies(window, lambda view: view._open_rate()))],
+    "meetings, ties": [("meetings/ties.py", the_limits)],
     "meetings, election": [("meetings/candidates.py", an_election)],
     "meetings, minutes": [
         ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.SIGNED))),

@@ -24,7 +24,7 @@ from secretariat.ui.bodies.hours_actions import Proposal, papers_menu
 from secretariat.ui.bodies.person_field import PersonField
 from secretariat.ui.context import UiContext
 from secretariat.ui.drafts import Drafts
-from secretariat.ui.widgets.basics import button, column, label, named, row, set_shown
+from secretariat.ui.widgets.basics import button, column, icon_button, label, named, row
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.editor import Editor
@@ -83,8 +83,8 @@ class HoursPage(QWidget):
         self._context = context
         self._found: HoursYear | None = None
         self.proposal, self.figures = Proposal(context), label("", "small", wrap=True)
-        self.rate = button(_("Hourly rate"), "quiet", on=self.rate_asked.emit)
-        self.papers = button(_("Papers of the hours"), icon="printer", on=self._offer_papers)
+        self.rate = button(_("Hourly rate"), "link", compact=True, on=self.rate_asked.emit)
+        self.papers = icon_button("printer", _("Papers of the hours"), kind="secondary", on=self._offer_papers)
         self.year = named(ComboField(), _("Year"))
         self.year.activated.connect(lambda _at: self.year_chosen.emit(self.year.value()))
         self.total = label("", "sub")
@@ -100,8 +100,9 @@ class HoursPage(QWidget):
         ):  # fmt: skip
             card.add(table)
             both.addWidget(card, stretch)
-        head = row(self.year, 8, self.total, None, self.rate, self.papers, self.add)
-        self.setLayout(column(head, self.proposal, (both, 1), self.figures, spacing=10))
+        head = row(self.year, 8, self.total, None, self.papers, self.add)
+        foot = row((self.figures, 1), self.rate)
+        self.setLayout(column(head, self.proposal, (both, 1), foot, spacing=10))
         self.table.menu_asked.connect(lambda place, entries: self._offer(place, entries[0]) if entries else None)
         self.table.activated_row.connect(self.entry_asked.emit)
         self.table.edit_asked.connect(self.entry_asked.emit)
@@ -117,8 +118,12 @@ class HoursPage(QWidget):
     def make_room(self, is_needed: bool) -> None:
         """The sums give way to an editor beside the entries."""
         self._sums_card.setVisible(not is_needed)
-        for each in (self.rate, self.papers):
-            each.setVisible(not is_needed)
+
+    def set_wide(self, is_wide: bool) -> None:
+        """In a narrow window what the time was given to and the days give way."""
+        self.table.layout_of_columns.set_shown("to", is_wide)
+        self.sum_table.layout_of_columns.set_shown("days", is_wide)
+        self.sum_table.setMinimumWidth(330 if is_wide else 230)
 
     def show_hours(self, found: HoursYear, this_year: int, occasions: Sequence[Occasion]) -> None:
         """Show a year, and what its presences propose."""
@@ -130,7 +135,6 @@ class HoursPage(QWidget):
         self.proposal.show_occasions(found.year, occasions)
         said = " ".join(filter(None, (figures_text(found) and figures_text(found) + ".", rates_remark(found))))
         self.figures.setText(said)
-        set_shown(self.figures, bool(said))
         minutes = sum(each.minutes for each in entries)
         self.total.setText(
             ngettext(

@@ -257,7 +257,7 @@ class BodiesView(MeetingPart):
             self._is_wide = is_wide
             for key in ("since", "origin"):
                 self.table.layout_of_columns.set_shown(key, is_wide)
-            self.hours.table.layout_of_columns.set_shown("to", is_wide)
+            self.hours.set_wide(is_wide)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
