@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 from typing import Any
 
 from secretariat.base.errors import Refusal
@@ -20,7 +21,13 @@ def add_commands(commands: Any) -> None:
     badges.add_argument("--sheet", metavar=_("REFERENCE"))
     first_cell = _("first free cell of the first sheet")
     badges.add_argument("--start", type=whole_number, default=1, metavar="N", help=first_cell)
-    badges.add_argument("--blank", type=int, choices=range(100), default=0, metavar="N", help=_("blank badges to add"))
+    badges.add_argument("--blank", type=_few, default=0, metavar="N", help=_("blank badges to add"))
+
+
+def _few(text: str) -> int:
+    if not (text.isascii() and text.isdigit() and len(text) <= 2):
+        raise argparse.ArgumentTypeError(_("a number from 0 to 99 is expected"))
+    return int(text)
 
 
 def print_badges(context: CommandContext, arguments: Any) -> None:

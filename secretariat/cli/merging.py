@@ -83,6 +83,8 @@ def _merge(context: CommandContext, arguments: Any) -> None:
         if unknown := [each for each in typed if each not in known]:
             raise Refusal(N_("“{text}” is not to be chosen here. There is: {choices}."), text=unknown[0],
                           choices=enumeration([*known]) or NOTHING)  # fmt: skip
+    if both := [each for each in arguments.keep if each in arguments.take]:
+        raise Refusal(N_("“{text}” is both kept and taken: choose one."), text=both[0])
     sources |= dict.fromkeys(arguments.keep, kept_id) | dict.fromkeys(arguments.take, absorbed_id)
     chosen = frozenset(calls[each] for each in arguments.call)
     ordered = [double.ordered(chosen) for double in seen.doubles]

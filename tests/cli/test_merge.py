@@ -35,3 +35,14 @@ def test_criteria_are_saved_as_a_list_and_asked_again_by_its_name(run: Run, demo
     assert json.loads(run("--db", demo, "members", "lists", "--json").out)[0]["count"] == len(large)
     assert "at_least" in run(*listing, "--where", "headcount over 100").err
     assert run(*listing, "--list", "Petites").code == 1
+
+
+def test_what_contradicts_itself_or_lacks_is_said_in_a_french_sentence(run: Run, demo: Path) -> None:
+    for typed, said in (
+        ("merge 0001 0002 --keep name --take name", "choisissez"),
+        ("events import 1", "est attendu"),
+        ("events import 1 a.csv --text a", "ne va pas avec"),
+        ("badges 1 a.pdf --blank 100", "de 0 à 99"),
+    ):
+        ran = run("--db", demo, *typed.split())
+        assert (ran.code > 0, said in ran.err) == (True, True), ran.err
