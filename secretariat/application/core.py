@@ -131,7 +131,11 @@ class Application:
         withdraw="dues.service.refunds:take_back",
         tickets="events.reads.awaited:tickets",
     )
-    books: BooksService = _service("books.service:BooksService", volunteered="bodies.reads.hours:volunteered")
+    books: BooksService = _service(
+        "books.service:BooksService",
+        volunteered="bodies.reads.hours:volunteered",
+        for_places="events.reads.tickets:noted_between",
+    )
     events: EventsService = _service("events.service:EventsService")
     attendance: AttendanceService = _service("events.service.attendance:AttendanceService")
     tickets: TicketsService = _service("events.service.tickets:TicketsService")

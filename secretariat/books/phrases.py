@@ -129,6 +129,9 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
         case Lack.LEFT:
             said = ngettext("{count} due of a member who left", "{count} dues of members who left", count)
             return said, _("{amount}, still counted as owed", amount=amount)
+        case Lack.PLACES:
+            said = _("Money for places at events is in no account")
+            return said, _("{amount}: it counts once its bank line is classed under events", amount=amount)
 
 
 def _both_ways(gap: Gap, code: str) -> str:

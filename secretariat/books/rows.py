@@ -50,6 +50,7 @@ class Lack(enum.StrEnum):
     UNSEEN = "unseen"
     CREDITS = "credits"
     LEFT = "left"
+    PLACES = "places"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

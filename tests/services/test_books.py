@@ -26,6 +26,8 @@ from secretariat.books.service import NothingHappened
 from secretariat.dues.commands import AddLines, CancelDue, CancelPayment, CreditInvoice, IssueInvoices
 from secretariat.dues.rules import Ending, PaymentMethod
 from secretariat.dues.rules.invoices import Taxation
+from secretariat.events.commands import Register
+from secretariat.events.commands.tickets import NotePayment
 from secretariat.members.commands import ChangeState
 from secretariat.members.records import Party
 from secretariat.members.rules import State
@@ -35,6 +37,7 @@ from tests.helpers.tables import assert_undoable, tables_of
 from tests.services import books_sample as sample
 from tests.services.books_sample import FEC, NEXT_YEAR, YEAR, explain, files_in, go_to, pay, registered, statement
 from tests.services.dues_sample import called, terms
+from tests.services.test_events import draft
 
 JUNE, JANUARY = date(2027, 6, 1), date(2028, 1, 12)
 on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
@@ -363,3 +366,16 @@ def test_only_a_year_with_gifts_is_told_to_declare_its_receipts(app: Application
     assert not gifts_text(app.books.accounts(YEAR))
     explain(app, statement(app, (JUNE, "DON", 50)), MatchKind.CLASSED, heading=Heading.GIFT)
     assert flat(gifts_text(app.books.accounts(YEAR))).endswith("au plus tard le 3 mai 2028.")
+
+
+def test_money_for_places_is_told_until_the_bank_brings_it_into_the_accounts(app: Application) -> None:
+    called(app)
+    event_id = app.events.create_event(draft("Atelier", date(2027, 6, 15), guest_price=Decimal(90)))
+    for name in ("Luc Roy", "Zoé Lenoir"):
+        app.events.register(Register(event_id=event_id, name=name))
+    for row in app.events.registrations(event_id):
+        paid = NotePayment(registration_id=row.id, amount=Decimal(90), paid_on=app.today, method=PaymentMethod.CASH)
+        app.tickets.note_payment(paid)
+    assert lacking(app)[Lack.PLACES] == (1, 180)
+    explain(app, statement(app, (app.today, "VERSEMENT ESPECES", 180)), MatchKind.CLASSED, heading=Heading.EVENT)
+    assert Lack.PLACES not in lacking(app)

@@ -6,6 +6,7 @@ import hashlib
 from collections.abc import Callable, Collection
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -24,6 +25,7 @@ from secretariat.books import reads
 from secretariat.books.commands import NumberAccounts
 from secretariat.books.phrases import span_text
 from secretariat.books.printing import Archive
+from secretariat.books.reads.gaps import of_places
 from secretariat.books.records import AccountNumber, Handover
 from secretariat.books.rows import Accounts, MadeFile, Piece, Volunteered
 from secretariat.books.rules.periods import Span
@@ -42,10 +44,13 @@ class BooksService(LockActions):
 
     account_numbers = reading(reads.account_numbers)
 
-    def __init__(self, store: Store, *, volunteered: Callable[[Session, date, date], tuple[Volunteered, ...]]) -> None:
-        """``volunteered`` reads the time given in a period: bodies stand above the accounts."""
+    def __init__(
+        self, store: Store, *, volunteered: Callable[[Session, date, date], tuple[Volunteered, ...]],
+        for_places: Callable[[Session, date, date], Decimal],
+    ) -> None:  # fmt: skip
+        """They read the time given in a period, and the money noted for places: both stand above the accounts."""
         super().__init__(store)
-        self._volunteered = volunteered
+        self._volunteered, self._for_places = volunteered, for_places
 
     def accounts(self, span: Span | None = None) -> Accounts:
         """The accounts of a period; by default of last year while it awaits its lock, else of this one."""
@@ -54,7 +59,8 @@ class BooksService(LockActions):
 
     def _accounts(self, unit: ReadUnit, span: Span | None) -> Accounts:
         found = reads.accounts(unit.session, span, self._today(unit))
-        return replace(found, volunteered=self._volunteered(unit.session, *found.span))
+        gaps = (*found.gaps, *of_places(self._for_places(unit.session, *found.span), found.entries))
+        return replace(found, gaps=gaps, volunteered=self._volunteered(unit.session, *found.span))
 
     def number_accounts(self, command: NumberAccounts) -> None:
         """Give accounts the numbers that the accountant uses, in every period."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection
 from datetime import date
+from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, select
@@ -14,7 +15,7 @@ from secretariat.association.records import Association
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.records import Event, EventOption, Registration, RegistrationPayment
-from secretariat.events.rules.tickets import Footing, Money, Offer, Prices
+from secretariat.events.rules.tickets import ZERO, Footing, Money, Offer, Prices
 from secretariat.members.records import Membership
 from secretariat.members.rules import State
 
@@ -70,3 +71,9 @@ def moneys(session: Session, *which: ColumnElement[bool]) -> defaultdict[int, li
     for id_, amount, on, is_online in session.execute(lines.where(*which).order_by(BankMatch.id)):
         found[id_].append(Money(amount, on, PaymentMethod.CARD if is_online else PaymentMethod.TRANSFER, is_online))
     return found
+
+
+def noted_between(session: Session, first_on: date, last_on: date) -> Decimal:
+    """What was noted as paid for places from one day to another, less what went back."""
+    amounts = select(RegistrationPayment.amount).where(RegistrationPayment.paid_on.between(first_on, last_on))
+    return sum(session.scalars(amounts), ZERO)

@@ -60,6 +60,7 @@ def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
         Lack.SLIPS: ("cheque", pgettext("books", "Match"), BankLines()),
         Lack.CREDITS: ("euro", pgettext("books", "See"), Payments()),
         Lack.LEFT: ("door", pgettext("books", "See"), LateDues()),
+        Lack.PLACES: ("calendar", pgettext("books", "See"), BankLines()),
     }[lack]
 
 
