@@ -99,6 +99,7 @@ def export_members(
     consents = written_consents(session)
     for member in members:
         member.values["consents"] = consents.get(member.party_id)
+        member.values["former_names"] = "\n".join(member.former_names)
     keys, extras = _keys(members)
     if target.suffix.lower() == CARDS:
         write_vcards(target, (card for member in members for card in _whole_cards(member, keys)), progress=progress)
@@ -139,7 +140,7 @@ def _keys(members: Sequence[Current]) -> tuple[list[str], list[str]]:
     """The fields that are written (contacts and addresses as far as there are any), and titles of extra ones."""
     contacts = min(max((len(member.contacts) for member in members), default=0), CONTACTS)
     has = {kind: any(f"{kind}.city" in member.values for member in members) for kind in ("postal", "billing")}
-    has["consents"] = any(member.values["consents"] for member in members)
+    has |= {key: any(member.values[key] for member in members) for key in ("consents", "former_names")}
     told = {
         name for name in _RARELY_KNOWN if any(getattr(each, name) for member in members for each in member.contacts)
     }

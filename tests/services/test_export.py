@@ -16,7 +16,7 @@ from secretariat.base.errors import Refusal
 from secretariat.directory.transfer import ExportColumn
 from secretariat.interchange.tables import read_table
 from secretariat.interchange.vcards import read_vcards
-from secretariat.members.commands import AddMember, NewAddress, NewContact, SaveCategory, SaveCollege
+from secretariat.members.commands import AddMember, EditMember, NewAddress, NewContact, SaveCategory, SaveCollege
 from secretariat.members.records import Consent
 from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, State
 from secretariat.store.store import Store
@@ -226,3 +226,14 @@ def test_who_asked_for_no_letter_gets_none_from_the_next_file(
     other.imports.import_file(tmp_path / f"un{suffix}")
     mine, theirs = (each.members.member(each.directory.rows()[0].id).consents for each in (app, other))
     assert [replace(each, id=0) for each in theirs] == [replace(each, id=0) for each in mine]
+
+
+@pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".vcf"])
+def test_former_names_go_to_the_next_file(app: Application, other: Application, tmp_path: Path, suffix: str) -> None:
+    _fill(app)
+    record, names = app.members.member(app.directory.rows()[0].id), ("Roy, Petit & Fils", "Atelier ; Cie")
+    app.members.edit_member(EditMember(party_id=record.id, version=record.version, former_names=names))
+    app.directory.export_members(tmp_path / f"un{suffix}")
+    for _twice in range(2):
+        other.imports.import_file(tmp_path / f"un{suffix}")
+    assert other.members.member(other.directory.rows()[0].id).former_names == names

@@ -27,6 +27,7 @@ from secretariat.members.records import (
     Party,
     PartyAddress,
     PartyDomain,
+    PartyName,
 )
 from secretariat.members.rules import (
     ENDED,
@@ -99,6 +100,9 @@ def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]
     if any(contacts):
         _insert_contacts(unit, ours, columns, persons, today)
     _insert_parts(unit, Consent, ours, columns["consents"])
+    if any(columns["former_names"]):
+        of_each = zip(ours, columns["former_names"], strict=True)
+        unit.insert_rows(PartyName, [{"party_id": id_, "name": name} for id_, names in of_each for name in names])
     return ours
 
 

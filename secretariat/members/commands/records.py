@@ -41,6 +41,7 @@ class NewMember(MemberFacts):
     contacts: tuple[NewContact, ...] = ()
     addresses: tuple[NewAddress, ...] = ()
     consents: tuple[NewConsent, ...] = ()
+    former_names: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -66,6 +66,11 @@ def lines(cell: str) -> str:
     return "\n".join(line.strip() for line in cell.strip().splitlines())
 
 
+def names(cell: str) -> tuple[str, ...]:
+    """One on each line: a name may hold any sign."""
+    return tuple(dict.fromkeys(filter(None, map(squeeze, cell.splitlines()))))
+
+
 def domains(cell: str) -> tuple[str, ...]:
     # Our exports end with « ; » where a name itself holds a comma.
     parts = re.split(r";|:::|\n|\|" if ";" in cell or ":::" in cell else r",|\n|\|", cell)

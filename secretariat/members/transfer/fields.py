@@ -263,6 +263,7 @@ _SIMPLE = (
            Several.JOINED, read=cells.domains, is_added=True),
     _field("iban", N_("IBAN"), OTHER, "iban, compte bancaire, coordonnees bancaires, bank account, n iban",
            read=check_iban, shape=shapes.IBAN, write=formats.iban),
+    _field("former_names", N_("Former names"), OTHER, "", read=cells.names),
     _field("consents", N_("Consents given and withdrawn"), OTHER, "", read=read_consents),
     _field("notes", N_("Notes"), OTHER,
            "notes, note, remarques, remarque, remark, remarks, observations, observation, commentaires, commentaire,"
