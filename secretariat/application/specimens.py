@@ -113,7 +113,7 @@ class _InventedLetters(WrittenLetters):
 
     def values(self, addressee: Addressee) -> Mapping[str, Any]:
         known = {name: value for name, value in super().values(addressee).items() if value != ""}
-        return {**example(self.wording), **known}
+        return {**example(self.wording, f"{self.subject} {self.body}"), **known}
 
 
 def _invented(app: Application, kind: WordingKind) -> Correspondence:

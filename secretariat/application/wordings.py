@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from secretariat.base.i18n import N_, _
+from secretariat.directory.phrases import OWN, own_letter
 from secretariat.directory.phrases import WORDINGS as MEMBERS
-from secretariat.directory.phrases import own_letter
 from secretariat.dues.phrases.wordings import WORDINGS as DUES
 from secretariat.events.phrases import WORDINGS as EVENTS
-from secretariat.mailing.phrases.wordings import WordingKind, check_wording
+from secretariat.mailing.phrases.wordings import WordingKind, check_wording, own_fields_in
 from secretariat.meetings.phrases.wordings import CONVOCATION
 from secretariat.meetings.phrases.wordings import WORDINGS as MEETINGS
 from secretariat.meetings.printing.example import example_values
@@ -34,17 +34,19 @@ def wording_named(name: str) -> WordingKind:
     return next((kind for kind in WORDINGS if kind.name == name), None) or own_letter(name)
 
 
-def example(kind: WordingKind) -> Mapping[str, Any]:
+def example(kind: WordingKind, text: str = "") -> Mapping[str, Any]:
     """The merge fields of somebody invented: for a meeting as its letters make them, else each by its name.
 
-    What only decides of a passage does not hold: a text shows its plain case.
+    What only decides of a passage does not hold: a text shows its plain case. A letter to members may
+    name, in its ``text``, fields of the association's own.
     """
     if kind in MEETINGS:
         return example_values()
-    return {name: _(field.label) if field.label else False for name, field in kind.fields.items()}
+    fields = {**kind.fields, **(own_fields_in(text) if kind in MEMBERS or kind.name.startswith(OWN) else {})}
+    return {name: _(field.label) if field.label else False for name, field in fields.items()}
 
 
 def refuse_wrong(kind: WordingKind, subject: str, body: str) -> None:
     """Raise ``WrongWording`` for a text that does not say what all of its kind must; a convocation sees to that."""
     if kind is not CONVOCATION:
-        check_wording(kind, body, example(kind), subject)
+        check_wording(kind, body, example(kind, f"{subject} {body}"), subject)

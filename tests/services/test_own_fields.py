@@ -9,7 +9,10 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.wordings import refuse_wrong, wording_named
+from secretariat.association.commands import CreateAssociation
 from secretariat.base.errors import Invalid, Refusal
+from secretariat.mailing.phrases.wordings import EmptyField
 from secretariat.members.commands import (
     AddContact,
     AddMember,
@@ -171,3 +174,18 @@ def test_a_text_is_read_as_what_the_field_holds(kind: ExtraKind, text: str, valu
         return
     assert field.read(text, TODAY) == value
     assert field.read(extra_text(value), TODAY) == value
+
+
+def test_a_letter_says_an_own_field_and_never_leaves_a_gap_for_it(app: Application, members: dict[str, int]) -> None:
+    app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+    extra = {"Visite le": "2026-03-09", "Labellisé": False}
+    app.members.edit_member(EditMember(party_id=members["Caillou"], version=1, extra=extra))
+    text = app.member_letters.to(members.values())
+    names = {field.label: name for name, field in text.wording.fields.items()}
+    body = " ".join("{{ " + names[title] + " }}" for title in extra)
+    text = text.with_body(body)
+    without, filled = text.addressees
+    assert text.letter(filled, by_email=True).parts[0].paragraphs == ("09/03/2026 Non",)
+    with pytest.raises(EmptyField, match="visite le"):
+        text.letter(without, by_email=True)
+    refuse_wrong(wording_named("letter:Visite"), "Objet", body)  # it is kept as a model

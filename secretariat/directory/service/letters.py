@@ -14,8 +14,10 @@ from secretariat.base.i18n import _
 from secretariat.directory import reads
 from secretariat.directory.phrases import CERTIFICATE, DATA_ANSWER, LETTER, WORDINGS, own_letters
 from secretariat.directory.printing import DATA, PORTABLE, MemberLetters
+from secretariat.mailing.phrases.wordings import with_own
 from secretariat.mailing.rows import Enclosure, File, addressee
 from secretariat.mailing.service.written import WritingActions
+from secretariat.members.reads.own_fields import extras, own_fields
 from secretariat.members.reads.reaching import LETTERS_TO
 from secretariat.members.reads.readers import contacts_named, readers
 from secretariat.members.rows import Reader
@@ -38,6 +40,7 @@ class MemberLettersService(WritingActions):
             session, on = unit.session, self._today(unit)
             kinds = (*WORDINGS, *own_letters(changed_wordings(session)))
             chosen = next((each for each in kinds if each.name == kind), LETTER)
+            chosen = with_own(chosen, tuple(each.name for each in own_fields(session)))
             contact_ids = contacts_named(session, on, people or {})
             found = readers(session, on, (Role.COMMUNICATION, *LETTERS_TO), party_ids, contact_ids=contact_ids)
             since = reads.joined_since(session, found)
@@ -51,6 +54,7 @@ class MemberLettersService(WritingActions):
                 title=_(chosen.label),
                 kinds=kinds,
                 since=since,
+                extras=extras(session),
                 addressees=tuple(addressee(each) for each in sorted(found.values(), key=lambda each: each.sort_key)),
             )
             return made.with_body(made.body)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
-from functools import lru_cache, partial
+from dataclasses import dataclass, field, replace
+from functools import cache, lru_cache, partial
 from typing import Any, NamedTuple
 
 from jinja2 import StrictUndefined, Template, TemplateError, TemplateSyntaxError, UndefinedError
@@ -89,13 +89,31 @@ class WordingKind:
         _KINDS.append(self)
 
 
+_OWN = re.compile(r"\bown_((?:[0-9a-f]{2})+)\b")
 _KINDS: list[WordingKind] = []
 """A field and a place mean the same in all of them."""
 
 
 def field_named(name: str) -> MergeField | None:
     """The merge field of that name, whichever kind of text has it."""
-    return next((kind.fields[name] for kind in _KINDS if name in kind.fields), None)
+    return next((kind.fields[name] for kind in _KINDS if name in kind.fields), None) or own_fields_in(name).get(name)
+
+
+def own_name(title: str) -> str:
+    """What a text calls a field of the association's own: its title may hold any sign."""
+    return f"own_{title.encode().hex()}"
+
+
+def own_fields_in(text: str) -> dict[str, MergeField]:
+    """The fields of the association's own that a text names, whether it still has them or not."""
+    titles = {found[0]: bytes.fromhex(found[1]).decode(errors="replace") for found in _OWN.finditer(text)}
+    return {name: MergeField(label=title, is_personal=True, origin=Origin.MEMBER) for name, title in titles.items()}
+
+
+@cache
+def with_own(kind: WordingKind, titles: tuple[str, ...]) -> WordingKind:
+    """A kind of text that may say these fields of the association's own too."""
+    return replace(kind, fields={**kind.fields, **own_fields_in(" ".join(map(own_name, titles)))}) if titles else kind
 
 
 def place_at(text: str) -> Place | None:
@@ -166,8 +184,8 @@ class _Unknown:
 
 def known(kind: WordingKind, values: Mapping[str, Any]) -> dict[str, Any]:
     """The values of one reader, so that a text that would print an empty one raises :class:`EmptyField`."""
-    empty = {name: kind.fields[name] for name, value in values.items() if value == "" and name in kind.fields}
-    unknown = {name: _Unknown(field.label) for name, field in empty.items() if field.label and not field.sign}
+    fields = ((name, kind.fields.get(name) or own_fields_in(name).get(name)) for name in values if values[name] == "")
+    unknown = {name: _Unknown(field.label) for name, field in fields if field and field.label and not field.sign}
     return {**values, **unknown}
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -19,6 +21,11 @@ def own_fields(session: Session) -> tuple[OwnFieldRow, ...]:
         made_from(OwnFieldRow, row, choices=tuple(row.choices), used_count=sum(row.name in names for names in held))
         for row in rows
     )
+
+
+def extras(session: Session) -> dict[int, dict[str, Any]]:
+    """What records hold beside their columns, for those that hold anything."""
+    return dict(session.execute(select(Party.id, Party.extra).where(Party.extra != {})).all())
 
 
 def extra_fields(session: Session) -> tuple[ExtraField, ...]:

@@ -14,7 +14,7 @@ from secretariat.base.i18n import _
 from secretariat.base.text import fold
 from secretariat.mailing.phrases.fields import FACTS
 from secretariat.mailing.phrases.passages import Field
-from secretariat.mailing.phrases.wordings import WordingKind
+from secretariat.mailing.phrases.wordings import WordingKind, own_fields_in
 from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.letters.paragraph_text import ParagraphText
@@ -59,12 +59,12 @@ class FieldList(QListWidget):
         self.clear()
         fields = {name: field for name, field in kind.fields.items() if field.label}
         own = [name for name, field in fields.items() if field.is_personal]
-        facts = [name for name in own if name in FACTS]
+        facts = [name for name in own if own_fields_in(name)] + [name for name in own if name in FACTS]
 
         def tiles(names: Iterable[str]) -> Mapping[str, str]:
             return {_(fields[name].label): name for name in names}
 
-        self._add(_("Different for each"), _NAME, tiles(name for name in own if name not in FACTS))
+        self._add(_("Different for each"), _NAME, tiles(name for name in own if name not in facts))
         self._add(_("Ready paragraphs"), _PARAGRAPH, ready_paragraphs(kind.name))
         self._add(_("The same for all"), _NAME, tiles(name for name in fields if name not in own))
         self._add(_("From the member’s record"), _NAME, tiles(facts))
