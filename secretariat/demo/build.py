@@ -22,7 +22,7 @@ from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
 from secretariat.demo.notes import save_notes
-from secretariat.demo.past_events import make_past_events
+from secretariat.demo.past_events import make_past_events, with_habits
 from secretariat.demo.privacy import save_request
 from secretariat.demo.statutes import demo_statutes
 from secretariat.directory.criteria import GROUP, LATE
@@ -113,9 +113,10 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
         for each in people
     ]
     city = "Niort" if figures.territory is Territory.METROPOLE else "Nouméa"
-    services.events.add_events_in_bulk(make_events(random, figures, today, guests, city))
+    events = with_habits(make_events(random, figures, today, guests, city), guests)
+    services.events.add_events_in_bulk(events)
     sign_last_training(services, today)
-    services.events.add_events_in_bulk(make_past_events(figures, today, guests, made, city))
+    services.events.add_events_in_bulk(make_past_events(figures, today, events, guests, made))
     _report(progress, 3)
     place = {"street": "2, allée des Tilleuls", "postcode": "79000" if city == "Niort" else "98800", "city": city}
     seated = _distinct(people, figures.board)

@@ -1,10 +1,12 @@
-"""The fictional events of the two years before, that a report has something to be compared with."""
+"""What a report needs of the fictional events: habits in who comes, and two years before to be compared with."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from datetime import UTC, date, datetime, time, timedelta
+from dataclasses import asdict, replace
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
+from itertools import groupby
 from random import Random
 from zoneinfo import ZoneInfo
 
@@ -12,55 +14,94 @@ from secretariat.base.fields import made_from
 from secretariat.demo import words
 from secretariat.demo.events import Guest, working_days
 from secretariat.demo.figures import Profile
-from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
-from secretariat.events.rules import EventKind, EventMode, EventState, RegistrationState
+from secretariat.events.commands import BulkEvent, BulkRegistration
+from secretariat.events.rules import EventState, RegistrationState
 from secretariat.members.commands import NewMember
 
 _SEED = 39
-_YEARS = ((1, 0.945, 0.97), (2, 0.86, 0.9))
+_YEARS = ((1, 0.945, 1.0), (2, 0.86, 0.96))
 """So many years ago there was this share of today's events, each with this share of today's people."""
-_GUESTS_PAY = {"breakfast": 15, "afterwork": 10, "training": 60, "conference": 30}
-_NEVER, _FAITHFUL, _EXCUSED = 0.11, 0.1, 0.14
+_NEVER, _SELDOM, _FAITHFUL, _EXCUSED = 0.12, 0.3, 0.9, 0.17
+_IN_SIGHT, _POOL = 60, 600
+_TITLES = {kind: title for kind, title, *_others in words.EVENTS}
+
+
+def with_habits(events: Sequence[BulkEvent], guests: Sequence[Guest]) -> list[BulkEvent]:
+    """Some firms never came, some seldom: the faithful ones had their places. Those of the board are not among them."""
+    random, luck = Random(_SEED), _luck(guests)
+    faithful = [guest for guest in guests[:_POOL] if luck[guest.organisation_id] > _FAITHFUL]
+    others = [guest for guest in guests[:_POOL] if luck[guest.organisation_id] > _SELDOM]
+
+    def people(event: BulkEvent) -> Iterator[BulkRegistration]:
+        there = {each.person_id for each in event.registrations}
+        for each in event.registrations:
+            chance = luck[each.organisation_id or 0]
+            if chance < _NEVER or (chance < _SELDOM and random.random() < 0.8):
+                free = [guest for guest in faithful if guest.person_id not in there]
+                if free := free or [guest for guest in others if guest.person_id not in there]:
+                    guest = random.choice(free)
+                    there.add(guest.person_id)
+                    yield replace(each, **asdict(guest))
+                    continue
+            yield each
+
+    return [
+        replace(each, registrations=tuple(people(each))) if each.state is EventState.HELD else each for each in events
+    ]
 
 
 def make_past_events(
-    profile: Profile, today: date, guests: Sequence[Guest], members: Sequence[NewMember], city: str
+    profile: Profile, today: date, models: Sequence[BulkEvent], guests: Sequence[Guest], members: Sequence[NewMember]
 ) -> list[BulkEvent]:
-    """All were held; members paid nothing for them. Some firms came to many, some to none, and who joined later came now and then."""
-    random, joined = Random(_SEED), {each.name: each.joined_on or date.max for each in members}
+    """Much like those of this year, all held, and free; who joined later came now and then."""
+    random, luck = Random(_SEED), _luck(guests)
+    joined = {each.name: each.joined_on or date.max for each in members}
+    models = [each for each in models if each.details.starts_on.year == today.year]
     found: list[BulkEvent] = []
-    for back, events, people in _YEARS:
+    for back, events, share in _YEARS:
         year = today.year - back
-        keen = {name: _keenness(random) * (1 if day.year <= year else 0.3) for name, day in joined.items()}
-        pool = [guest for guest in guests[:600] for _time in range(round(4 * keen.get(guest.organisation_name, 0)))]
-        days = sorted(random.choices(working_days(year), k=round(profile.events * events)))
-        found += (_event(random, profile, rank, day, pool, people, city) for rank, day in enumerate(days))
+        pool: list[Guest] = []
+        for guest in guests[:_POOL]:
+            has_joined = joined.get(guest.organisation_name, date.max).year <= year
+            pool += [guest] * _keenness(luck[guest.organisation_id] - 0.04 * back, has_joined=has_joined)
+        chosen = random.sample(models, k=round(len(models) * events))
+        mood = {kind: share * random.uniform(0.8, 1.2) for kind in _TITLES}
+        working = {month: list(days) for month, days in groupby(working_days(year), lambda day: day.month)}
+        days = [random.choice(working.get(each.details.starts_on.month, working[9])) for each in chosen]
+        found += (
+            _event(random, profile, model, rank, day, pool, mood[model.details.kind])
+            for rank, (model, day) in enumerate(zip(chosen, days, strict=True))
+        )
     return found
 
 
-def _keenness(random: Random) -> float:
-    chance = random.random()
-    return 0 if chance < _NEVER else 3 if chance > 1 - _FAITHFUL else random.uniform(0.15, 1.4)
+def _luck(guests: Sequence[Guest]) -> dict[int, float]:
+    """How much each firm likes to come, from 0 to 1; the people whom the demonstration shows elsewhere do come."""
+    random, shown = Random(_SEED), {each.organisation_id for each in (*guests[:_IN_SIGHT], *guests[-3:])}
+    firms = sorted({each.organisation_id for each in guests})
+    return {firm: random.uniform(_SELDOM, 1) if firm in shown else random.random() ** 1.3 for firm in firms}
+
+
+def _keenness(luck: float, *, has_joined: bool) -> int:
+    if not has_joined:
+        return int(luck > _SELDOM) * 2
+    return 0 if luck < _NEVER else 1 if luck < _SELDOM else 12 if luck > _FAITHFUL - 0.08 else 5
 
 
 def _event(
-    random: Random, profile: Profile, rank: int, day: date, pool: Sequence[Guest], share: float, city: str
+    random: Random, profile: Profile, model: BulkEvent, rank: int, day: date, pool: Sequence[Guest], share: float
 ) -> BulkEvent:
-    kind, title, (hour, minute), minutes, capacity = words.EVENTS[(rank + random.choice((0, 0, 1))) % len(words.EVENTS)]
-    start, is_remote = datetime.combine(day, time(hour, minute)), kind == "webinar"
-    end = start + timedelta(minutes=minutes)
-    details = EventDetails(
-        title=title.format(theme=random.choice(words.THEMES)), kind=EventKind(kind), starts_on=day, starts=start.time(),
-        ends_on=end.date(), ends=end.time(), mode=EventMode.REMOTE if is_remote else EventMode.ON_SITE,
-        place="" if is_remote else random.choice(words.ROOMS), city="" if is_remote else city,
-        link="https://visio.example/rencontre" if is_remote else "", capacity=capacity,
-        guest_price=Decimal(_GUESTS_PAY.get(kind, 0) * (1 if profile.currency == "EUR" else 120)),
+    details = replace(
+        model.details, title=_TITLES[model.details.kind].format(theme=random.choice(words.THEMES)), starts_on=day,
+        ends_on=day, member_price=Decimal(0), guest_price=Decimal(0),
     )  # fmt: skip
-    wanted = int((capacity or 120) * share * random.uniform(0.5, 0.95))
-    came = dict.fromkeys(random.choices(pool, k=wanted)) if pool else {}
-    begins = start.replace(tzinfo=ZoneInfo(profile.time_zone)).astimezone(UTC)
+    places = details.capacity or 120
+    usual = len(model.registrations) if model.state is EventState.HELD else places * random.uniform(0.45, 0.95)
+    wanted = min(places, round(usual * share))
+    came = list(dict.fromkeys(random.choices(pool, k=3 * wanted) if pool else ()))[:wanted]
+    begins = datetime.combine(day, details.starts, ZoneInfo(profile.time_zone)).astimezone(UTC)
     return BulkEvent(
-        details=details, state=EventState.HELD, registrations=tuple(_registrations(random, list(came), begins)),
+        details=details, state=EventState.HELD, registrations=tuple(_registrations(random, came, begins)),
         uid=f"demonstration-{day.year}-{rank:03d}@secretariat.example",
     )  # fmt: skip
 
@@ -72,5 +113,4 @@ def _registrations(random: Random, guests: Sequence[Guest], begins: datetime) ->
         yield made_from(
             BulkRegistration, guest, state=RegistrationState.PRESENT if is_there else RegistrationState.EXCUSED,
             registered_at=registered, arrived_at=begins if is_there else None,
-            paid_on=registered.date() if is_there else None,
         )  # fmt: skip

@@ -13,7 +13,18 @@ from PySide6.QtWidgets import QWidget
 from secretariat.base.collector import spare_loaded
 from secretariat.base.geography import communes
 from secretariat.base.i18n import N_
-from secretariat.directory.places import Dues, Events, Home, Mail, Meetings, Members, Place, Sitting, Writing
+from secretariat.directory.places import (
+    Dues,
+    Events,
+    Home,
+    Mail,
+    Meetings,
+    Members,
+    Place,
+    Sitting,
+    Writing,
+    YearReport,
+)
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -54,6 +65,8 @@ TABS = (
 FRAMED = (
     Tab(key="sitting", place=Sitting, label=N_("Sitting"), icon="vote", page="sitting.page:SittingPage"),
     Tab(key="writing", place=Writing, label=N_("Write"), icon="mail", page="mailing.desk:WritingPage"),
+    Tab(key="report", place=YearReport, label=N_("Year’s report"), icon="table", page="reports.page:ReportPage",
+        under="home"),
 )
 """Pages with a frame of their own, that no tab leads to."""
 

@@ -28,6 +28,7 @@ from secretariat.directory.places import (
     Scales,
     Sitting,
     WeeklyLetter,
+    YearReport,
     YourStatutes,
 )
 from secretariat.meetings.voting.rules.questions import Question
@@ -83,6 +84,12 @@ def _record(window: MainWindow) -> None:
     window.current_page().arrangement.enlarge()  # type: ignore[attr-defined]
 
 
+def _report(window: MainWindow) -> None:
+    window.go_to(YearReport())
+    settle(window)
+    window.current_page().open("events")  # type: ignore[attr-defined]
+
+
 def _at(step: MeetingStep) -> Way:
     return lambda window: window.go_to(OneMeeting(assembly(an_app(window)), step))
 
@@ -113,6 +120,7 @@ SCREENS: dict[str, Way] = {
     "signed minutes": _signed_minutes,
     "club": lambda window: window.go_to(OneGroup()),
     "record": _record,
+    "report": _report,
     **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
     "your statutes": lambda window: window.go_to(YourStatutes()),
 }  # fmt: skip

@@ -9,6 +9,7 @@ from pathlib import Path
 from secretariat.directory.places.place import Place as Place
 from secretariat.directory.places.pledges import *  # noqa: F403
 from secretariat.directory.places.projects import *  # noqa: F403
+from secretariat.directory.places.reports import *  # noqa: F403
 from secretariat.directory.places.writing import *  # noqa: F403  (all places are asked for here)
 
 

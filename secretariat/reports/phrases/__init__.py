@@ -122,6 +122,13 @@ def value_text(report: Report, figure: Figure) -> str:
     return amount_text(figure.value, figure.whole, figure.unit, report.currency)
 
 
+def large_text(report: Report, figure: Figure) -> str:
+    """The same in large letters: from a thousand hours on, no minutes."""
+    if figure.unit is Unit.MINUTES and figure.value >= 1000 * 60:
+        return amount_text((figure.value + 30) // 60 * 60, None, figure.unit, report.currency)
+    return value_text(report, figure)
+
+
 def before_text(report: Report, figure: Figure) -> str:
     """Its value in the year compared; nothing where that is not known."""
     if figure.before is None or (figure.unit is Unit.RATE and not figure.before_whole):
@@ -197,8 +204,12 @@ def standing_text(report: Report) -> str:
 
 def file_name(report: Report, ending: str = ".pdf") -> str:
     """« Rapport d'activité 2026.pdf »."""
-    version = f" v{report.number}" if report.number > 1 else ""
-    return _("Activity report {year}", year=report.label) + version + ending
+    return version_name(report.span.first_on, report.number) + ending
+
+
+def version_name(first_on: date, number: int) -> str:
+    """« Rapport d'activité 2026 v2 »."""
+    return _("Activity report {year}", year=year_label(first_on)) + (f" v{number}" if number > 1 else "")
 
 
 def _signed(value: int) -> str:

@@ -6,14 +6,14 @@ from collections.abc import Callable, Sequence
 from fractions import Fraction
 
 from secretariat.base import formats
-from secretariat.base.formats import enumeration, number
+from secretariat.base.formats import number
 from secretariat.base.i18n import _, ngettext
 from secretariat.reports.phrases import asides, basis_text, change_text, kind_in_sentence, value_text
 from secretariat.reports.rows import Figure, Report
 from secretariat.reports.rules import SHARED_OUT, Card
 
 _NO_PLACE = (":guests", ":outside", ":unknown")
-_MOST_PRESENT = 10
+_MOST_PRESENT, _MOST_LEVEL = 10, 3
 
 
 def proposed(report: Report, card: Card) -> str:
@@ -49,7 +49,9 @@ def _largest(report: Report, figures: Sequence[Figure]) -> str:
         said = _participations(top)
     elif card is Card.JOBS:
         said = ngettext("{count} job represented", "{count} jobs represented", top, shown=number(top))
-    names = enumeration([figure.name for figure in firsts])
+    names = ", ".join(figure.name for figure in firsts)
+    if len(firsts) > _MOST_LEVEL:
+        return ""
     if len(firsts) > 1:
         return _("Level in first place: {names} ({figure}).", names=names, figure=said)
     return _("In first place: {name} ({figure}).", name=names, figure=said)

@@ -85,7 +85,7 @@ def _tiled(report: Report) -> list[Figure]:
 
 def _tiles(report: Report) -> tuple[Tile, ...]:
     return tuple(
-        Tile(phrases.value_text(report, each), _(_TILES[each.key]).lower(), phrases.before_sentence(report, each))
+        Tile(phrases.large_text(report, each), _(_TILES[each.key]).lower(), phrases.before_sentence(report, each))
         for each in _tiled(report)
     )
 

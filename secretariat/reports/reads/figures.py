@@ -18,7 +18,8 @@ from secretariat.reports.rules.indicators import indicator_of, rank_of
 Source = Callable[[Ground, Span], Iterator[Count]]
 
 SOURCES: tuple[Source, ...] = (
-    count_members, count_events, network.count_hours, network.count_letters, count_bodies, money.count_dues,
+    count_members, count_events, network.count_hours, network.count_letters, network.count_actions,
+    network.count_projects, network.count_signatories, network.count_press, count_bodies, money.count_dues,
 )  # fmt: skip
 """A year in which one of them finds nothing at all was not kept here: nothing is compared with it."""
 

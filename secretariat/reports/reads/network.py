@@ -6,11 +6,17 @@ from collections.abc import Iterator
 
 from sqlalchemy import func, select
 
+from secretariat.base.text import bare
 from secretariat.bodies.reads.hours import hours_between
 from secretariat.books.rules.periods import Span
 from secretariat.mailing.records import Mailing, Message
+from secretariat.meetings.decisions.rules import DecisionState
 from secretariat.newsletter.phrases import NEWSLETTER
-from secretariat.reports.reads.counting import Count, Ground, counted, hundredths, summed
+from secretariat.objectives.records import Action
+from secretariat.pledges.reads import signatories
+from secretariat.press.reads import coverage
+from secretariat.projects.reads import aids_between, opinions_between
+from secretariat.reports.reads.counting import Count, Ground, counted, grouped, hundredths, summed
 from secretariat.reports.rows import Line
 from secretariat.reports.rules import Lead
 
@@ -24,6 +30,37 @@ def count_hours(ground: Ground, span: Span) -> Iterator[Count]:
     valued = [line._replace(amount=hundredths(row.worth)) for row, line in zip(rows, lines, strict=True) if row.worth]
     if valued:
         yield summed("worth", valued)
+
+
+def count_actions(ground: Ground, span: Span) -> Iterator[Count]:
+    """Those that were done in the period."""
+    query = select(Action.name, Action.id, Action.closed_on).order_by(Action.closed_on, Action.id)
+    found = ground.session.execute(query.where(Action.state == DecisionState.DONE, Action.closed_on.between(*span)))
+    yield counted("actions", (Line(name, Lead.ACTION, id_, on) for name, id_, on in found))
+
+
+def count_projects(ground: Ground, span: Span) -> Iterator[Count]:
+    """The opinions of the period, and the aid that was notified in it."""
+    opinions = opinions_between(ground.session, *span)
+    lines = [(Line(each.title, Lead.PROJECT, each.project_id, each.given_on), each.is_label) for each in opinions]
+    labelled = [line for line, is_label in lines if is_label]
+    yield counted("presented", (line for line, _is_label in lines))
+    yield counted("labelled", labelled)
+    yield counted("label_rate", labelled, whole=len(lines))
+    aids = aids_between(ground.session, *span)
+    yield summed("aids", (Line(each.title, Lead.PROJECT, each.id, each.aid_on, hundredths(each.aid)) for each in aids))
+
+
+def count_signatories(ground: Ground, span: Span) -> Iterator[Count]:
+    """An organisation that signed two texts is one."""
+    signed = grouped(signatories(ground.session, span.last_on), lambda each: each.party_id or bare(each.name))
+    yield counted("signatories", (Line(its[0].name, Lead.PLEDGE, its[0].pledge_id) for its in signed.values()))
+
+
+def count_press(ground: Ground, span: Span) -> Iterator[Count]:
+    """What was published of the association."""
+    found = coverage(ground.session, *span)
+    yield counted("press", (Line(f"{it.medium} · {it.title}", Lead.PRESS, it.id, it.published_on) for it in found))
 
 
 def count_letters(ground: Ground, span: Span) -> Iterator[Count]:

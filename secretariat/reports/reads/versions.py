@@ -21,7 +21,7 @@ from secretariat.meetings.rules import ENDINGS
 from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.members.records import Party
 from secretariat.members.rules import PartyKind
-from secretariat.reports.phrases import year_label
+from secretariat.reports.phrases import version_name, year_label
 from secretariat.reports.phrases.sentences import proposed
 from secretariat.reports.reads.counting import Ground
 from secretariat.reports.reads.figures import count
@@ -159,12 +159,18 @@ def coming_assembly(session: Session, today: date) -> Assembly | None:
     """The next one that hears a report."""
     query = select(Meeting).where(Meeting.kind.in_(HEARS_REPORTS), Meeting.state.not_in(ENDINGS))
     meeting = session.scalar(query.where(Meeting.held_on >= today).order_by(Meeting.held_on, Meeting.id).limit(1))
-    if meeting is None:
-        return None
-    document = None if joined_version(session, meeting) else report_document(session, meeting.id)
+    return meeting and assembly_of(session, meeting)
+
+
+def assembly_of(session: Session, meeting: Meeting) -> Assembly:
+    """What a meeting has of a report."""
+    version, document = joined_version(session, meeting), report_document(session, meeting.id)
+    attached = document.file_name if document is not None and document.digest else ""
+    is_ours = bool(version and version.first_on and attached == f"{version_name(version.first_on, version.number)}.pdf")
     return Assembly(
         id=meeting.id, held_on=meeting.held_on, year=year_heard(session, meeting),
-        other_file=document.file_name if document is not None and document.digest else "",
+        is_joined=is_ours and version is not None and version.assembly_on == meeting.held_on,
+        other_file="" if is_ours else attached,
     )  # fmt: skip
 
 

@@ -101,12 +101,16 @@ class Report:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Assembly:
-    """The coming general meeting that hears a year's report; ``other_file`` stands among its documents as that."""
+    """The coming general meeting that hears a year's report; ``other_file`` stands among its documents as that.
+
+    It ``is_joined`` while the paper of a version stands there, bearing its day.
+    """
 
     id: int
     held_on: date
     year: int
-    other_file: str = ""
+    is_joined: bool
+    other_file: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -101,7 +101,7 @@ INDICATORS = {
     "aids": Indicator(Card.NETWORK, N_("Aid obtained by the projects"), N_(
         "The amounts notified to labelled projects in the period, as those who carry them declared."), Unit.MONEY),
     "signatories": Indicator(Card.NETWORK, N_("Signatories of the pledges"), N_(
-        "Who had signed, on the last day, the version in force of one text at least.")),
+        "The organisations that had signed, on the last day, the version in force of one text at least.")),
     "press": Indicator(Card.NETWORK, N_("Articles and broadcasts"), N_(
         "The different articles and broadcasts that spoke of the association in the period.")),
     "sitting": Indicator(Card.MEETINGS, N_("Sittings held"), _SITTING),

@@ -20,7 +20,7 @@ from secretariat.reports.phrases import file_name
 from secretariat.reports.reads import versions
 from secretariat.reports.reads.participations import participations
 from secretariat.reports.records import ReportText, ReportVersion
-from secretariat.reports.rows import Assembly, Report, ReportSheet
+from secretariat.reports.rows import Report, ReportSheet
 from secretariat.reports.rules import Card
 from secretariat.reports.service.given import write_paper
 from secretariat.store.attachments import keep
@@ -50,11 +50,6 @@ class ReportsService(Actions):
             if meeting_id is not None:
                 return versions.year_heard(unit.session, unit.get(Meeting, meeting_id))
             return versions.year_in_hand(unit.session, self._today(unit))
-
-    def coming_assembly(self) -> Assembly | None:
-        """The next general meeting that hears a report."""
-        with self._store.read() as unit:
-            return versions.coming_assembly(unit.session, self._today(unit))
 
     def save_sentence(self, command: SaveSentence) -> None:
         """Correct the sentence of a card. Raises ``Frozen``."""
@@ -95,9 +90,7 @@ class ReportsService(Actions):
                 raise Refusal(N_("A report is joined to an ordinary general meeting that is still to come: plan one."))
             if version.approved_on is not None:
                 raise Refusal(N_("This version was approved already. Choose “Make the report again” for another."))
-            document = versions.report_document(session, meeting.id)
-            is_there = version.meeting_id == meeting.id and version.assembly_on == meeting.held_on
-            if is_there and document and document.file_name == file_name(versions.frozen_report(session, version)):
+            if version.meeting_id == meeting.id and versions.assembly_of(session, meeting).is_joined:
                 return
             if version.frozen_at is None:
                 changes.freeze(unit, version, compared_year)
@@ -107,7 +100,7 @@ class ReportsService(Actions):
             report, paper = versions.frozen_report(session, version), BytesIO()
             write_paper(session, report, paper)
             last = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
-            document = document or MeetingDocument(
+            document = versions.report_document(session, meeting.id) or MeetingDocument(
                 meeting_id=meeting.id, position=(session.scalar(last) or 0) + 1, title=_("Activity report")
             )
             digest = keep(session, paper.getvalue(), file_name=file_name(report), media_type="application/pdf")

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QAbstractButton, QFrame, QGridLayout, QWidget
 from secretariat.base import formats
 from secretariat.base.i18n import _, ngettext
 from secretariat.directory.agenda import AssemblyFigures, EventFigures, MemberFigures, NextDate, TodaySheet
-from secretariat.directory.places import Dues, Events, Meetings, Members, OneMeeting, Place
+from secretariat.directory.places import Dues, Events, Meetings, Members, OneMeeting, Place, YearReport
 from secretariat.dues.rows import CampaignSheet
 from secretariat.ui import theme
 from secretariat.ui.draw import BarPart
@@ -85,6 +85,10 @@ class Figures(QWidget):
             grid.addWidget(card, at // 2, at % 2)
             grid.setColumnStretch(at % 2, 1)
             grid.setRowMinimumHeight(at // 2, card.sizeHint().height())
+        self.report = button(_("Year’s report"), "link", icon="table", compact=True,
+                             on=lambda: self.opened.emit(YearReport()))  # fmt: skip
+        self.links = row(self.report, None)
+        grid.addLayout(self.links, 2, 0, 1, 2)
         self.members.clicked.connect(lambda: self.opened.emit(Members()))
         self.dues.clicked.connect(lambda: self.opened.emit(Dues()))
         self.events.clicked.connect(lambda: self.opened.emit(Events()))

@@ -27,7 +27,7 @@ from secretariat.meetings.preparing.rows import AgendaOffer
 from secretariat.meetings.preparing.rules.templates import OFFER_LABELS
 from secretariat.meetings.rows import AgendaRow, MeetingSheet
 from secretariat.meetings.rules import Ballot, MeetingState, Part
-from secretariat.meetings.rules.subjects import own_words
+from secretariat.meetings.rules.subjects import Subject, own_words
 from secretariat.ui import draw, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.meetings import words
@@ -105,6 +105,7 @@ class AgendaList(QListWidget):
     removed = Signal(object)
     resolution_asked = Signal(object)
     election_asked = Signal(object)
+    report_asked = Signal()
     part_asked = Signal(object, object)
     add_asked = Signal()
 
@@ -187,6 +188,8 @@ class AgendaList(QListWidget):
         """What may be done about one item."""
         menu = PlainMenu(self)
         menu.addAction(_("Edit"), lambda: self.opened.emit(row))
+        if row.subject is Subject.ACTIVITY:
+            menu.addAction(_("Open the year’s report"), self.report_asked.emit)
         if row.ballot is not Ballot.NONE:
             menu.addAction(_("Resolution and its rule…"), lambda: self.resolution_asked.emit(row)).setEnabled(
                 not self._is_fixed

@@ -27,6 +27,7 @@ from secretariat.meetings.preparing.rows import MeetingPlan
 from secretariat.meetings.preparing.rules import Deadline, Standing, Step
 from secretariat.meetings.rows import DocumentRow, MeetingSheet, RollSheet
 from secretariat.meetings.rules import DocumentState, MeetingState, Presence
+from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.ui.draw import BarPart
 from secretariat.ui.meetings.words import leaving_text, some_names, to_convene_text
 from secretariat.ui.widgets.basics import Picture, Pill, boxed, button, clear, column, label, row, spaced
@@ -42,6 +43,7 @@ class DocumentsCard(Card):
     announce_asked = Signal()
     attach_asked = Signal(object)
     open_asked = Signal(object)
+    report_asked = Signal()
     rename_asked = Signal(object)
     remove_asked = Signal(object)
     dropped = Signal(object)
@@ -110,6 +112,8 @@ class DocumentsCard(Card):
         menu = PlainMenu(self)
         if document.digest:
             menu.addAction(_("Open"), lambda: self.open_asked.emit(document))
+        if subject_of(document.title) is Subject.ACTIVITY:
+            menu.addAction(_("Open the year’s report"), self.report_asked.emit)
         menu.addAction(
             _("Replace the file…") if document.digest else _("Attach a file…"),
             lambda: self.attach_asked.emit(document),

@@ -17,7 +17,7 @@ from secretariat.base.leftovers import passing, passing_folder
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.base.text import bare
-from secretariat.directory.places import Convening, MeetingStep
+from secretariat.directory.places import Convening, MeetingStep, YearReport
 from secretariat.documents.target import fault
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.preparing.commands import TakeOffers
@@ -122,6 +122,8 @@ class MeetingActions:
         page.view.agenda.items.resolution_asked.connect(self.edit_resolution)
         page.view.agenda.items.election_asked.connect(self.edit_election)
         page.view.agenda.items.part_asked.connect(self.set_part)
+        page.view.agenda.items.report_asked.connect(self.open_report)
+        page.view.documents.report_asked.connect(self.open_report)
 
     @cached_property
     def resolution_editor(self) -> ResolutionEditor:
@@ -148,6 +150,10 @@ class MeetingActions:
         sheet = self._sheet
         if sheet is not None:
             self._do(lambda: self._app.preparing.take_offers(TakeOffers(meeting_id=sheet.id, keys=keys)))
+
+    def open_report(self) -> None:
+        """Go to the report of the year that this meeting hears about."""
+        self._context.go_to(YearReport(meeting_id=self._sheet.id if self._sheet else None))
 
     def set_part(self, item: AgendaRow, part: Part) -> None:
         """Put an item into the other part of a mixed assembly."""

@@ -47,6 +47,8 @@ from secretariat.directory.places import (
     Twins,
     VotersTies,
     WeeklyLetter,
+    YearPortrait,
+    YearReport,
 )
 
 
@@ -121,6 +123,10 @@ KNOWN = (
     Known(title=N_("Register of minutes"), words=N_("registers seal sealed"), icon="folder", place=MinutesRegister()),
     Known(title=N_("Bodies and mandates"), words=N_("body board bureau officers president elected commission"),
           icon="people", place=Bodies()),
+    Known(title=N_("Year’s report"), words=N_("activity report yearly figures statistics indicators jobs"),
+          icon="table", place=YearReport()),
+    Known(title=N_("Portrait in figures"), words=N_("key figures one page press region network"), icon="file",
+          place=YearPortrait()),
     Known(title=N_("Hours given"), words=N_("hour volunteers volunteering time"), icon="clock",
           place=Bodies(hours=True)),
     Known(title=N_("Requests about personal data"), words=N_("GDPR register access copy erasure"), icon="lock",

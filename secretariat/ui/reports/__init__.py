@@ -1,0 +1,1 @@
+"""The report of a year, and the page of each member."""
