@@ -283,6 +283,25 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
     assert (app.subsidies.sheet(id_).costs, app.subsidies.sheet(fair).kept) == ((), 9150)
 
 
+def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Application, tmp_path: Path) -> None:
+    id_, file = granted(app), tmp_path / "balance.csv"
+    spend(app, id_, "Salaires", 1, 7, shares=(("Animation", 60), ("Salon", 40)))
+    file.write_text("Compte;Libellé;Montant\n641;SALAIRES;1 000,50\n6132;Loyer;300\n756;Cotisations;9\n;Total;1",
+                    "utf-8")
+    assert assert_undoable(app, lambda: app.subsidies.import_expenses(id_, file)) == 2
+    found = [(each.label, each.nature, each.own.kept, each.own.planned) for each in app.subsidies.sheet(id_).costs]
+    assert found == [("Salaires", "64", Decimal("600.30"), 7), ("Loyer", "61", 300, 0)]
+    before = tables_of(app.store)
+    for text, said in (("Nom;Ville\na;b", "colonne"), ("Libellé;Payé\nEau;1\nGaz;beaucoup", "Gaz"),
+                       ("Libellé;Payé\nEau;1\neau;2", "deux fois"), ("Libellé;Payé\nEau;-1", "moins"),
+                       ("Libellé;Payé;Année\nEau;1;2020", "Année"), ("Libellé;Payé\nTotal;1", "aucune"),
+                       ("Libellé;Payé" + "\nEau;1" * 1001, "lignes")):
+        file.write_text(text, "utf-8")
+        with pytest.raises(Refusal, match=said):
+            app.subsidies.import_expenses(id_, file)
+    assert tables_of(app.store) == before
+
+
 def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
     id_, _other = granted(app, 8000), granted(app, 6000, funder="État", year_to=2027)
     spend(app, id_, "Salles", 10_000)

@@ -41,7 +41,7 @@ def fill(window: MainWindow, hands: Hands, **typed: str) -> None:
             control.completer().popup().hide()
     hands.press("Ctrl+Return")
     settle(window)
-    assert not isinstance(QApplication.activeModalWidget(), type(form.window())), form.values()
+    assert QApplication.activeModalWidget() is None, form.values()
 
 
 def step(view: SubsidiesView, hands: Hands, rank: int) -> None:
@@ -73,7 +73,7 @@ def test_a_subsidy_is_followed_from_its_request_to_its_final_account(
     view, year = subsidies(opened), opened.context.today().year - 2
     hands.click(view.list.create_button)
     fill(opened, hands, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
-    assert (view.title.whole_text(), view.pill.text()) == (f"Cyber {year}", "Demande à finir")
+    assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à finir")
 
     hands.click(view.costs.add_button)
     fill(opened, hands, label="Paies", paid="61000", planned="30000", percent="60", action0="Forum", percent0="30",
@@ -88,10 +88,10 @@ def test_a_subsidy_is_followed_from_its_request_to_its_final_account(
     dialog, request = prepared(opened, hands, home / "demande.zip")
     assert {"01-demande.pdf", "03-administrateurs.pdf"} < set(request.namelist())
     assert "02 · Statuts en vigueur" in request.read("00-a-fournir.txt").decode()
-    assert view.pill.text() == "Demande à finir"
+    assert view.pill.text == "Demande à finir"
     hands.click(dialog.sent_button)
     fill(opened, hands, done_on=f"02/01/{year}")
-    assert view.pill.text() == "Décision attendue"
+    assert view.pill.text == "Décision attendue"
 
     step(view, hands, 1)
     fill(opened, hands, done_on=f"12/01/{year}", granted="24000")

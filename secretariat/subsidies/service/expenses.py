@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from decimal import Decimal
+from pathlib import Path
 
 from sqlalchemy import select
 
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import N_
+from secretariat.base.progress import Progress
 from secretariat.base.text import bare
 from secretariat.objectives.records import Action
 from secretariat.subsidies.changes import carry_key, check_amounts, named
 from secretariat.subsidies.commands import SaveExpense
 from secretariat.subsidies.records import Expense, ExpenseShare, Subsidy, SubsidyFile
+from secretariat.subsidies.rules import Nature
 from secretariat.subsidies.service.base import SubsidyActions
 
 
@@ -48,6 +51,31 @@ class ExpenseActions(SubsidyActions):
             if command.id is not None:
                 unit.touch(expense)
             return expense.id
+
+    def import_expenses(self, subsidy_id: int, file: Path, progress: Progress | None = None) -> int:
+        """Take the expenses of a table, all or none; how many. Raises ``Refusal``, ``EnvironmentFault``, ``Cancelled``.
+
+        A known one keeps its shares and takes the amounts; this action gets of each what no other one has.
+        """
+        from secretariat.interchange.foreign import open_table
+        from secretariat.subsidies.transfer import listed_expenses
+
+        table = open_table(file, progress=progress)
+        with self._store.write(N_("Expenses taken from “{file}”: check their shares"), file=file.name) as unit:
+            row, session = self._open_row(unit, subsidy_id), unit.session
+            lines = listed_expenses(table.headers, table.rows, row)
+            known = {(bare(each.label), each.year): each for each in session.scalars(select(Expense))}
+            for line in lines:
+                new = Expense(label=line.label, year=line.year, nature=line.nature or Nature.OTHER, paid=Decimal(0))
+                expense = known.get((bare(line.label), line.year)) or unit.add(new)
+                expense.paid = expense.paid if line.paid is None else line.paid
+                shares = session.scalars(select(ExpenseShare).filter_by(expense_id=expense.id)).all()
+                own = next((each for each in shares if each.action_id == row.action_id), None)
+                if own is None and (free := 100 - sum(each.percent for each in shares)) > 0:
+                    own = unit.add(ExpenseShare(expense_id=expense.id, action_id=row.action_id, percent=free))
+                if own is not None and line.planned is not None:
+                    own.planned = line.planned
+            return len(lines)
 
     def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
         """Take an expense off the action of a subsidy; it stays as long as another one has a share of it."""

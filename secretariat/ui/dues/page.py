@@ -258,6 +258,8 @@ class DuesPage(Page):
         view = self._current()
         if self.context.opened.store.is_read_only:
             return None
+        if isinstance(view, SubsidiesView):
+            return view.import_expenses
         if isinstance(view, BankView):
             return view.bringing.choose
         return view.import_answers if isinstance(view, HeadcountsView) else None

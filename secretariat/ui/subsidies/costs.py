@@ -56,12 +56,13 @@ class CostsCard(Card):
 
     edit_asked = Signal(object)
 
-    def __init__(self, add: Callable[[], object], carry: Callable[[], object]) -> None:
+    def __init__(self, add: Callable[[], object], carry: Callable[[], object], bring: Callable[[], object]) -> None:
         super().__init__(margins=(1, 8, 1, 6), spacing=0)
         self._sheet: SubsidySheet | None = None
         self._tokens: dict[int, str] = {}
         self.title, self.legend = label("", "sub"), Legend()
         self.add_button = button(_("Expense"), "link", icon="plus", on=add, compact=True, tip=_("Add an expense"))
+        self.import_button = button(_("Import…"), "link", icon="upload", on=bring, compact=True)
         self.carry_button = button("", "link", icon="copy", on=carry, compact=True)
         self.hint = label(_("Each expense is typed once, then shared between the actions."), "small", wrap=True)
         self.hint.setContentsMargins(_LEAD, 4, _LEAD, 8)
@@ -69,7 +70,8 @@ class CostsCard(Card):
         self.table = RowsView(self.model, row_height=_ROW, lead=_LEAD, name=_("Expenses of the action"))
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.total = _Total(self.table)
-        self.add(row(self.title, None, self.carry_button, self.add_button, margins=(_LEAD, 0, 8, 0)), self.hint,
+        self.add(row(self.title, None, self.carry_button, self.import_button, self.add_button,
+                     margins=(_LEAD, 0, 8, 0)), self.hint,
                  self.table, self.total, row(self.legend, margins=(_LEAD, 0, 8, 2)))  # fmt: skip
         self.table.activated_row.connect(self.edit_asked)
         self.table.edit_asked.connect(self.edit_asked)
@@ -145,6 +147,7 @@ class CostsCard(Card):
         self.legend.setVisible(len(parts) > 1)
         self.hint.setVisible(not sheet.costs)
         self.add_button.setVisible(can_write)
+        self.import_button.setVisible(can_write)
         self.carry_button.setText(_("Take over {year}", year=str(sheet.row.year_from - 1)))
         self.carry_button.setVisible(can_write and sheet.can_carry)
 

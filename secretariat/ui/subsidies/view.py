@@ -96,7 +96,7 @@ class SubsidiesView(Page):
         self.tie = button(_("Tie it to this subsidy"), "link", on=self._tie, compact=True)
         self.loose.add_action(self.tie)
         self.again = button("", icon="copy", on=self.repeat_record)
-        self.costs, self.payers = CostsCard(self.add_expense, self._carry), cards.PayersCard()
+        self.costs, self.payers = CostsCard(self.add_expense, self._carry, self.import_expenses), cards.PayersCard()
         self.story, self.deadline = cards.StoryCard(lambda: self._see_to(Paper.STORY)), cards.DeadlineCard()
         self.papers = cards.PapersCard(self.say_sent)
         self._side = boxed(column(self.deadline, self.papers, None, spacing=12))
@@ -274,6 +274,12 @@ class SubsidiesView(Page):
 
     def _carry(self) -> None:
         self._do(lambda service, id_: service.carry_key(id_))
+
+    def import_expenses(self) -> None:
+        """Take the costs from a table of the accountant."""
+        kinds = [(_("Tables of expenses"), "*.xlsx *.ods *.csv")]
+        if self._is_open and (file := self.context.ask_open(self, _("Expenses of the action"), kinds)):
+            self._do(lambda service, id_: service.import_expenses(id_, file))
 
     def _menu(self, at: QPoint, offers: Sequence[tuple[str, Callable[[], object]]]) -> QMenu:
         menu = PlainMenu(self)

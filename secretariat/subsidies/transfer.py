@@ -1,0 +1,69 @@
+"""Expenses from a table of the accountant: a label and an amount a line, with its account, budget and year if told."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from secretariat.base.errors import Refusal
+from secretariat.base.i18n import N_
+from secretariat.base.money import Currency, check_amount, parse_amount
+from secretariat.base.text import bare, squeeze, words
+from secretariat.subsidies.rows import SubsidyRow
+from secretariat.subsidies.rules import Nature
+
+# The first that fits a header wins: « Montant prévu » is a budget, « Libellé du compte » a label.
+_HEADERS = {
+    "planned": "prevu prevision previsionnel budget planned", "label": "libelle intitule depense poste label expense",
+    "account": "compte account", "year": "annee exercice year", "paid": "paye realise montant solde paid amount",
+}  # fmt: skip
+_MOST_LINES, _LONGEST_LABEL = 1000, 200
+
+
+class ListedExpense(NamedTuple):
+    """One line; what its table does not tell is ``None``."""
+
+    label: str
+    year: int
+    nature: Nature | None
+    paid: Decimal | None
+    planned: Decimal | None
+
+
+def listed_expenses(headers: Sequence[str], rows: Sequence[Sequence[Any]], subsidy: SubsidyRow) -> list[ListedExpense]:
+    """Totals, and accounts that are no charges, are left out. Raises ``Refusal``, with the label at fault."""
+    keys = [next((key for key, known in _HEADERS.items() if set(words(each)) & set(known.split())), "")
+            for each in headers]
+    told = [key for key in keys if key]
+    if "label" not in told or not {"paid", "planned"} & set(told) or len(set(told)) < len(told):
+        raise Refusal(N_("Give the table one column “Label” and one “Paid”; “Account”, “Planned” and “Year” may follow."))
+    if len(rows) > _MOST_LINES:
+        raise Refusal(N_("This table has more than {most} lines: give the total of each expense."), most=_MOST_LINES)
+    found: dict[tuple[str, int], ListedExpense] = {}
+    for cells in rows:
+        line = {key: squeeze("" if cell is None else str(cell)) for key, cell in zip(keys, cells, strict=False)}
+        label, account = line.get("label", "")[:_LONGEST_LABEL], line.get("account", "")
+        if not bare(label) or bare(label).startswith(("total", "soustotal")) or account[:1] in set("12345789"):
+            continue
+        year = line.get("year") or str(subsidy.year_from) * (subsidy.year_from == subsidy.year_to)
+        if year not in map(str, range(subsidy.year_from, subsidy.year_to + 1)):
+            raise Refusal(N_("“{label}”: give it a year of this subsidy, in a column “Year”."), label=label)
+        if (bare(label), int(year)) in found:
+            raise Refusal(N_("“{label}” stands twice in this table: give its total on one line."), label=label)
+        paid, planned = (_amount(label, line.get(key, ""), subsidy.currency) for key in ("paid", "planned"))
+        nature = next((each for each in Nature if each.value == account[:2]), None)
+        found[bare(label), int(year)] = ListedExpense(label, int(year), nature, paid, planned)
+    if not found:
+        raise Refusal(N_("This table holds no expense: choose another file."))
+    return list(found.values())
+
+
+def _amount(label: str, text: str, currency: Currency) -> Decimal | None:
+    try:
+        amount = check_amount(parse_amount(text, currency), currency) if text else None
+    except Refusal as refusal:
+        raise Refusal(N_("“{label}”: {why}"), label=label, why=str(refusal)) from refusal
+    if amount is not None and amount < 0:
+        raise Refusal(N_("“{label}” has a minus: give what was paid without it."), label=label)
+    return amount
