@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.privacy.rules import is_sole_trader
+from secretariat.members.rules import is_sole_trader
 from secretariat.privacy.rules.traces import Traces, name_traces, place_traces, value_traces
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+import re
 from collections.abc import Iterable, Mapping
 from fractions import Fraction
 from functools import lru_cache
@@ -16,6 +17,14 @@ from secretariat.base.text import fold, sort_name
 class PartyKind(Labelled):
     ORGANISATION = "organisation", N_("Organisation")
     PERSON = "person", N_("Person")
+
+
+_SOLE_TRADER = re.compile(r"ei(rl)?$|entrepr\w+ individuel|(micro|auto).?entrepr|profession liberale")
+
+
+def is_sole_trader(legal_form: str) -> bool:
+    """Whether a firm is one person, whose data are those of the firm (GDPR-5)."""
+    return bool(legal_form) and _SOLE_TRADER.match(fold(legal_form)) is not None
 
 
 class State(Labelled):

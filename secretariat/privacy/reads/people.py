@@ -28,7 +28,7 @@ from secretariat.events.rules import EXPECTED, RegistrationState
 from secretariat.events.rules.lists.lines import host_of
 from secretariat.members.reads import present_memberships
 from secretariat.members.records import Consent, Contact, Membership, Party, PartyMerge
-from secretariat.members.rules import ENDED, PartyKind, Purpose, State
+from secretariat.members.rules import ENDED, PartyKind, Purpose, State, is_sole_trader
 from secretariat.members.rules.names import split_full_name
 from secretariat.notes.records import Note
 from secretariat.pledges.records import Signature
@@ -38,7 +38,7 @@ from secretariat.privacy.reads import years_kept
 from secretariat.privacy.reads.gone import gone_rows
 from secretariat.privacy.records import Erasure, Reprieve
 from secretariat.privacy.rows import PersonRow
-from secretariat.privacy.rules import DEBT_YEARS, VOUCHER_YEARS, Tie, is_sole_trader, years_after
+from secretariat.privacy.rules import DEBT_YEARS, VOUCHER_YEARS, Tie, years_after
 from secretariat.store.journal import made_at
 
 _IN_CHARGE = (BodyKind.BOARD, BodyKind.BUREAU)

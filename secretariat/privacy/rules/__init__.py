@@ -2,14 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from datetime import date
 
 from secretariat.base.dates import add_months
 from secretariat.base.i18n import N_, Labelled, _
-from secretariat.base.text import fold
-
-_SOLE_TRADER = re.compile(r"ei(rl)?$|entrepr\w+ individuel|(micro|auto).?entrepr|profession liberale")
 
 
 class Right(Labelled):
@@ -52,11 +48,6 @@ def answer_by(received_on: date, *, is_extended: bool = False) -> date:
 def years_after(day: date, years: int) -> date:
     """The same day so many years later, or earlier; the 28th for a 29th of February."""
     return add_months(day, 12 * years)
-
-
-def is_sole_trader(legal_form: str) -> bool:
-    """Whether a firm is one person, whose data are those of the firm (GDPR-5)."""
-    return bool(legal_form) and _SOLE_TRADER.match(fold(legal_form)) is not None
 
 
 def pseudonym(number: int) -> str:

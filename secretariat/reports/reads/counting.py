@@ -17,6 +17,7 @@ from secretariat.base.geography import departement_name
 from secretariat.base.i18n import _
 from secretariat.books.rules.periods import Span
 from secretariat.members.records import Party
+from secretariat.members.rules import PartyKind, is_sole_trader
 from secretariat.reports.reads.participations import members_on, stays
 from secretariat.reports.rows import Line
 from secretariat.reports.rows.participations import Stay
@@ -83,10 +84,15 @@ class Ground:
 
     @cached_property
     def parties(self) -> dict[int, Any]:
-        """``name``, ``sort_key``, ``kind`` and ``departement`` of every record, by id."""
+        """``name``, ``sort_key``, ``kind``, ``legal_form`` and ``departement`` of every record, by id."""
         party = Party.__table__.c
-        found = self.session.execute(select(party.id, party.name, party.sort_key, party.kind, party.departement))
-        return {row.id: row for row in found}
+        query = select(party.id, party.name, party.sort_key, party.kind, party.legal_form, party.departement)
+        return {row.id: row for row in self.session.execute(query)}
+
+    def is_person(self, party_id: int) -> bool:
+        """Whether the name of a record is somebody's."""
+        party = self.parties[party_id]
+        return party.kind is PartyKind.PERSON or is_sole_trader(party.legal_form)
 
     def members(self, span: Span) -> dict[int, Stay]:
         """Those of its last day."""

@@ -20,7 +20,6 @@ from secretariat.meetings.records import Meeting, MeetingDocument
 from secretariat.meetings.rules import ENDINGS
 from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.members.records import Party
-from secretariat.members.rules import PartyKind
 from secretariat.reports.phrases import version_name, year_label
 from secretariat.reports.phrases.sentences import proposed
 from secretariat.reports.reads.counting import Ground
@@ -70,7 +69,7 @@ def counted_report(
         raise Refusal(N_("A year is compared with an earlier one: choose one before {year}."), year=year)
     ground = Ground(session, now, counts_managers=bool(version and version.counts_managers))
     figures, lines = count(ground, span, _earlier(span, year - compared_year))
-    persons = {f"firm:{id_}" for id_, party in ground.parties.items() if party.kind is PartyKind.PERSON}
+    persons = {f"firm:{id_}" for id_ in ground.parties if ground.is_person(id_)}
     report = _report(session, year, span, compared_year, figures, version, persons & lines.keys())
     sentences = {card: Sentence(proposed(report, card)) for card in Card if card is not Card.HEAD and report.of(card)}
     if version is not None and version.frozen_at is None:

@@ -24,6 +24,7 @@ from secretariat.ui.widgets.panels import Panel, ScrollColumn
 PAGES = (
     ("welcome", N_("First steps"), "compass"),
     ("home", N_("Home"), "home"),
+    ("report", N_("Year’s report"), "table"),
     ("members", N_("Members"), "people"),
     ("import", N_("Taking over a file"), "upload"),
     ("dues", N_("Dues"), "euro"),

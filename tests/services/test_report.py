@@ -1,0 +1,328 @@
+"""The report of a year: what is counted, what is said of it, what freezing keeps."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator, Sequence
+from datetime import UTC, date, datetime, time
+from pathlib import Path
+from typing import Any
+
+import pytest
+from python_calamine import CalamineWorkbook
+
+from secretariat.application import Application
+from secretariat.association.commands import CreateAssociation
+from secretariat.association.rules import MeetingKind, YearKind
+from secretariat.base.clock import FixedClock
+from secretariat.base.errors import NotFound, Refusal
+from secretariat.base.i18n import language, set_language
+from secretariat.base.text import squeeze
+from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
+from secretariat.events.rules import EventKind, EventState, RegistrationState
+from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
+from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
+from secretariat.members.commands import ChangeState, NewMember, SaveCategory, SetHeadcount
+from secretariat.members.rules import State
+from secretariat.reports import phrases
+from secretariat.reports.changes import Frozen
+from secretariat.reports.commands import SaveSentence
+from secretariat.reports.rows import Report
+from secretariat.reports.rules import Card
+from secretariat.reports.service import given
+from secretariat.store.attachments import content_of
+from tests.documents.hearing import hear
+from tests.helpers.reading import pages_of
+from tests.helpers.statutes import record_usual
+from tests.services.meetings_sample import assembly
+
+LONG_AGO, THEN = date(2020, 3, 1), datetime(2025, 1, 1, tzinfo=UTC)
+PRESENT = RegistrationState.PRESENT
+
+
+@pytest.fixture(autouse=True)
+def _french() -> Iterator[None]:
+    former = language()
+    set_language("fr")
+    yield
+    set_language(former)
+
+
+def found(app: Application, *members: dict[str, Any], **settings: Any) -> list[int]:
+    app.association.create_association(CreateAssociation(
+        name="Arvenne Numérique", street="8, place des Ateliers", postcode="79000", city="Niort",
+        departements=("16", "17", "79", "86"), **settings,
+    ))  # fmt: skip
+    category = app.members.save_category(SaveCategory(name="Entreprises"))
+    usual = {"category_id": category, "joined_on": LONG_AGO, "street": "1, rue Haute", "postcode": "79000", "city": "X"}
+    return app.members.add_members_in_bulk([
+        NewMember(**{"name": f"Firme {rank}", **usual, **each}) for rank, each in enumerate(members)
+    ])  # fmt: skip
+
+
+def person(name: str, firm: int | None = None, state: RegistrationState = PRESENT, **more: Any) -> BulkRegistration:
+    return BulkRegistration(name=name, organisation_id=firm, state=state, registered_at=THEN, **more)
+
+
+def hold(
+    app: Application, on: date, people: Sequence[BulkRegistration], kind: EventKind = EventKind.WEBINAR,
+    state: EventState = EventState.OPEN,
+) -> int:  # fmt: skip
+    details = EventDetails(title=f"Le {on}", kind=kind, starts_on=on, starts=time(9), ends_on=on, ends=time(10))
+    return app.events.add_events_in_bulk([BulkEvent(details=details, state=state, registrations=tuple(people))])[0]
+
+
+def said(report: Report, key: str) -> str:
+    figure = report.get(key)
+    assert figure is not None
+    return squeeze(phrases.value_text(report, figure))
+
+
+def sentence(report: Report, card: Card) -> str:
+    return squeeze(report.sentences[card].text)
+
+
+@pytest.fixture
+def firms(app: Application) -> list[int]:
+    """Abeille came to a webinar and a club in 2026; in 2025 to two clubs, with Brume. Mona Roy is a sole trader."""
+    made = found(app, {"name": "Abeille", "headcount": 12, "headcount_on": LONG_AGO},
+                 {"name": "Brume", "postcode": "86000"}, {"name": "Mona Roy", "legal_form": "EI"})  # fmt: skip
+    abeille, brume, mona = made
+    hold(app, date(2026, 3, 5), [person("Ana", abeille), person("Bob", abeille), person("Mona", mona), person("Gil")])
+    hold(app, date(2026, 9, 5), [person("Ana", abeille)], EventKind.CLUB)
+    hold(app, date(2025, 3, 5), [person("Ana", abeille), person("Gil")])
+    for month in (4, 10):
+        hold(app, date(2025, month, 5), [person("Ana", abeille), person("Cy", brume)], EventKind.CLUB)
+    return made
+
+
+def test_a_year_of_arrivals_departures_and_presences(app: Application) -> None:
+    """TV-NET-01."""
+    places = ["79000"] * 71 + ["86000"] * 52 + ["17000"] * 34 + ["16000"] * 27
+    stay = [{"postcode": code, "joined_on": date(2026, 5, 4) if rank < 23 else LONG_AGO}
+            for rank, code in enumerate(places)]  # fmt: skip
+    gone = {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
+    found(app, *stay, *[gone] * 15)
+    hold(app, date(2026, 3, 5), [person(f"P{rank}", state=PRESENT if rank < 2619 else RegistrationState.ABSENT)
+                                 for rank in range(3274)])  # fmt: skip
+    report = app.reports.report(2026)
+    keys = ("first_members", "left", "joined", "members", "balance", "loyalty", "presence")
+    assert [said(report, key) for key in keys] == ["176", "15", "23", "184", "+ 8", "91,5 %", "80 %"]
+    parts = phrases.asides(Card.PLACES, report.of(Card.PLACES))
+    assert [*map(squeeze, parts)] == ["38,6 %", "28,2 %", "18,5 %", "14,7 %"]
+    assert sentence(report, Card.MEMBERS) == "En 2026, le réseau a réuni 184 adhérents, 8 de plus qu’en 2025."
+
+
+def test_jobs_are_told_with_what_is_known_of_them(app: Application) -> None:
+    """TV-ACT-01."""
+    told = (("79000", 12), ("86000", 0), ("16000", None), ("79000", 250), ("75011", 5))
+    found(app, *({"postcode": code, "headcount": jobs, "headcount_on": LONG_AGO} for code, jobs in told))
+    report = app.reports.report(2026)
+    assert [report.value(key) for key in ("members", "jobs", "jobs_known", "areas")] == [5, 267, 4, 3]
+    places = {area: (report.value(f"place:{area}"), *((it.value, it.aside) for it in [report.get(f"job:{area}")] if it))
+              for area in ("79", "86", "16", "outside", "17")}  # fmt: skip
+    assert places == {"79": (2, (262, 2)), "86": (1, (0, 1)), "16": (1, (0, 0)), "outside": (1, (5, 1)),
+                      "17": (0, (0, 0))}  # fmt: skip
+    app.reports.set_options(2026, counts_managers=True)
+    assert app.reports.report(2026).value("jobs") == 268
+
+
+def test_a_headcount_is_that_of_the_last_day_else_the_next_one_known(app: Application) -> None:
+    known, _late = found(app, {"headcount": 10, "headcount_on": LONG_AGO},
+                         {"headcount": 3, "headcount_on": date(2027, 3, 1)})  # fmt: skip
+    app.members.set_headcount(SetHeadcount(party_id=known, count=99, counted_on=date(2027, 1, 1)))
+    assert [app.reports.report(year).value("jobs") for year in (2026, 2027)] == [13, 102]
+
+
+def test_members_are_those_of_the_day_whatever_became_of_them(app: Application) -> None:
+    paused, left, applied = found(app, {}, {}, {"state": State.CANDIDATE, "joined_on": None, "state_since": LONG_AGO})
+    for party, state, since in (
+        (paused, State.SUSPENDED, date(2025, 11, 1)), (paused, State.ACTIVE, date(2026, 2, 1)),
+        (left, State.RESIGNED, date(2027, 1, 1)), (applied, State.RESIGNED, date(2027, 2, 1)),
+    ):  # fmt: skip
+        app.members.change_state(ChangeState(party_id=party, state=state, since=since, decided_by="CA", reason="Dit"))
+    lines = app.reports.sheet(2027).lines
+    assert [[each.lead_id for each in lines[f"year:{year}"]] for year in (2025, 2026, 2027)] == [
+        [left], [paused, left], [paused],
+    ]  # fmt: skip
+    assert [each.lead_id for each in lines["left"]] == [left]
+
+
+def test_only_who_came_to_what_was_held_is_counted(app: Application, firms: list[int]) -> None:
+    for state in (EventState.CANCELLED, EventState.DRAFT, EventState.POSTPONED):
+        hold(app, date(2027, 2, 2), [person("Ana", firms[0])], state=state)
+    hold(app, date(2027, 6, 2), [person("Ana", firms[0])])
+    twice = [person("Mona", person_id=firms[2]), person("Mona R.", person_id=firms[2])]
+    hold(app, date(2027, 2, 3), [*twice, *(person(f"X {state}", firms[1], state) for state in RegistrationState)])
+    report = app.reports.report(2027)
+    assert [report.value(key) for key in ("events", "participations", f"firm:{firms[2]}")] == [1, 2, 1]
+    assert said(report, "presence") == "28,6 %"
+
+
+def test_who_was_no_member_on_the_day_is_a_guest(app: Application) -> None:
+    (late,) = found(app, {"joined_on": date(2026, 6, 1)})
+    for day in (date(2026, 5, 31), date(2026, 6, 1)):
+        hold(app, day, [person("Ana", late)])
+    areas = app.reports.report(2026).of(Card.AREAS)
+    assert {each.name: each.value for each in areas} == {"Deux-Sèvres": 1, "Invités": 1}
+
+
+def test_sentences_say_what_rose_what_fell_and_who_never_came(app: Application, firms: list[int]) -> None:
+    report = app.reports.report(2026)
+    assert sentence(report, Card.KINDS) == (
+        "Les webinaires progressent le plus (+ 100 %) ; les clubs perdent 3 participations pour une rencontre de moins."
+    )
+    assert sentence(report, Card.AREAS) == "Plus forte hausse : Deux-Sèvres, avec 1 participation de plus qu’en 2025."
+    assert sentence(report, Card.COMERS) == "1 adhérent n’est jamais venu ; il y en avait 1 en 2025."
+    assert {each.name: phrases.change_text(each) for each in report.of(Card.FIRMS)}["Mona Roy"] == "nouveau"
+
+
+def test_a_year_that_runs_is_compared_with_the_same_days_and_a_first_one_with_none(
+    app: Application, firms: list[int]
+) -> None:
+    running, first = app.reports.report(2027), app.reports.report(2025)
+    assert phrases.period_name(running) == "2027 jusqu’au 1er juin"
+    assert [(each.value, each.before) for each in running.of(Card.HEAD) if each.key == "events"] == [(0, 1)]
+    assert {(each.before, phrases.change_text(each)) for each in first.of(Card.KINDS)} == {(None, "")}
+    assert [each.before for each in app.reports.report(2027, compared_year=2025).of(Card.HEAD)][2] == 2
+
+
+def test_the_year_is_the_associations_own(app: Application) -> None:
+    found(app, {}, year_kind=YearKind.FIXED, year_start_month=9)
+    for day in (date(2025, 8, 31), date(2025, 9, 1), date(2026, 8, 31)):
+        hold(app, day, [])
+    report = app.reports.report(2025)
+    assert (report.label, report.value("events"), report.of(Card.MONTHS)[0].name) == ("2025-2026", 2, "Septembre")
+    assert app.reports.year_in_hand() == 2026
+
+
+def test_a_sentence_is_corrected_and_proposed_again(app: Application, firms: list[int]) -> None:
+    proposed = app.reports.report(2026).sentences[Card.AREAS]
+    app.reports.save_sentence(SaveSentence(year=2026, card=Card.AREAS, text=" Depuis\nl’antenne. "))
+    assert app.reports.report(2026).sentences[Card.AREAS] == ("Depuis l’antenne.", True)
+    app.reports.propose_again(2026, Card.AREAS)
+    assert app.reports.report(2026).sentences[Card.AREAS] == proposed
+    with pytest.raises(Refusal, match="raccourcissez"):
+        SaveSentence(year=2026, card=Card.AREAS, text="a" * 601)
+
+
+def test_what_is_frozen_never_moves_and_tells_what_changed_since(app: Application, firms: list[int]) -> None:
+    app.reports.save_sentence(SaveSentence(year=2026, card=Card.AREAS, text="Depuis l’antenne."))
+    draft = app.reports.report(2026)
+    app.reports.freeze(2026)
+    frozen = app.reports.sheet(2026)
+    assert (frozen.report.figures, frozen.report.sentences, frozen.changed) == (draft.figures, draft.sentences, ())
+    app.members.set_headcount(SetHeadcount(party_id=firms[0], count=13, counted_on=date(2026, 1, 1)))
+    assert app.reports.sheet(2026).changed == ("jobs", "job:79")
+    app.events.cancel_event(frozen.lines["events"][0].lead_id or 0)
+    later = app.reports.sheet(2026)
+    assert (later.report, later.today.value("events")) == (frozen.report, 1)
+    assert app.reports.make_again(2026) == 2
+    second = app.reports.report(2026)
+    assert (second.value("jobs"), second.frozen_on, sentence(second, Card.AREAS)) == (13, None, "Depuis l’antenne.")
+    assert app.reports.report(2026, number=1) == frozen.report
+    with app.store.read() as unit:
+        assert (given.frozen_figures(unit.session, 2026) or {})["jobs"] == 12
+        assert given.frozen_paper(unit.session, 2025) is None
+        assert given.figures_today(unit.session, app.clock.now())["jobs"] == 13
+
+
+def test_what_cannot_be_is_refused(app: Application, firms: list[int]) -> None:
+    reports = app.reports
+    board = app.meetings.save_meeting(assembly(kind=MeetingKind.EXTRAORDINARY))
+    for words, call in (
+        ("n’a pas commencé", lambda: reports.sheet(2028)), ("n’a pas commencé", lambda: reports.freeze(2028)),
+        ("une précédente", lambda: reports.sheet(2026, compared_year=2026)),
+        ("est un brouillon", lambda: reports.make_again(2026)), ("ordinaire", lambda: reports.join(2026, board)),
+    ):  # fmt: skip
+        with pytest.raises(Refusal, match=words):
+            call()
+    with pytest.raises(NotFound):
+        reports.sheet(2026, number=2)
+    reports.freeze(2026)
+    for change in (
+        lambda: reports.freeze(2026), lambda: reports.set_options(2026, names_firms=True),
+        lambda: reports.save_sentence(SaveSentence(year=2026, card=Card.KINDS, text="Non.")),
+        lambda: reports.propose_again(2026, Card.KINDS),
+    ):  # fmt: skip
+        with pytest.raises(Frozen):
+            change()
+
+
+def test_joining_fills_the_expected_document_once_and_is_undone_at_once(app: Application, firms: list[int]) -> None:
+    meeting = app.meetings.save_meeting(assembly())
+    app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Rapport d’activité"))
+    for _click in range(2):
+        app.reports.join(2026, meeting)
+    (document,) = app.meetings.sheet(meeting).documents
+    with app.store.read() as unit:
+        text = squeeze(pages_of(content_of(unit.session, document.digest or ""), 1))
+    assert "Assemblée du 17 juin 2027" in text
+    assert "Chiffres figés le 1er juin 2027." in text
+    app.undo()
+    assert (app.meetings.sheet(meeting).documents[0].digest, app.reports.report(2026).frozen_on) == (None, None)
+
+
+@pytest.mark.parametrize("is_joined", [False, True])
+def test_the_vote_of_the_assembly_freezes_what_it_heard(
+    app: Application, clock: FixedClock, firms: list[int], is_joined: bool
+) -> None:
+    record_usual(app)
+    meeting = app.meetings.save_meeting(assembly())
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Rapport d’activité", ballot="open"))
+    (resolution,) = app.voting.make_resolutions(meeting)
+    app.meetings.convene(meeting, on=date(2027, 5, 20))
+    if is_joined:
+        app.reports.join(2026, meeting)
+        app.reports.make_again(2026)
+    clock.instant = datetime(2027, 6, 17, 17, tzinfo=UTC)
+    for firm in firms:
+        app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=firm))
+    app.sitting.open_sitting(OpenSitting(meeting_id=meeting, chair_id=firms[0], chaired_by="Ana"))
+    app.voting.open_vote(resolution)
+    app.voting.unanimous(resolution)
+    app.voting.proclaim(resolution)
+    approved = app.reports.report(2026, number=1)
+    assert (approved.approved_on, approved.frozen_on) == (date(2027, 6, 17), date(2027, 6, 1 if is_joined else 17))
+    assert app.reports.report(2026).number == 1 + is_joined
+    hold(app, date(2026, 4, 4), [person("Ana", firms[0])])
+    assert app.reports.report(2026, number=1) == approved
+    if not is_joined:
+        with pytest.raises(Refusal, match="déjà approuvée"):
+            app.reports.join(2026, meeting)
+
+
+def test_the_paper_names_firms_only_when_ticked_and_never_a_person(app: Application, firms: list[int]) -> None:
+    def printed() -> bytes:
+        app.reports.write_pdf(app.reports.report(2026), paper := io.BytesIO())
+        return paper.getvalue()
+
+    assert not any(name in pages_of(printed()) for name in ("Abeille", "Mona", "Ana "))
+    app.reports.set_options(2026, names_firms=True)
+    app.reports.freeze(2026)
+    assert ["Abeille" in pages_of(paper := printed()), "Mona" in pages_of(paper)] == [True, False]
+    assert hear(paper)
+    assert [each.name for each in app.reports.report(2026).of(Card.FIRMS)] == ["Abeille", "Mona Roy", "Brume"]
+
+
+def test_the_portrait_is_one_page_however_much_there_is_to_say(app: Application) -> None:
+    (firm,) = found(app, {"domains": ("Audit",)}, purpose="Réunir les entreprises du numérique. " * 50)
+    hold(app, date(2026, 3, 5), [person("Ana", firm)])
+    app.reports.save_sentence(SaveSentence(year=2026, card=Card.MEMBERS, text="Un réseau. " * 50))
+    assert app.reports.write_portrait(app.reports.report(2026), paper := io.BytesIO()) == 1
+    assert "Le réseau en 2026" in pages_of(paper.getvalue())
+    assert hear(paper.getvalue())
+
+
+def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
+    app: Application, firms: list[int], tmp_path: Path
+) -> None:
+    app.reports.write_workbook(app.reports.report(2026), tmp_path / "bilan.xlsx")
+    book = CalamineWorkbook.from_path(tmp_path / "bilan.xlsx")
+    kinds = [tuple(row[:4]) for row in book.get_sheet_by_name("Participations par type").to_python()]
+    assert kinds[1:] == [("Webinaires", 4, 2, 100), ("Clubs", 1, 4, -75)]
+    rows = book.get_sheet_by_name("Données").to_python()[1:]
+    assert [(row[0], row[3], *row[5:]) for row in rows[2:4]] == [
+        (date(2026, 3, 5), "Mona", "Mona Roy", "Deux-Sèvres"), (date(2026, 3, 5), "Gil", "", "Invités"),
+    ]  # fmt: skip
+    assert len(rows) == 5

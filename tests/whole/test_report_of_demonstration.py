@@ -1,0 +1,174 @@
+"""The report of the demonstration, figure by figure, beside counts that are written by hand in SQL."""
+
+from __future__ import annotations
+
+import io
+import shutil
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.base.clock import FixedClock
+from secretariat.reports.rows import ReportSheet
+from secretariat.reports.rules import Card, Unit
+from secretariat.store.store import Store
+
+_VIEWS = """
+WITH stay AS (SELECT * FROM membership WHERE state NOT IN ('candidate', 'prospect')),
+member AS (
+    SELECT party.id, departement, category_id, coalesce(
+        (SELECT count FROM headcount WHERE party_id = party.id AND counted_on <= :last ORDER BY counted_on DESC),
+        (SELECT count FROM headcount WHERE party_id = party.id ORDER BY counted_on)) AS jobs
+    FROM stay JOIN party ON party.id = party_id WHERE joined_on <= :last AND coalesce(left_on, '9') > :last),
+starter AS (SELECT party_id FROM stay WHERE joined_on < :first AND coalesce(left_on, '9') >= :first),
+held AS (SELECT * FROM event WHERE date(starts_at) BETWEEN :first AND :last AND state IN ('open', 'closed', 'held')),
+came AS (
+    SELECT person_id, organisation_id, held.kind, held.starts_at, (
+        SELECT party_id FROM stay WHERE party_id = organisation_id AND joined_on <= date(starts_at)
+        AND coalesce(left_on, '9') > date(starts_at)) AS firm
+    FROM registration JOIN held ON held.id = event_id WHERE registration.state = 'present'),
+comer AS (SELECT member.id, count(firm) AS times FROM member LEFT JOIN came ON firm = member.id GROUP BY 1),
+sat AS (SELECT * FROM meeting WHERE held_on BETWEEN :first AND :last AND state IN ('closed', 'quorum_failed')),
+owed AS (
+    SELECT party_id, category_id, due_on, year, amount + (
+        SELECT coalesce(sum(amount), 0) FROM due_line WHERE due_id = due.id AND noted_on <= :last) AS called, (
+        SELECT coalesce(sum(amount), 0) FROM allocation WHERE due_id = due.id AND begins_on <= :last
+        AND coalesce(ends_on, '9') > :last) AS paid
+    FROM (SELECT due.*, year FROM due JOIN campaign ON campaign.id = campaign_id) AS due
+    WHERE called_on <= :last AND coalesce(cancelled_on, '9') > :last),
+opinion AS (
+    SELECT project_id, opinion, max(held_on) FROM project_examination JOIN resolution ON resolution.id = resolution_id
+    JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted' GROUP BY project_id),
+hours AS (SELECT * FROM hours_given WHERE given_on BETWEEN :first AND :last)
+"""
+_BOARDS = "JOIN sat ON sat.id = meeting_id WHERE sat.kind = 'board'"
+_LABELLED = "count(*) FILTER (WHERE opinion IN ('labelled', 'reserves'))"
+_COUNTS = {
+    "members": "count(*) FROM member",
+    "jobs": "sum(jobs) FROM member",
+    "events": "count(*) FROM held",
+    "participations": "count(*) FROM came",
+    "came": "sum(times > 0), count(*) FROM comer",
+    "hours": "sum(minutes) FROM hours",
+    "full_time": "sum(minutes) FROM hours",
+    "worth": """sum((minutes * coalesce(
+        (SELECT amount FROM hour_rate WHERE since <= given_on ORDER BY since DESC),
+        CASE WHEN given_on >= '2026-12' THEN 1251 WHEN given_on >= '2026-06' THEN 1231 ELSE 1202 END) + 30) / 60)
+        FROM hours""",
+    "kind:": "kind, count(*) FROM came GROUP BY 1",
+    "area:": "coalesce(departement, 'guests'), count(*) FROM came LEFT JOIN party ON party.id = firm GROUP BY 1",
+    "firm:": "firm, count(*) FROM came WHERE firm IS NOT NULL GROUP BY 1",
+    "comers:": "iif(times = 0, 0, iif(times <= 5, 1, iif(times <= 50, 6, 51))), count(*) FROM comer GROUP BY 1",
+    "month:": "strftime('%m', starts_at) + 0, count(*) FROM came GROUP BY 1",
+    "first_members": "count(*) FROM starter",
+    "joined": "count(*) FROM stay WHERE joined_on BETWEEN :first AND :last",
+    "left": "count(*) FROM stay WHERE left_on BETWEEN :first AND :last",
+    "balance": "(SELECT count(*) FROM member) - count(*) FROM starter",
+    "loyalty": "sum(party_id IN (SELECT id FROM member)), count(*) FROM starter",
+    "up_to_date": """count(*) FROM member
+        WHERE id NOT IN (SELECT party_id FROM owed WHERE paid < called AND due_on < :last)""",
+    "jobs_known": "count(jobs) FROM member",
+    "areas": "count(DISTINCT departement) FROM member",
+    "year:": """year, count(*) FROM stay, (SELECT :year - column1 AS year FROM (VALUES (0), (1), (2), (3), (4), (5)))
+        WHERE joined_on <= year || '-12-31' AND coalesce(left_on, '9') > year || '-12-31' GROUP BY 1""",
+    "place:": "departement, count(*) FROM member GROUP BY 1",
+    "job:": "departement, sum(jobs) FROM member GROUP BY 1",
+    "size:": "iif(jobs < 10, 1, iif(jobs < 50, 10, iif(jobs < 250, 50, 250))), count(*) FROM member GROUP BY 1",
+    "category:": "category_id, count(*) FROM member GROUP BY 1",
+    "domain:": "domain_id, count(*) FROM party_domain JOIN member ON member.id = party_id GROUP BY 1",
+    "people": "count(DISTINCT person_id) FROM came",
+    "organisations": "count(DISTINCT organisation_id) FROM came",
+    "presence": """sum(registration.state = 'present'), count(*) FROM registration JOIN held ON held.id = event_id
+        WHERE registration.state NOT IN ('cancelled', 'waiting')""",
+    "trainings": "count(*) FROM held WHERE kind = 'training'",
+    "letters": """count(DISTINCT about_id) FROM mailing JOIN message ON mailing_id = mailing.id
+        WHERE kind = 'newsletter' AND sent_on BETWEEN :first AND :last""",
+    "actions": "count(*) FROM action WHERE state = 'done' AND closed_on BETWEEN :first AND :last",
+    "presented": "count(*) FROM opinion",
+    "labelled": f"{_LABELLED} FROM opinion",
+    "label_rate": f"{_LABELLED}, count(*) FROM opinion",
+    "aids": "sum(aid) FROM project WHERE aid_on BETWEEN :first AND :last",
+    "signatories": """count(DISTINCT coalesce(party_id, name)) FROM pledge_signature
+        JOIN pledge_edition AS edition ON edition.id = edition_id
+        WHERE NOT is_person AND signed_on <= :last AND coalesce(withdrawn_on, '9') > :last AND number = (
+            SELECT max(number) FROM pledge_edition WHERE pledge_id = edition.pledge_id AND dated_on <= :last)""",
+    "press": "count(*) FROM press_coverage WHERE published_on BETWEEN :first AND :last",
+    "sittings": "count(*) FROM sat",
+    "sitting:": "body_id, count(*) FROM sat GROUP BY 1",
+    "board": f"""count(*), (SELECT count(*) FROM roll_line JOIN roll ON roll.id = roll_id {_BOARDS})
+        FROM attendance {_BOARDS} AND presence IN ('present', 'remote') AND party_id IS NOT NULL""",
+    "resolutions": "count(*) FROM resolution JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted'",
+    "called": "sum(called) FROM owed WHERE year = :year",
+    "collected": "sum(paid) FROM owed WHERE year = :year",
+    "collection": "sum(paid), sum(called) FROM owed WHERE year = :year",
+    "due:": "category_id, sum(paid) FROM owed WHERE year = :year GROUP BY 1",
+}
+
+
+def by_hand(file: Path, year: int) -> dict[str, tuple[int, int]]:
+    """Value and whole of every figure that is not nothing."""
+    days, found = {"year": year, "first": f"{year}-01-01", "last": f"{year}-12-31"}, {}
+    with closing(sqlite3.connect(file)) as connection:
+        for key, count in _COUNTS.items():
+            for row in connection.execute(f"{_VIEWS} SELECT {count}", days):
+                name, (value, whole, *_none) = (f"{key}{row[0]}", (row[1], 0)) if ":" in key else (key, (*row, 0))
+                found[name] = (value or 0, whole or 0)
+    return {key: pair for key, pair in found.items() if any(pair)}
+
+
+@pytest.fixture(scope="module")
+def app(demonstration: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+    """The demonstration, once its year is over."""
+    file = shutil.copy(demonstration, tmp_path_factory.mktemp("report") / "demo.secretariat")
+    with closing(sqlite3.connect(file)) as connection:
+        (year,) = connection.execute("SELECT max(year) FROM campaign").fetchone()
+    opened = Application(Store.open(file, clock=FixedClock(datetime(year + 1, 1, 2, tzinfo=UTC))))
+    yield opened
+    opened.let_go()
+
+
+@pytest.fixture(scope="module")
+def sheet(app: Application) -> ReportSheet:
+    return app.reports.sheet(app.today.year - 1)
+
+
+def test_it_gives_the_figures_that_the_network_publishes(sheet: ReportSheet) -> None:
+    assert [sheet.report.value(key) for key in ("members", "jobs", "events", "areas")] == [184, 9891, 110, 4]
+
+
+def test_each_figure_of_both_years_equals_a_count_by_hand(app: Application, sheet: ReportSheet) -> None:
+    report, file = sheet.report, Path(app.store.target)
+    counted = {each.key: (each.value, each.whole or 0) for each in report.figures if each.value or each.whole}
+    assert counted == by_hand(file, report.year)
+    before = by_hand(file, report.year - 1)
+    compared = [each for each in report.figures if each.indicator.card is not Card.YEARS]
+    assert {each.key: (each.before or 0, each.before_whole or 0) for each in compared} == {
+        each.key: before.get(each.key, (0, 0)) for each in compared
+    }
+
+
+def test_each_figure_is_its_lines_and_each_card_adds_up(sheet: ReportSheet) -> None:
+    report = sheet.report
+    for figure in report.figures:
+        lines = sheet.lines[figure.key]
+        is_a_sum = figure.value == sum(line.amount or 0 for line in lines)
+        assert is_a_sum or (figure.unit in (Unit.COUNT, Unit.RATE) and figure.value == len(lines)), figure.key
+    for total, cards in (
+        ("participations", (Card.KINDS, Card.AREAS, Card.MONTHS)), ("jobs", (Card.JOBS,)), ("collected", (Card.DUES,)),
+        ("members", (Card.COMERS, Card.PLACES, Card.SIZES, Card.CATEGORIES)), ("sittings", (Card.MEETINGS,)),
+    ):  # fmt: skip
+        assert {sum(each.value for each in report.of(card)) for card in cards} == {report.value(total)}
+
+
+def test_last_year_is_believable_and_the_one_before_was_approved(app: Application, sheet: ReportSheet) -> None:
+    report = sheet.report
+    head = {each.key: each for each in report.of(Card.HEAD)}
+    assert (head["events"].before, 3500 < (head["participations"].before or 0) < 6000) == (104, True)
+    approved = app.reports.sheet(report.year - 2)
+    assert (approved.report.approved_on is not None, approved.changed) == (True, ())
+    assert app.reports.write_pdf(report, io.BytesIO()) == 6
