@@ -57,6 +57,11 @@ class ReleaseRow:
     sent_on: date | None = None
     coverage: int = 0
 
+    @property
+    def name(self) -> str:
+        """What a list looks it up by."""
+        return self.title
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CoverageRow:
@@ -73,6 +78,11 @@ class CoverageRow:
     author: str
     note: str
     dispatch: str
+
+    @property
+    def name(self) -> str:
+        """What a list looks it up by."""
+        return self.medium
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

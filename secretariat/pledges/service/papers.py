@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -76,11 +77,13 @@ class PledgePapersService(WritingActions):
         letters.write_pages(target, letters.addressees, ())
         return len(letters.addressees)
 
-    def write_sheets(self, pledge_id: int, target: Target, only: Collection[int] = ()) -> int:
-        """The text to sign in the name of each of these lines, or once without a name; how many."""
+    def write_sheets(self, pledge_id: int, target: Target, only: Collection[int] = (), number: int = 0) -> int:
+        """The text to sign in the name of each of these lines, or once without a name; how many. With a
+        ``number`` it is that edition."""
         sheet, head = self._paper(pledge_id)
         lines = [each for each in sheet.lines if each.id in only]
-        sheets = [signing_sheet(sheet.pledge, each) for each in lines] or [signing_sheet(sheet.pledge, None)]
+        text = replace(sheet.pledge, editions=sheet.pledge.editions[: number or None])
+        sheets = [signing_sheet(text, each) for each in lines] or [signing_sheet(text, None)]
         write_signing_sheets(target, head, sheets)
         return len(sheets)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
 
@@ -58,12 +58,12 @@ class PressPapersService(WritingActions):
             release, paper = self._release(unit, release_id), stationery(unit.session, self._today(unit), "")
         return write_release(target, letterhead(paper.association, paper.logo), release_paper(release, paper.association))
 
-    def letters(self, release_id: int, only: Collection[int] = ()) -> ReleaseLetters:
-        """The release to every contact, or to those of these ids. Who refused is never written to, nor before the end
+    def letters(self, release_id: int) -> ReleaseLetters:
+        """The release to every contact. Who refused is never written to, nor before the end
         of an embargo who did not accept embargoes (NET-71, NET-74). Raises ``NotFound``."""
         with self._store.read() as unit:
             session, on, release = unit.session, self._today(unit), self._release(unit, release_id)
-            people = [each for each in reads.contacts(session, on) if each.id in only or not only]
+            people = reads.contacts(session, on)
             found = {each.id: stranger(-each.id, each.medium, each.email, person=each.name) for each in people}
             had, listed = already(session, RELEASE.name, Release.__tablename__, release_id, on), []
             for each in people:

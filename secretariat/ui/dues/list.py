@@ -18,6 +18,7 @@ from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.notices import StatusFooter
 from secretariat.ui.widgets.panels import Card, EmptyState, centred
 from secretariat.ui.widgets.rows_model import RowsModel
+from secretariat.ui.widgets.rows_ticked import TickedRowsView
 from secretariat.ui.widgets.rows_view import RowsView
 
 Filter = Callable[[Any], bool]
@@ -28,7 +29,10 @@ _PAUSE_MS = 150
 
 
 class ListCard(Card):
-    """A searchable table in a card. ``filters`` are (key, word, predicate); the first one shows everything."""
+    """A searchable table in a card. ``filters`` are (key, word, predicate); the first one shows everything.
+
+    With ``is_ticked`` its owner keeps the ticks, as that of a ``TickedRowsView``.
+    """
 
     shown_changed = Signal()
 
@@ -41,6 +45,7 @@ class ListCard(Card):
         name: str,
         nothing: str,
         many_chips: bool = False,
+        is_ticked: Filter | None = None,
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(margins=(1,), spacing=0, parent=parent)
@@ -55,7 +60,8 @@ class ListCard(Card):
             self.chips.add_state(key, word)
         self.columns = icon_button("columns", _("Choose the columns"), on=self._choose_columns)
         self.model = RowsModel(columns)
-        self.table = RowsView(self.model, row_height=32, name=name)
+        self.table = (RowsView(self.model, row_height=32, name=name) if is_ticked is None
+                      else TickedRowsView(self.model, is_ticked, row_height=32, name=name))  # fmt: skip
         self.footer = StatusFooter()
         self.empty = EmptyState("search", "")
         self._stack = stacked(self.table, centred(self.empty))

@@ -26,6 +26,7 @@ PAGES = (
     ("home", N_("Home"), "home"),
     ("members", N_("Members"), "people"),
     ("import", N_("Taking over a file"), "upload"),
+    ("pledges", N_("Pledges"), "sign"),
     ("dues", N_("Dues"), "euro"),
     ("events", N_("Events"), "calendar"),
     ("meetings", N_("Meetings and minutes"), "meeting"),

@@ -11,6 +11,11 @@ from secretariat.application.specimens import specimen
 from secretariat.association.rows import AssociationSheet
 from secretariat.directory.places import (
     Acknowledging,
+    AskingSignatures,
+    CertifyingSignatures,
+    Pledges,
+    Press,
+    SendingRelease,
     AskingHeadcounts,
     CallingDues,
     Certifying,
@@ -35,6 +40,8 @@ from secretariat.dues.rows import PayerRow
 from secretariat.mailing.accounts import Account
 from secretariat.mailing.phrases.wordings import MergeField, Origin
 from secretariat.mailing.printing import Correspondence
+from secretariat.pledges.printing import PledgeLetters
+from secretariat.press.phrases import RELEASE
 from secretariat.ui.mailing.desk_readers import Reader, readers_of
 
 Read = Callable[[Application, Mapping[int, str]], Correspondence]
@@ -68,6 +75,12 @@ def reading(place: Writing) -> Read:
             return lambda app, _added: app.dues_letters.certificates(year, party_ids)
         case WritingToGuests(event_id, kind, only):
             return lambda app, _added: app.event_letters.about(event_id, kind, only)
+        case CertifyingSignatures(pledge_id, only):
+            return lambda app, _added: app.pledge_papers.certificates(pledge_id, only)
+        case AskingSignatures(pledge_id, only):
+            return lambda app, _added: app.pledge_papers.requests(pledge_id, only)
+        case SendingRelease(release_id):
+            return lambda app, _added: app.press_papers.letters(release_id)
         case WritingToMembers(party_ids, kind):
             return lambda app, added: app.member_letters.to((*party_ids, *added), kind, added)
     return lambda app, added: app.member_letters.to(added, people=added)
@@ -80,6 +93,12 @@ def place_of(field: MergeField, text: Correspondence, party_id: int) -> Place:
         return Identity()
     if field.origin is Origin.MEETING:
         return OneMeeting(about)
+    if isinstance(text, PledgeLetters) and (field.origin is Origin.PLEDGE or party_id < 0):
+        return Pledges(text.sheet.pledge.id, party_id)
+    if field.origin is Origin.PLEDGE:
+        return Pledges()
+    if text.wording is RELEASE:
+        return Press("" if field.origin is Origin.PRESS else "contacts")
     if field.origin is Origin.EVENT or party_id < 0:
         return OneEvent(about)
     return DuesOf(party_id) if field.origin is Origin.DUES else OneMember(party_id)

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import LettersToPost, MailToRedo, Models, OneMailing, Place, WeeklyLetter, Writing
+from secretariat.directory.places import LettersToPost, MailToRedo, Models, OneMailing, Place, Press, WeeklyLetter, Writing
 from secretariat.mailing.rows import MailingRow
 from secretariat.mailing.rules import TO_REDO, MessageState
 from secretariat.ui.context import UiContext
@@ -39,6 +39,7 @@ from secretariat.ui.widgets.subtabs import SubTabs
 
 if TYPE_CHECKING:
     from secretariat.ui.newsletter.page import NewsletterPage
+    from secretariat.ui.press.page import PressPage
 
 _PAUSE_MS, _LEAST = 150, 64
 _FILTERS = {
@@ -59,7 +60,8 @@ class MailPage(Page):
         self._is_first = True
         self.actions_of = MailingActions(context, self)
         self.account = AccountButton(context)
-        tabs = [("outbox", _("Mailings")), ("letter", _("The letter")), ("wordings", _("Models"))]
+        tabs = [("outbox", _("Mailings")), ("letter", _("The letter")), ("wordings", _("Models")),
+                ("press", _("Press and partners"))]
         self.tabs = SubTabs(tabs, self.account)
         self._build_bar()
         self._build_list()
@@ -137,8 +139,21 @@ class MailPage(Page):
         add_page(self._parts, made)
         return made
 
+    @cached_property
+    def press(self) -> PressPage:
+        """« Presse et partenaires », built when it is first looked at."""
+        from secretariat.ui.press.page import PressPage
+
+        made = PressPage(self.context)
+        add_page(self._parts, made)
+        return made
+
+    @property
+    def _is_on_press(self) -> bool:
+        return self.tabs.current() == "press"
+
     def _show_part(self) -> None:
-        shown = {"letter": lambda: self.letter, "wordings": lambda: self.wordings}
+        shown = {"letter": lambda: self.letter, "wordings": lambda: self.wordings, "press": lambda: self.press}
         self._parts.setCurrentWidget(shown.get(self.tabs.current(), lambda: self.split)())
         if self._is_on_letter:
             self.letter.activate()
@@ -153,15 +168,20 @@ class MailPage(Page):
         self.begun.show()
         if self._is_on_letter:
             self.letter.activate()
+        elif self._is_on_press:
+            self.press.activate()
         else:
             (self.table if self.tabs.current() == "outbox" else self.wordings.table).setFocus()
 
     def search_field(self) -> SearchField | None:
-        return None if self._is_on_letter else self.search
+        return None if self._is_on_letter else self.press.search_field() if self._is_on_press else self.search
 
     def new_record(self) -> None:
         """« Écrire »."""
-        self.context.go_to(Writing())
+        if self._is_on_press:
+            self.press.new_record()
+        else:
+            self.context.go_to(Writing())
 
     def print_rows(self) -> None:
         if self._is_on_letter:
@@ -174,6 +194,9 @@ class MailPage(Page):
         match place:
             case WeeklyLetter():
                 self.tabs.choose("letter")
+            case Press():
+                self.tabs.choose("press")
+                self.press.go_to(place)
             case Models():
                 self.tabs.choose("wordings")
             case OneMailing(mailing_id):
@@ -186,12 +209,16 @@ class MailPage(Page):
                 self.live.when_shown(lambda: self._show_first("post"))
 
     def areas(self) -> list[QWidget]:
+        if self._is_on_press:
+            return [self.tabs, *self.press.areas()]
         return [self.tabs, *(self.letter.areas() if self._is_on_letter else (self.bar, self.table, self.panel))]
 
     def step_back(self) -> None:
         """Échap: empty the search, close the panel."""
         if self._is_on_letter:
             self.letter.step_back()
+        elif self._is_on_press:
+            self.press.step_back()
         elif self.search.text():
             self.search.clear()
         elif self.split.is_panel_shown:

@@ -35,6 +35,7 @@ from secretariat.ui.notes.composer import Composer
 from secretariat.ui.notes.journal_pane import JournalPane
 from secretariat.ui.notes.pinned import PinnedBox
 from secretariat.ui.notes.tasks import TaskList, ask_task
+from secretariat.ui.pledges.signatory import MemberPledges
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import boxed, button, column, fill, icon_button, label, line, named, row
 from secretariat.ui.widgets.lines import EntryList, Fact, PillFlow
@@ -175,6 +176,8 @@ class MemberInspector(Inspector):
         dues = Section(_("Dues"), link=_("Payment") if self._can_write else "", on_link=self.payment_asked.emit)
         dues.add(self._dues, self._no_due)
         self._add(dues)
+        self.pledges = MemberPledges(self, self._page.context)
+        self.panel.add_section(self.pledges, rule=False)
         self._occasions = EntryList()
         self._no_occasion = label(_("No event or meeting yet."), "small")
         self._written = EntryList()
@@ -242,6 +245,7 @@ class MemberInspector(Inspector):
         for each in self._dues.lines():
             _answer(each, self.payment_asked.emit)
         self._no_due.setVisible(not sheet.dues)
+        self.pledges.show_party(detail.id)
         if self.is_large:
             self.tasks.set_tasks(record.tasks)
             self.journal.set_journal(detail.id, told(record.journal, setting), today, is_open=self.composer.is_open)

@@ -14,6 +14,7 @@ from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.directory.criteria import ALL, CANDIDATES, FORMER
 from secretariat.directory.places import (
+    Pledges,
     Candidates,
     CardsToPrint,
     LabelsToPrint,
@@ -127,6 +128,7 @@ class MembersPage(Page):
         toolbar.archived_asked.connect(filtering.show_archived)
         toolbar.columns_asked.connect(view.show_columns_menu)
         toolbar.new_asked.connect(self.new_record)
+        toolbar.pledges.clicked.connect(lambda: self.context.go_to(Pledges()))
         self.model.shown_changed.connect(self._shown)
         view.current_changed.connect(self._current)
         view.selection_count.connect(self.footing.select)

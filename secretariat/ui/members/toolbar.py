@@ -58,7 +58,10 @@ class MembersToolbar(Toolbar):
         self.columns = icon_button("columns", _("Choose the columns"))
         self.new = button(_("New member"), "primary", icon="plus", tip="Ctrl+N")
         self.add_left(self.search, 8, self.chips, self._mark, *self.fields.values())
-        self.add_right(self.columns, self.new)
+        said = _("Pledges: charters and manifestos")
+        self.pledges = icon_button("sign", said)
+        self._pledges_named = button(_("Pledges"), "quiet", icon="sign", on=self.pledges.click, tip=said)
+        self.add_right(self._pledges_named, self.pledges, self.columns, self.new)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._connect()
 
@@ -123,6 +126,9 @@ class MembersToolbar(Toolbar):
             self._say_values(hidden)
         room = self.width() - self._needed(hidden, 0)
         self.search.setFixedWidth(max(132, min(248, room)))
+        is_named = room - 248 >= self._pledges_named.sizeHint().width() - self.pledges.sizeHint().width()
+        self._pledges_named.setVisible(is_named)
+        self.pledges.setVisible(not is_named)
         for key in STATES:
             self.chips.chip(key).setVisible(key not in hidden or key == self.chips.current())
         for key in _OWN_CHIPS:
@@ -132,7 +138,7 @@ class MembersToolbar(Toolbar):
         shown = [self.chips.chip(key) for key in STATES if key not in hidden or key == self.chips.current()]
         shown += [chip for key, chip in self.fields.items() if key not in hidden]
         chips = sum(chip.sizeHint().width() + 8 for chip in shown)
-        ends = self.columns.sizeHint().width() + self.new.sizeHint().width() + 16
+        ends = sum(each.sizeHint().width() + 8 for each in (self.pledges, self.columns, self.new))
         return 32 + search + 16 + chips + 9 + ends + 8
 
     def _say_values(self, hidden: set[str]) -> None:

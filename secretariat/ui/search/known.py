@@ -7,6 +7,10 @@ from dataclasses import dataclass
 from secretariat.base.i18n import N_
 from secretariat.directory.places import (
     Accountant,
+    NewRelease,
+    NewSignature,
+    Pledges,
+    Press,
     AttendanceSheet,
     BankLines,
     Bodies,
@@ -124,6 +128,14 @@ KNOWN = (
           place=DataRequests()),
     Known(title=N_("People to make anonymous"), words=N_("GDPR former erase purge time of keeping"), icon="lock",
           place=PeopleToErase()),
+    Known(title=N_("Pledges"), words=N_("charter manifesto signatories versions wall certificate"), icon="sign",
+          place=Pledges()),
+    Known(title=N_("Record the signature"), words=N_("charter manifesto sign signed"), icon="sign", place=NewSignature()),
+    Known(title=N_("Press and partners"), words=N_("journalists media newspapers radio"), icon="people",
+          place=Press("contacts")),
+    Known(title=N_("New press release"), words=N_("releases journalists embargo"), icon="send", place=NewRelease()),
+    Known(title=N_("Press mentions"), words=N_("articles press review published coverage"), icon="globe",
+          place=Press("coverage")),
 )  # fmt: skip
 """Whatever is not in the menus of the window, which are searched too."""
 

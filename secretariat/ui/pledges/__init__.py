@@ -1,0 +1,1 @@
+"""« Engagements »: charters and manifestos, and who signed them."""

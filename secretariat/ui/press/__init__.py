@@ -1,0 +1,1 @@
+"""« Presse et partenaires »: releases, contacts, and what was published."""
