@@ -17,6 +17,7 @@ from secretariat.directory.places import (
     Press,
     SendingRelease,
     AskingHeadcounts,
+    AskingNews,
     CallingDues,
     Certifying,
     Convening,
@@ -24,6 +25,7 @@ from secretariat.directory.places import (
     GivingNotice,
     Identity,
     Invoicing,
+    NotifyingOpinions,
     OneEvent,
     OneMeeting,
     OneMember,
@@ -73,6 +75,10 @@ def reading(place: Writing) -> Read:
             return lambda app, _added: app.dues_letters.invoices(invoice_ids)
         case Certifying(year, party_ids):
             return lambda app, _added: app.dues_letters.certificates(year, party_ids)
+        case NotifyingOpinions(meeting_id, project_id):
+            return lambda app, _added: app.projects.notifications(meeting_id, project_id)
+        case AskingNews(project_id):
+            return lambda app, _added: app.projects.news_requests(project_id)
         case WritingToGuests(event_id, kind, only):
             return lambda app, _added: app.event_letters.about(event_id, kind, only)
         case CertifyingSignatures(pledge_id, only):
