@@ -29,6 +29,7 @@ from secretariat.cli import (
     members,
     merging,
     payments,
+    pledges,
     privacy,
     report,
     scales,
@@ -89,7 +90,7 @@ def build_parser() -> argparse.ArgumentParser:
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
     money = (dues, scales, payments, slips, bank, invoices, accounts)
-    records = (files, search, members, tasks, merging, privacy)
+    records = (files, search, members, pledges, tasks, merging, privacy)
     for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters, report):
         part.add_commands(commands)
     return parser

@@ -22,6 +22,8 @@ from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
 from secretariat.demo.notes import save_notes
 from secretariat.demo.past_events import make_past_events
+from secretariat.demo.pledges import save_pledges
+from secretariat.demo.press import save_press
 from secretariat.demo.privacy import save_request
 from secretariat.demo.statutes import demo_statutes
 from secretariat.directory.criteria import GROUP, LATE
@@ -126,6 +128,8 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
     save_request(services, people[-1], today)
     save_notes(services, people, today)
+    save_pledges(services, figures, today)
+    save_press(services, figures, today, is_whole=members is None)
     save_tenders(services, today, {domain for each in made for domain in each.domains})
     if members is None:
         send_last_letter(services, today)

@@ -80,7 +80,9 @@ def _heading(title: str, subtitle: str, accent: str) -> Block:
 
 def _text(text: str, size: float) -> Block:
     lines = filter(str.strip, text.splitlines())
-    return Block(tuple(strip for each in lines for strip in (gap(size * 0.25), *paragraph(each, size=size, pitch=size / 2))))
+    return Block(
+        tuple(strip for each in lines for strip in (gap(size * 0.25), *paragraph(each, size=size, pitch=size / 2)))
+    )
 
 
 def _foot(sheet: SigningSheet) -> Block:

@@ -50,8 +50,9 @@ def _strips(release: ReleasePaper, accent: str, size: float) -> list[Strip]:
     if release.quote:
         inset = {"x": MARGIN + 6.0, "wide": TEXT_WIDTH - 12.0}
         lines = [*paragraph(release.quote, x=inset["x"], wide=inset["wide"], size=size, pitch=pitch, face=Face.ITALIC),
-                 *paragraph(release.quoted, x=inset["x"], wide=inset["wide"], size=9.5, pitch=5.4, fill=INK_SOFT)]  # fmt: skip
-        strips += [gap(5.0), *(each._replace(boxes=(PlacedBox(MARGIN, 0.0, 1.0, each.height, fill=accent),)) for each in lines)]
+                 *paragraph(release.quoted, x=inset["x"], wide=inset["wide"], size=9.5, pitch=5.4, fill=INK_SOFT)]
+        strips += [gap(5.0),
+                   *(each._replace(boxes=(PlacedBox(MARGIN, 0.0, 1.0, each.height, fill=accent),)) for each in lines)]
     if release.notes:
         strips.append(Strip(8.0, boxes=(PlacedBox(MARGIN, 7.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),), keeps_with_next=True))
     for title, text in release.notes:

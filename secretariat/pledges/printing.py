@@ -15,7 +15,7 @@ from secretariat.documents.pledges import SigningSheet, Wall, write_signing_shee
 from secretariat.mailing.phrases.fields import reader_values
 from secretariat.mailing.printing import WrittenLetters
 from secretariat.mailing.rows import Addressee, File
-from secretariat.pledges.phrases import edition_words, count_words, public_signer, signer_words, unnamed_words
+from secretariat.pledges.phrases import count_words, edition_words, public_signer, signer_words, unnamed_words
 from secretariat.pledges.rows import PledgeRow, PledgeSheet, SignatoryLine
 from secretariat.pledges.rules import PledgeKind
 
@@ -94,4 +94,5 @@ class PledgeLetters(WrittenLetters):
             return files
         pledge, page = self.sheet.pledge, io.BytesIO()
         write_signing_sheets(page, self.head, [signing_sheet(pledge, self._lines[addressee.party_id])])
-        return (*files, File(name=f"{safe_file_name(f'{pledge.title} - {addressee.name}')}.pdf", content=page.getvalue()))
+        return (*files,
+                File(name=f"{safe_file_name(f'{pledge.title} - {addressee.name}')}.pdf", content=page.getvalue()))

@@ -134,7 +134,8 @@ def _asked(session: Session, edition_id: int) -> dict[int | str, date]:
 
 def of_party(session: Session, party_id: int, on: date) -> tuple[tuple[PledgeRow, SignatoryLine], ...]:
     """Where a party stands with each text that it signed or may be asked to."""
-    sheets = (sheet(session, each, on, party_id) for each in session.scalars(select(Pledge.id).order_by(Pledge.id)).all())
+    sheets = (sheet(session, each, on, party_id)
+              for each in session.scalars(select(Pledge.id).order_by(Pledge.id)).all())
     return tuple((each.pledge, line) for each in sheets for line in each.lines)
 
 
@@ -148,7 +149,7 @@ def _signed(session: Session, on: date) -> Iterator[SignedRow]:
         for line in sheet(session, text.id, on).signatories:
             if not line.is_person:
                 yield SignedRow(pledge_id=text.id, title=text.title, kind=text.kind, name=line.name,
-                                party_id=line.id if line.id > 0 else None, signed_on=line.signatures[0].signed_on)  # fmt: skip
+                                party_id=line.id if line.id > 0 else None, signed_on=line.signatures[0].signed_on)
 
 
 def lobbying(session: Session, on: date) -> Lobbying:

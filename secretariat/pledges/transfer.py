@@ -64,7 +64,8 @@ def _page(sheet: PledgeSheet) -> str:
     items = []
     for each in sheet.published:
         day, signer = each.signatures[0].signed_on, public_signer(each)
-        said = (f"<strong>{escape(each.name)}</strong>", escape(signer), f'<time datetime="{day}">{date_text(day)}</time>')
+        said = (f"<strong>{escape(each.name)}</strong>", escape(signer),
+                f'<time datetime="{day}">{date_text(day)}</time>')
         items.append(f"<li>{' · '.join(filter(None, said))}</li>")
     counted, note = count_words(sheet), unnamed_words(sheet)
     return _PAGE.format(

@@ -16,7 +16,8 @@ from secretariat.press.rows import CoverageRow, Figures, ReleaseRow
 TEXT = Place(mark="[communiqué]", label=N_("The press release"), origin=N_("Taken from the press release"))
 _FIELDS = with_common({
     "release": MergeField(label=N_("Title of the release")),
-    "embargo": MergeField(label=N_("End of the embargo"), if_so=N_("there is an embargo"), if_not=N_("there is no embargo")),
+    "embargo": MergeField(label=N_("End of the embargo"), if_so=N_("there is an embargo"),
+                          if_not=N_("there is no embargo")),
 }, Origin.PRESS)  # fmt: skip
 RELEASE = WordingKind(name="press_release", label=N_("Press release"), fields=_FIELDS, places=(TEXT,))
 WORDINGS = (RELEASE,)
@@ -53,8 +54,11 @@ def figures_words(name: str, figures: Figures, *, is_caledonian: bool) -> str:
     areas = (ngettext("in {count} province", "in {count} provinces", figures.areas) if is_caledonian
              else ngettext("in {count} département", "in {count} départements", figures.areas))  # fmt: skip
     jobs = ngettext("{number} job", "{number} jobs", figures.jobs, number=number(figures.jobs))
-    gathered = " ".join(filter(None, (enumeration([members, *[jobs] * bool(figures.jobs)]), areas * bool(figures.areas))))
-    said = _("On {date}, the association {name} stands for {what}.", date=date_text(figures.on), name=name, what=gathered)
+    gathered = " ".join(
+        filter(None, (enumeration([members, *[jobs] * bool(figures.jobs)]), areas * bool(figures.areas)))
+    )
+    said = _("On {date}, the association {name} stands for {what}.", date=date_text(figures.on), name=name,
+             what=gathered)
     events = ngettext("It held {count} event in {year}.", "It held {count} events in {year}.", figures.events,
                       year=figures.year)  # fmt: skip
     return said_once(f"{said} {events}" if figures.events else said)

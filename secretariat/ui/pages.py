@@ -13,8 +13,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.base.collector import spare_loaded
 from secretariat.base.geography import communes
 from secretariat.base.i18n import N_
-from secretariat.directory.places import Pledges
-from secretariat.directory.places import Dues, Events, Home, Mail, Meetings, Members, Place, Sitting, Writing
+from secretariat.directory.places import Dues, Events, Home, Mail, Meetings, Members, Place, Pledges, Sitting, Writing
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -55,7 +54,8 @@ TABS = (
 FRAMED = (
     Tab(key="sitting", place=Sitting, label=N_("Sitting"), icon="vote", page="sitting.page:SittingPage"),
     Tab(key="writing", place=Writing, label=N_("Write"), icon="mail", page="mailing.desk:WritingPage"),
-    Tab(key="pledges", place=Pledges, label=N_("Pledges"), icon="sign", page="pledges.page:PledgesPage", under="members"),
+    Tab(key="pledges", place=Pledges, label=N_("Pledges"), icon="sign", page="pledges.page:PledgesPage",
+        under="members"),
 )
 """Pages with a frame of their own, that no tab leads to."""
 

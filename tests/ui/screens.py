@@ -25,6 +25,8 @@ from secretariat.directory.places import (
     NewSlip,
     OneGroup,
     OneMeeting,
+    Pledges,
+    Press,
     Scales,
     Sitting,
     WeeklyLetter,
@@ -109,6 +111,9 @@ SCREENS: dict[str, Way] = {
     "decisions of all": lambda window: window.go_to(Decisions()),
     "mail": lambda window: window.go_to(Mail()),
     "letter": lambda window: window.go_to(WeeklyLetter()),
+    "pledges": lambda window: window.go_to(Pledges()),
+    **{f"press {part}": lambda window, part=part: window.go_to(Press(part))
+       for part in ("releases", "contacts", "coverage")},
     "seals": lambda window: window.go_to(MinutesRegister()),
     "signed minutes": _signed_minutes,
     "club": lambda window: window.go_to(OneGroup()),

@@ -20,6 +20,7 @@ from secretariat.meetings.preparing.rows import MeetingPlan
 from secretariat.meetings.rows import MeetingRow, MeetingSheet
 from secretariat.members.rows import TwinsRow
 from secretariat.newsletter.rows import IssueSheet
+from secretariat.pledges.rows import Lobbying
 from secretariat.privacy import rows as privacy_rows
 
 GONE = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
@@ -150,6 +151,7 @@ class Facts:
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None
     privacy: privacy_rows.Waiting = field(default_factory=privacy_rows.Waiting)
+    lobbying: Lobbying | None = None
     copied_on: date | None = None
     first_used_on: date | None = None
     is_file: bool = True

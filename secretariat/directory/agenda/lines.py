@@ -14,6 +14,7 @@ from secretariat.directory.agenda.debts import debt_lines
 from secretariat.directory.agenda.figures import event_figures
 from secretariat.directory.agenda.headcounts import headcount_lines
 from secretariat.directory.agenda.mailings import mailing_lines
+from secretariat.directory.agenda.pledges import pledge_lines
 from secretariat.directory.agenda.prefecture import prefecture_lines
 from secretariat.directory.agenda.preparation import preparation_lines, statutes_lines
 from secretariat.directory.agenda.privacy import privacy_lines
@@ -69,6 +70,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *prefecture_lines(facts),
         *_member_lines(facts),
         *privacy_lines(facts),
+        *pledge_lines(facts),
         *statutes_lines(facts),
         *_copy_lines(facts),
     ]

@@ -17,7 +17,7 @@ from secretariat.notes.changes import open_record
 from secretariat.pledges import reads
 from secretariat.pledges.commands import NoteApproach, SavePledge, SaveSignature, SignTogether, WithdrawSignature
 from secretariat.pledges.records import Approach, Edition, Pledge, Signature
-from secretariat.pledges.rows import EditionRow, Lobbying, PledgeRow, PledgeSheet, SignatoryLine
+from secretariat.pledges.rows import EditionRow, Lobbying, PledgeRow, PledgeSheet, SignatoryLine, SignatureRow
 from secretariat.pledges.rules import Commitment, PledgeKind, name_key
 from secretariat.store.attachments import attachment, content_of, keep, read_attached
 from secretariat.store.units import WriteUnit
@@ -51,7 +51,7 @@ class PledgesService(Actions):
             return reads.lobbying(unit.session, self._today(unit))
 
     def save_pledge(self, command: SavePledge) -> int:
-        """Add a text, make its next edition or correct it; its id. Raises ``Invalid``, ``NotFound``, ``StaleRecord``."""
+        """Add a text or an edition, or correct one; its id. Raises ``Invalid``, ``NotFound``, ``StaleRecord``."""
         with self._store.write("") as unit:
             if command.dated_on > self._today(unit):
                 raise _wrong("dated_on", _TO_COME)
@@ -62,12 +62,16 @@ class PledgesService(Actions):
                 raise _wrong("dated_on", N_("Version {number} is of {date}: the next one cannot be older."),
                              number=before[-1].number, date=date_text(before[-1].dated_on))  # fmt: skip
             if before and not is_correction and command.text.split() == before[-1].text.split():
-                raise _wrong("text", N_("This is the text of version {number}: change it, or tick that nobody signs again."),
+                raise _wrong("text",
+                             N_("This is the text of version {number}: change it, or tick that nobody signs again."),
                              number=before[-1].number)  # fmt: skip
-            pledge = unit.save(Pledge, command.id, command, is_open=command.is_open or command.kind is PledgeKind.MANIFESTO)
+            pledge = unit.save(Pledge, command.id, command,
+                               is_open=command.is_open or command.kind is PledgeKind.MANIFESTO)
             edition = unit.get(Edition, editions[-1].id) if is_correction else Edition(pledge_id=pledge.id)
             if is_correction:
-                first = unit.session.scalar(select(func.min(Signature.signed_on)).where(Signature.edition_id == edition.id))
+                first = unit.session.scalar(
+                    select(func.min(Signature.signed_on)).where(Signature.edition_id == edition.id)
+                )
                 if first is not None and first < command.dated_on:
                     raise _wrong("dated_on", N_("This version was signed on {date} already: it cannot be more recent."),
                                  date=date_text(first))  # fmt: skip
@@ -77,7 +81,9 @@ class PledgesService(Actions):
             unit.add(edition)
             if editions:
                 unit.touch(pledge)
-            said = N_("“{title}” corrected: the signatures hold") if is_correction else N_("“{title}”: version {number} recorded")
+            said = N_("“{title}” corrected: the signatures hold") if is_correction else N_(
+                "“{title}”: version {number} recorded"
+            )
             unit.label(said, title=pledge.title, number=edition.number)
             return pledge.id
 
@@ -86,7 +92,8 @@ class PledgesService(Actions):
         with self._store.write("") as unit:
             text = reads.pledge(unit.session, pledge_id)
             unit.label(N_("“{title}”: version {number} removed"), title=text.title, number=text.edition.number)
-            sent = select(Mailing.id).where(Mailing.about_table == Edition.__tablename__, Mailing.about_id == text.edition.id)
+            sent = select(Mailing.id).where(Mailing.about_table == Edition.__tablename__,
+                                            Mailing.about_id == text.edition.id)
             used = Refusal(N_("Version {number} was signed or sent: it stays. Correct it, or make a new version."),
                            number=text.edition.number)  # fmt: skip
             if unit.session.scalar(sent.limit(1)):
@@ -109,25 +116,21 @@ class PledgesService(Actions):
             party_id = command.party_id if kept is None else kept.party_id
             party = open_record(unit, party_id) if party_id and kept is None else None
             party_id = party.id if party else party_id
-            line = next((each for each in sheet.lines if each.id == party_id or _is_named(each, command, party_id)), None)
+            line = next((each for each in sheet.lines if each.id == party_id or _is_named(each, command, party_id)),
+                        None)
             name = line.name if line else party.name if party else command.name
             if kept is None and not pledge.is_open and not (line and line.is_member):
-                raise _wrong("name", N_("“{name}” is no member, and only members sign this text: open it to all first."),
+                raise _wrong("name",
+                             N_("“{name}” is no member, and only members sign this text: open it to all first."),
                              name=name)  # fmt: skip
-            for each in line.signatures if line else ():
-                if each.number == number and each.id != command.id and _holds_on(each.withdrawn_on, command.signed_on):
-                    if kept is None or _holds_on(kept.withdrawn_on, each.signed_on):
-                        raise _wrong("name", N_("{name} signed version {number} on {date} already."), name=name,
-                                     number=number, date=date_text(each.signed_on))  # fmt: skip
-            if kept is not None and kept.withdrawn_on is not None and kept.withdrawn_on < command.signed_on:
-                raise _wrong("signed_on", N_("It was taken back on {date}: it cannot have been given later."),
-                             date=date_text(kept.withdrawn_on))  # fmt: skip
+            _refuse_twice(name, [each for each in (line.signatures if line else ()) if each.number == number], command)
             is_person = line.is_person if line and line.id > 0 else command.is_person
             _refuse_day(sheet, edition, command.signed_on)
             _refuse_opinion(pledge, [name] * is_person, command.has_consented)
             party_id = party_id or (line.id if line and line.id > 0 else None)
             unit.label(N_("Signature of {name} recorded"), name=name)
-            return unit.save(Signature, command.id, command, edition_id=edition.id, party_id=party_id, is_person=is_person,
+            return unit.save(Signature, command.id, command, edition_id=edition.id, party_id=party_id,
+                             is_person=is_person,
                              **({"name": "", "email": ""} if party_id else {})).id  # fmt: skip
 
     def sign_together(self, command: SignTogether) -> int:
@@ -190,7 +193,9 @@ class PledgesService(Actions):
         """The name and the bytes of a proof or a document. Raises ``NotFound``."""
         with self._store.read() as unit:
             content = content_of(unit.session, digest)
-            return str(unit.session.scalar(select(attachment.c.file_name).where(attachment.c.digest == digest))), content
+            return str(
+                unit.session.scalar(select(attachment.c.file_name).where(attachment.c.digest == digest))
+            ), content
 
     def note_approach(self, command: NoteApproach) -> int:
         """Count one more approach to an official; its id. Raises ``Invalid``, ``NotFound``."""
@@ -219,6 +224,19 @@ def _is_named(line: SignatoryLine, command: SaveSignature, party_id: int | None)
     if party_id is not None or line.is_person != command.is_person or name_key(line.name) != name_key(command.name):
         return False
     return not line.is_person or (line.id < 0 and line.signatures[0].email.casefold() == command.email.casefold())
+
+
+def _refuse_twice(name: str, given: list[SignatureRow], command: SaveSignature) -> None:
+    """Two signatures of one edition never hold on the same day."""
+    until = next((each.withdrawn_on for each in given if each.id == command.id), None)
+    if until is not None and until < command.signed_on:
+        said = N_("It was taken back on {date}: it cannot have been given later.")
+        raise _wrong("signed_on", said, date=date_text(until))
+    for each in given:
+        if each.id != command.id and _holds_on(each.withdrawn_on, command.signed_on) and _holds_on(until,
+                                                                                                   each.signed_on):
+            raise _wrong("name", N_("{name} signed version {number} on {date} already."), name=name, number=each.number,
+                         date=date_text(each.signed_on))  # fmt: skip
 
 
 def _refuse_day(sheet: PledgeSheet, edition: EditionRow, signed_on: date) -> None:

@@ -79,7 +79,8 @@ class PressService(Actions):
         """Remove a release that was never sent; articles about it stay. Raises ``Refusal``, ``NotFound``."""
         with self._store.write(N_("Press release deleted")) as unit:
             release = unit.get(Release, release_id)
-            sent = select(Mailing.id).where(Mailing.about_table == Release.__tablename__, Mailing.about_id == release_id)
+            sent = select(Mailing.id).where(Mailing.about_table == Release.__tablename__,
+                                            Mailing.about_id == release_id)
             if unit.session.scalar(sent.limit(1)):
                 raise Refusal(N_("This release was given to the outbox: it stays, as all that was sent."))
             for article in unit.session.scalars(select(Coverage).where(Coverage.release_id == release_id)).all():
@@ -96,7 +97,8 @@ class PressService(Actions):
                 unit.get(Release, command.release_id)
             key = article_key(command.link, command.medium, command.title, command.published_on)
             for other in reads.coverage(unit.session):
-                if other.id != command.id and article_key(other.link, other.medium, other.title, other.published_on) == key:
+                if other.id != command.id and article_key(other.link, other.medium, other.title,
+                                                          other.published_on) == key:
                     said = Refusal(N_("This article is noted already: “{title}”, {medium}, {date}."), title=other.title,
                                    medium=other.medium, date=date_text(other.published_on))  # fmt: skip
                     raise Invalid({"link" if command.link else "title": said})

@@ -127,8 +127,10 @@ _PUBLIC = (
     Holding(Edition, N_("Pledges"), file=Edition.digest),
     *_nobodys(N_("Pledges"), Pledge, Approach),
     Holding(Signature, N_("Texts signed"), (
-        stays(Signature.signed_on, _DAY), stays(Edition.pledge_id, _TEXT), stays(Edition.number, N_("Number of the version")),
-        named(Signature.name, _NAME, tells=True), erased(Signature.email, _EMAIL), erased(Signature.signer, N_("Person")),
+        stays(Signature.signed_on, _DAY), stays(Edition.pledge_id, _TEXT),
+        stays(Edition.number, N_("Number of the version")),
+        named(Signature.name, _NAME, tells=True), erased(Signature.email, _EMAIL),
+        erased(Signature.signer, N_("Person")),
         erased(Signature.capacity, N_("Function")), stays(Signature.is_public, N_("Leave to publish")),
         stays(Signature.withdrawn_on, N_("Withdrawn on")), stays(Signature.digest),
     ), whose=(Signature.party_id,), goes=True, file=Signature.digest),

@@ -59,6 +59,7 @@ class Gathering:
         self._read_dues()
         self._read_events()
         self._facts |= {"mailings": self._app.outbox.mailings(), "letter": self._app.newsletter.waiting()}
+        self._facts["lobbying"] = self._app.pledges.lobbying()
         self._facts["privacy"] = self._app.privacy.waiting()
         return today_sheet(Facts(**self._facts), self._assembly)
 

@@ -12,7 +12,16 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import LettersToPost, MailToRedo, Models, OneMailing, Place, Press, WeeklyLetter, Writing
+from secretariat.directory.places import (
+    LettersToPost,
+    MailToRedo,
+    Models,
+    OneMailing,
+    Place,
+    Press,
+    WeeklyLetter,
+    Writing,
+)
 from secretariat.mailing.rows import MailingRow
 from secretariat.mailing.rules import TO_REDO, MessageState
 from secretariat.ui.context import UiContext

@@ -14,7 +14,6 @@ from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.directory.criteria import ALL, CANDIDATES, FORMER
 from secretariat.directory.places import (
-    Pledges,
     Candidates,
     CardsToPrint,
     LabelsToPrint,
@@ -27,6 +26,7 @@ from secretariat.directory.places import (
     OneMeeting,
     OneMember,
     Place,
+    Pledges,
     Separating,
     Twins,
     UndatedMembers,

@@ -101,7 +101,8 @@ class PledgeActions:
         changing: list[Offer] = [] if last is None else [
             (_("Change the signature"), partial(page.sign, who, last), can),
             (_("Attach the proof…"), partial(self._keep, _("Signed sheet"), partial(pledges.keep_proof, last.id)), can),
-            (_("Take the signature back"), partial(page.withdraw, who), can and who.commitment is not Commitment.WITHDRAWN),
+            (_("Take the signature back"), partial(page.withdraw, who),
+             can and who.commitment is not Commitment.WITHDRAWN),
             (_("Delete: recorded by mistake"), partial(self.do, pledges.remove_signature, last.id), can),
         ]  # fmt: skip
         return menu_of(page, signing, changing, [(_("Open the member"), partial(go, OneMember(who.id)), who.id > 0)])
@@ -125,11 +126,13 @@ class PledgeActions:
 
     def print_edition(self, edition: EditionRow) -> None:
         """A version as it was signed, in nobody's name."""
-        self._print(edition_words(edition), partial(self._context.opened.pledge_papers.write_sheets, number=edition.number))
+        self._print(edition_words(edition),
+                    partial(self._context.opened.pledge_papers.write_sheets, number=edition.number))
 
     def print_certificates(self, ids: Sequence[int] = ()) -> None:
         """Of these signatories, or of all."""
-        self._print(_("Certificate of signature"), partial(self._context.opened.pledge_papers.write_certificates, only=ids))
+        self._print(_("Certificate of signature"),
+                    partial(self._context.opened.pledge_papers.write_certificates, only=ids))
 
     def export(self) -> None:
         """The published list as a page to paste, as data, or as a table."""
@@ -139,7 +142,8 @@ class PledgeActions:
             write_file(
                 self._context, target, lambda _progress: papers.write_for_site(text.id, target), title=title,
                 said=lambda count: ngettext("{count} signatory who agreed to be published: {file}",
-                                            "{count} signatories who agreed to be published: {file}", count, file=target.name),
+                                            "{count} signatories who agreed to be published: {file}", count,
+                                            file=target.name),
                 owner=self._page,
             )  # fmt: skip
 

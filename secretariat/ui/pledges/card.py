@@ -38,7 +38,9 @@ class PledgeCard(Card):
         pledge, to_ask = sheet.pledge, sheet.to_ask
         self.title.setText(tally(sheet))
         open_to = _("open to all") if pledge.is_open else _("for members only")
-        self.detail.setText(" · ".join(filter(None, (edition_words(pledge.edition), pledge.edition.adopted_by, open_to))))
+        self.detail.setText(
+            " · ".join(filter(None, (edition_words(pledge.edition), pledge.edition.adopted_by, open_to)))
+        )
         self.ask.setText(_("Ask {count} to sign", count=len(to_ask)) if to_ask else _("Nobody to ask"))
         self.ask.setEnabled(bool(to_ask))
         lines = {each: [line for line in sheet.lines if line.is_counted and line.commitment is each] for each in LOOKS}
@@ -59,7 +61,8 @@ class PledgeCard(Card):
         self.approaches.setText(_("Approaches: {count}", count=len(lobbying.rows)))
         set_shown(self.approaches, is_manifesto)
         said, rule = lobbying_words(lobbying)
-        self.strip.set_result("bad" if lobbying.is_over else "warn", said if is_manifesto and lobbying.is_near else "", rule)
+        self.strip.set_result("bad" if lobbying.is_over else "warn", said if is_manifesto and lobbying.is_near
+                              else "", rule)
         self.set_compact(self._is_compact)
 
     def set_compact(self, is_compact: bool) -> None:

@@ -30,17 +30,20 @@ from secretariat.ui.widgets.panels import Section
 _NAMED, _TEXT_HEIGHT = 4, 190
 
 
-def open_text(page: Page, pledge: PledgeRow | None, then: Callable[[int], object], *, is_correction: bool) -> FormDialog:
+def open_text(
+    page: Page, pledge: PledgeRow | None, then: Callable[[int], object], *, is_correction: bool
+) -> FormDialog:
     """A new text, the next version of one, or the correction of the version in force."""
     context, form, text = page.context, Form(), QPlainTextEdit()
     today, same, made = context.today(), QCheckBox(_("Without a new pledge: the signatures hold")), list[int]()
+    day, is_open = DateEdit(Tense.PAST, today=lambda: today), QCheckBox(_("Others than members too"))
     text.setFixedHeight(_TEXT_HEIGHT)
     form.add("title", _("Title"), QLineEdit(), 8, required=True)
     form.add("kind", _("Kind"), EnumField(PledgeKind, labels(PledgeKind)), 4)
     form.add("text", _("Text"), text, required=True)
-    form.add("dated_on", _("Adopted on"), DateEdit(Tense.PAST, today=lambda: today), 4, required=True)
+    form.add("dated_on", _("Adopted on"), day, 4, required=True)
     form.add("adopted_by", _("Adopted by"), QLineEdit(), 4)
-    is_open = form.add("is_open", _("Who may sign"), QCheckBox(_("Others than members too")), 4).control
+    form.add("is_open", _("Who may sign"), is_open, 4)
     if pledge is not None:
         form.add("is_correction", _("Spelling or layout only"), same)
 
@@ -50,21 +53,22 @@ def open_text(page: Page, pledge: PledgeRow | None, then: Callable[[int], object
     dialog = FormDialog(
         page, form, title=_("New text") if pledge is None else pledge.title, verb=_("Save"), make=make,
         send=lambda command: made.append(context.opened.pledges.save_pledge(command)), size=QSize(760, 620),
-        then=lambda: made and then(made[-1]), draft_name=f"pledge:{pledge.id}:{is_correction}" if pledge else "pledge:new",
+        then=lambda: made and then(made[-1]), draft_name=f"pledge:{pledge.id}:{is_correction}" if pledge
+        else "pledge:new",
     )  # fmt: skip
 
     def follow(key: str = "") -> None:
         """A manifesto is open to all; a correction keeps the day of its version."""
         is_open.setEnabled(form.value("kind") is not PledgeKind.MANIFESTO)
-        if not is_open.isEnabled():
-            is_open.setProperty("checked", True)
+        is_open.setChecked(is_open.isChecked() or not is_open.isEnabled())
         if pledge is not None:
-            number = pledge.edition.number
-            if key == "is_correction" and form.value("dated_on") in (today, pledge.edition.dated_on):
-                form.fields["dated_on"].control.setProperty("text", short_date(pledge.edition.dated_on if same.isChecked() else today))
-            dialog.set_subtitle(_("Version {number} is corrected: nobody signs again.", number=number) if same.isChecked()
-                                else _("Version {number}: all are to sign again; former signatures stay in the history.",
-                                       number=number + 1))  # fmt: skip
+            edition = pledge.edition
+            if key == "is_correction" and day.value() in (today, edition.dated_on):
+                day.set_value(edition.dated_on if same.isChecked() else today)
+            said = _("Version {number}: all are to sign again; former signatures stay in the history.")
+            if same.isChecked():
+                said = _("Version {number} is corrected: nobody signs again.")
+            dialog.set_subtitle(said.format(number=edition.number + (not same.isChecked())))
 
     values: dict[str, Any] = {"dated_on": today, "kind": PledgeKind.CHARTER}
     if pledge is not None:
@@ -90,7 +94,8 @@ def _add_consent(form: Form) -> QCheckBox:
 
 
 def signature_form(
-    context: UiContext, pledge: PledgeRow, who: SignatoryLine | None, kept: SignatureRow | None, usual: Mapping[str, Any]
+    context: UiContext, pledge: PledgeRow, who: SignatoryLine | None, kept: SignatureRow | None,
+    usual: Mapping[str, Any]
 ) -> SideForm:
     """The signature of a line, or of somebody new; ``kept`` is the one to correct, ``usual`` the day and the means that
     were typed last. The leave to publish is never supposed."""
@@ -120,14 +125,15 @@ def signature_form(
     form.set_values({key: getattr(kept, key) for key in form.fields} if kept else values)
 
     def follow() -> None:
-        for key in form.fields.keys() & {"signer", "is_signer_public", "has_consented"} if "name" in form.fields else ():
+        for key in form.fields.keys() & {"signer", "is_signer_public",
+                                         "has_consented"} if "name" in form.fields else ():
             form.fields[key].setVisible(person.isChecked() == (key == "has_consented"))
 
     def make(typed: Mapping[str, Any]) -> SaveSignature:
         told = {"name": who.name, "is_person": is_person} if who else {}
         told |= {**typed, **({"signer": "", "is_signer_public": False} if person.isChecked() else {})}
         return SaveSignature(id=kept and kept.id, version=kept and kept.version, pledge_id=pledge.id,
-                             party_id=kept.party_id if kept else None if who is None or is_stranger else who.id, **told)  # fmt: skip
+                             party_id=kept.party_id if kept else None if who is None or is_stranger else who.id, **told)
 
     made = SideForm(
         _("Change the signature") if kept else _("Record the signature"), who.name if who else pledge.title, form, make,
@@ -139,7 +145,9 @@ def signature_form(
     return made
 
 
-def together_form(context: UiContext, pledge: PledgeRow, lines: Sequence[SignatoryLine], usual: Mapping[str, Any]) -> SideForm:
+def together_form(
+    context: UiContext, pledge: PledgeRow, lines: Sequence[SignatoryLine], usual: Mapping[str, Any]
+) -> SideForm:
     """One day, one means and one leave for all who are ticked."""
     form, names = Form(), [each.name for each in lines]
     form.add("is_public", _("Leave to publish"), QCheckBox(_("All these names may be published")))
@@ -148,7 +156,7 @@ def together_form(context: UiContext, pledge: PledgeRow, lines: Sequence[Signato
         _add_consent(form)
     form.set_values({"signed_on": context.today(), "means": Means.PAPER, **usual})
     if len(names) > _NAMED + 1:
-        names[_NAMED:] = [_("{count} more", count=len(names) - _NAMED)]
+        names[_NAMED:] = [_("{count} others of them", count=len(names) - _NAMED)]
     said = _("{names}: version {number}, signed by the representative of each.", names=enumeration(names),
              number=pledge.edition.number)  # fmt: skip
     return SideForm(
@@ -176,7 +184,8 @@ def approach_form(context: UiContext, pledge: PledgeRow, found: Lobbying, remove
     """One more approach, above all those that were noted."""
     form, by = Form(), QLineEdit(found.rows[0].made_by if found.rows else "")
     by.setCompleter(completion(sorted({each.made_by for each in found.rows}), by, _("Made by")))
-    form.add("official", _("Official approached"), QLineEdit(), required=True, help=_("A minister, a deputy, a president of region…"))
+    form.add("official", _("Official approached"), QLineEdit(), required=True,
+             help=_("A minister, a deputy, a president of region…"))
     form.add("made_on", _("Day"), DateEdit(Tense.PAST, context.today(), today=context.today), 6, required=True)
     form.add("made_by", _("Made by"), by, 6, required=True)
     made = SideForm(_("Approaches to officials"), "{}. {}".format(*lobbying_words(found)), form,
@@ -185,7 +194,8 @@ def approach_form(context: UiContext, pledge: PledgeRow, found: Lobbying, remove
     if found.rows:
         section = Section(_("History"))
         for each in found.rows:
-            said = column(label(each.official, wrap=True), label(f"{short_date(each.made_on)} · {each.made_by}", "small"), spacing=0)
+            said = column(label(each.official, wrap=True),
+                          label(f"{short_date(each.made_on)} · {each.made_by}", "small"), spacing=0)
             section.add(row((said, 1), icon_button("trash", _("Delete"), on=partial(remove, each.id), compact=True)))
         made.body.content.insertWidget(1, section)
     return made

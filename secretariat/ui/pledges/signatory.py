@@ -16,7 +16,19 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dues.payment import WIDTH
 from secretariat.ui.live import Live
 from secretariat.ui.pledges.words import leave_words, pill, signature_words
-from secretariat.ui.widgets.basics import Avatar, KeyCap, Pill, boxed, button, clear, column, icon_button, label, line, row
+from secretariat.ui.widgets.basics import (
+    Avatar,
+    KeyCap,
+    Pill,
+    boxed,
+    button,
+    clear,
+    column,
+    icon_button,
+    label,
+    line,
+    row,
+)
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.lines import Entry, EntryList
 from secretariat.ui.widgets.panels import Inspector, Panel, Section
@@ -36,7 +48,7 @@ class SignatorySheet(Inspector):
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
         top.add(row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
-                row(self.state, (self._asked, 1)), row(self.go, KeyCap("Return"), None, self.more, spacing=6))  # fmt: skip
+                row(self.state, (self._asked, 1)), row(self.go, KeyCap("Return"), None, self.more, spacing=6))
         self._signatures, section = column(spacing=10), Section(_("Signatures given"))
         section.add(self._signatures)
         self.panel.add_section(top, rule=False)
@@ -51,8 +63,10 @@ class SignatorySheet(Inspector):
         self._about.setText(" · ".join(filter(None, (what, who.city))))
         state = pill(who)
         self.state.set_state(state.text, state.tone, state.sign)
-        self._asked.setText(_("asked on {date}", date=date_text(who.asked_on)) if who.asked_on and who.is_to_ask else "")
-        self.go.setText(_("Change the signature") if who.is_signatory or not who.is_counted else _("Record the signature"))
+        self._asked.setText(_("asked on {date}", date=date_text(who.asked_on)) if who.asked_on and who.is_to_ask
+                            else "")
+        self.go.setText(_("Change the signature") if who.is_signatory or not who.is_counted
+                        else _("Record the signature"))
         self.go.setEnabled(can_write)
         clear(self._signatures)
         for each in who.signatures:
@@ -63,7 +77,9 @@ class SignatorySheet(Inspector):
     def _told(self, signature: SignatureRow) -> QWidget:
         head = row(label(signature_words(signature), "strong"), None)
         if signature.digest:
-            head.addWidget(button(_("See the proof"), "link", compact=True, on=partial(self.file_asked.emit, signature.digest)))
+            head.addWidget(
+                button(_("See the proof"), "link", compact=True, on=partial(self.file_asked.emit, signature.digest))
+            )
         said = (
             ", ".join(filter(None, (signature.signer, signature.capacity))), signature.email,
             f"{_(signature.means.label)} · {leave_words(signature)}",

@@ -17,7 +17,8 @@ from secretariat.ui.widgets.columns import Column
 def release_pill(row: ReleaseRow) -> PillSpec:
     """Written is not sent: only the outbox says that it left."""
     if row.waiting:
-        return PillSpec(text=ngettext("{count} still to leave", "{count} still to leave", row.waiting), tone="info", sign="part")
+        return PillSpec(text=ngettext("{count} still to leave", "{count} still to leave", row.waiting), tone="info",
+                        sign="part")
     if row.sent:
         return PillSpec(text=_("Sent to {count}", count=row.sent), tone="ok", sign="done")
     if unapproved_words(row):
@@ -47,13 +48,15 @@ def _day(key: str) -> Column:
 
 
 def _title() -> Column:
-    return Column(key="title", title=lambda: _("Title"), kind="strong", width=260, min_width=160, stretch=4, is_brief=True)
+    return Column(key="title", title=lambda: _("Title"), kind="strong", width=260, min_width=160, stretch=4,
+                  is_brief=True)
 
 
 def release_columns() -> tuple[Column, ...]:
     return (
         _day("dated_on"), _title(), _state(lambda: _("State"), release_pill),
-        Column(key="coverage", title=lambda: _("Press mentions"), kind="number", width=100, value=attrgetter("coverage"),
+        Column(key="coverage", title=lambda: _("Press mentions"), kind="number", width=100,
+               value=attrgetter("coverage"),
                text=lambda row: str(row.coverage or NOTHING)),
     )  # fmt: skip
 

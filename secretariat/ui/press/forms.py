@@ -45,21 +45,25 @@ def _of(row: Any) -> dict[str, Any]:
 def open_release(page: Page, row: ReleaseRow | None, start: ReleaseStart, then: Callable[[int], object]) -> FormDialog:
     """A release in the order in which it is read; a new one holds the figures already."""
     context, form, text, made = page.context, Form(), _lines(132), list[int]()
-    form.add("title", _("Title"), QLineEdit(), required=True, help=_("It tells the news: “120 first aiders trained in a year”."))
-    form.add("lead", _("Opening lines"), _lines(76), required=True, help=_("Who, what, where, when, why: it may be printed alone."))
+    form.add("title", _("Title"), QLineEdit(), required=True,
+             help=_("It tells the news: “120 first aiders trained in a year”."))
+    form.add("lead", _("Opening lines"), _lines(76), required=True,
+             help=_("Who, what, where, when, why: it may be printed alone."))
     figures = button(_("Insert today’s figures"), "link", compact=True, tip=start.figures,
                      on=lambda: (text.insertPlainText(start.figures), text.setFocus()))  # fmt: skip
     form.add("text", _("Text"), text).add_link(figures)
     form.add("quote", _("Words quoted"), _lines(58))
     form.add("quoted", _("Said by"), QLineEdit(), 7)
     form.add("is_quote_approved", _("Agreement of its author"), QCheckBox(_("The quotation is approved")), 5)
-    form.add("about", _("About the association"), _lines(76), help=_("With the figures of the last approved report, if any."))
+    form.add("about", _("About the association"), _lines(76),
+             help=_("With the figures of the last approved report, if any."))
     form.add("contact", _("Press contact"), QLineEdit(), help=_("A name, a mobile number, an e-mail address."))
     form.add("dated_on", _("Date"), DateEdit(Tense.EITHER, today=context.today), 4, required=True)
     form.add("embargo_on", _("Embargo until"), DateEdit(Tense.COMING, today=context.today), 4)
     form.add("embargo_time", _("Hour"), TimeEdit(), 4)
     dialog = FormDialog(
-        page, form, title=_("Change the release") if row else _("New press release"), verb=_("Save"), size=QSize(820, 700),
+        page, form, title=_("Change the release") if row
+        else _("New press release"), verb=_("Save"), size=QSize(820, 700),
         make=lambda values: SaveRelease(**_of(row), **values), then=lambda: made and then(made[-1]),
         send=lambda command: made.append(context.opened.press.save_release(command)),
         draft_name=f"release:{row.id if row else 'new'}",
@@ -103,7 +107,8 @@ def contact_form(context: UiContext, row: PressContactRow | None, known: Sequenc
     if row is None:
         medium.editingFinished.connect(follow)
     return SideForm(
-        _("Change the contact") if row else _("New contact"), _("At work only; without any exchange, kept for three years."),
+        _("Change the contact") if row
+        else _("New contact"), _("At work only; without any exchange, kept for three years."),
         form, lambda typed: SavePressContact(**_of(row), **typed), verb=_("Save"), drafts=context.drafts,
         draft_name=f"press-contact:{row.id if row else 'new'}",
     )  # fmt: skip

@@ -55,7 +55,8 @@ class PressPage(Page):
         self.bar = Toolbar()
         self.bar.add_left(self.choice)
         self.bar.add_right(self.new)
-        self.parts = {RELEASES: self._build_releases(), CONTACTS: self._build_contacts(), COVERAGE: self._build_coverage()}
+        self.parts = {RELEASES: self._build_releases(), CONTACTS: self._build_contacts(),
+                      COVERAGE: self._build_coverage()}
         self._stack = stacked(self.parts[RELEASES])
         add_page(self._stack, self.parts[CONTACTS])
         add_page(self._stack, self.parts[COVERAGE])
@@ -64,7 +65,8 @@ class PressPage(Page):
         self.live = Live(self, context, self._read, self._show)
 
     def _part(self, rows: ListCard, empty: EmptyState, tell: Callable[..., Any], remove: Callable[[int], object],
-              offer: Callable[[Any], list[Offer]], edit: Callable[[Any], object], count: Callable[..., str]) -> PressPart:  # fmt: skip
+              offer: Callable[[Any], list[Offer]], edit: Callable[[Any], object],
+              count: Callable[..., str]) -> PressPart:  # fmt: skip
         def delete(row: Any) -> None:
             if self._can_write:
                 act(self.context, lambda _progress: remove(row.id), owner=self)
@@ -76,20 +78,23 @@ class PressPage(Page):
         )  # fmt: skip
 
     def _build_releases(self) -> PressPart:
-        chips = (("all", pgettext("debts", "All"), bool), ("unsent", _("To send"), lambda row: not row.sent or row.waiting))
-        rows = ListCard(release_columns(), chips, hint=_("Title"), name=self._words[RELEASES], nothing=_("Nothing here"))
-        empty = EmptyState("send", _("No press release yet"), _("A new one begins with today’s figures of the association."))
+        chips = (("all", pgettext("debts", "All"), bool),
+                 ("unsent", _("To send"), lambda row: not row.sent or row.waiting))
+        rows = ListCard(release_columns(), chips, hint=_("Title"), name=self._words[RELEASES],
+                        nothing=_("Nothing here"))
+        empty = EmptyState("send", _("No press release yet"),
+                           _("A new one begins with today’s figures of the association."))
 
         def offer(row: ReleaseRow) -> list[Offer]:
             return [
-                (_("Send it…"), partial(self.context.go_to, SendingRelease(row.id)), self._can_write),
+                (_("Send the release…"), partial(self.context.go_to, SendingRelease(row.id)), self._can_write),
                 (_("See the page"), partial(self.print_release, row), True),
                 (_("Change the release"), partial(self.edit_release, row), self._can_write),
                 (_("New press mention"), partial(self.edit_article, None, row.id), self._can_write),
             ]
 
         return self._part(rows, empty, told_release, self.context.opened.press.remove_release, offer, self.edit_release,
-                          lambda shown: ngettext("{count} press release", "{count} press releases", len(shown)))  # fmt: skip
+                          lambda shown: ngettext("{count} press release", "{count} press releases", len(shown)))
 
     def _build_contacts(self) -> PressPart:
         chips = (
@@ -100,7 +105,8 @@ class PressPage(Page):
         )
         rows = ListCard(contact_columns(), chips, hint=_("Medium, name, area"), name=_("Press and partners"),
                         nothing=_("Nobody here"))  # fmt: skip
-        empty = EmptyState("people", _("No contact yet"), _("Add the journalists and partners who are to get your releases."))
+        empty = EmptyState("people", _("No contact yet"),
+                           _("Add the journalists and partners who are to get your releases."))
 
         def offer(row: PressContactRow) -> list[Offer]:
             return [
@@ -113,17 +119,22 @@ class PressPage(Page):
 
     def _build_coverage(self) -> PressPart:
         year = self.context.today().year
-        chips = (("all", pgettext("payments", "All"), bool), ("year", _("This year"), lambda row: row.published_on.year == year))
-        rows = ListCard(coverage_columns(), chips, hint=_("Title, medium"), name=self._words[COVERAGE], nothing=_("Nothing here"))
-        empty = EmptyState("globe", _("No press mention yet"), _("Note each article or broadcast: the report counts them."))
+        chips = (("all", pgettext("decisions", "All"), bool),
+                 ("year", _("This year"), lambda row: row.published_on.year == year))
+        rows = ListCard(coverage_columns(), chips, hint=_("Title, medium"), name=self._words[COVERAGE],
+                        nothing=_("Nothing here"))
+        empty = EmptyState("globe", _("No press mention yet"),
+                           _("Note each article or broadcast: the report counts them."))
 
         def offer(row: CoverageRow) -> list[Offer]:
             return [
-                (_("Read the article"), partial(hand_over, QUrl(row.link), partial(self._copy, row.link)), bool(row.link)),
+                (_("Read the article"), partial(hand_over, QUrl(row.link), partial(self._copy, row.link)),
+                 bool(row.link)),
                 (_("Edit"), partial(self.edit_article, row), self._can_write),
             ]
 
-        return self._part(rows, empty, told_article, self.context.opened.press.remove_coverage, offer, self.edit_article,
+        return self._part(rows, empty, told_article, self.context.opened.press.remove_coverage, offer,
+                          self.edit_article,
                           coverage_words)  # fmt: skip
 
     @property
@@ -153,7 +164,8 @@ class PressPage(Page):
         """Count today's figures, then open the text."""
         papers = self.context.opened.press_papers
         act(self.context, lambda _progress: papers.start(), owner=self,
-            on_done=lambda start: self.findChild(FormDialog) or forms.open_release(self, row, start, self.parts[RELEASES].choose))  # fmt: skip
+            on_done=lambda start: self.findChild(FormDialog)
+            or forms.open_release(self, row, start, self.parts[RELEASES].choose))  # fmt: skip
 
     def edit_contact(self, row: PressContactRow | None) -> None:
         """One contact, or a new one."""

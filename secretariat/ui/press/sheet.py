@@ -65,10 +65,12 @@ class PressSheet(Inspector):
         super().__init__(WIDTH, can_enlarge=False)
         self._offers: Sequence[Offer] = ()
         self.title, self._subtitle, self.state = label("", "title", wrap=True), label("", "small", wrap=True), Pill()
-        self.buttons = (button("", "primary", on=lambda: self._offers[0][1]()), button("", on=lambda: self._offers[1][1]()))
+        self.buttons = (button("", "primary", on=lambda: self._offers[0][1]()),
+                        button("", on=lambda: self._offers[1][1]()))
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
-        top.add(column(self.title, self._subtitle, spacing=2), row(self.state, None), row(*self.buttons, None, self.more))
+        top.add(column(self.title, self._subtitle, spacing=2), row(self.state, None),
+                row(*self.buttons, None, self.more))
         self._parts, section = column(spacing=12), Section()
         section.add(self._parts)
         self.panel.add_section(top, rule=False)
