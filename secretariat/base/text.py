@@ -216,6 +216,12 @@ def with_word(word: str, text: object) -> str:
     return f"{word[:-1]}’{text}" if _ELIDED_BEFORE.match(fold(text[:12])) else f"{word} {text}"
 
 
+def unbroken(text: str) -> str:
+    """What was typed with plain spaces, so that no line begins with a sign that French parts from its word, nor ends
+    with the one that opens a quotation."""
+    return re.sub(r" (?=[:;?!»])|(?<=«) ", "\u00a0", text)
+
+
 def said_once(text: str) -> str:
     """« l’Association des clubs » for « l’association Association des clubs »: many names begin with what they are."""
     return _TWICE.sub("", text)

@@ -33,14 +33,13 @@ _MEDIA = {
 def save_press(services: Any, figures: Profile, today: date, *, is_whole: bool) -> None:
     """Only a demonstration that ``is_whole`` counts its figures and has a release in its outbox."""
     press, media = services.press, _MEDIA[figures.territory is Territory.METROPOLE]
-    sent_on = today - timedelta(days=_SENT)
-    for rank, ((medium, area), (name, subjects, rhythm)) in enumerate(zip(media, _PEOPLE, strict=True)):
-        press.save_contact(SavePressContact(
-            kind=ContactKind.PARTNER if rank == 5 else ContactKind.JOURNALIST, name=name, medium=medium, area=area, subjects=subjects,
-            rhythm=rhythm, email=f"redaction@media-{rank + 1}.example", accepts_embargo=rank in (0, 1, 5), refuses=rank == 4,
-            heard_on=sent_on - timedelta(days=30 * rank),
-        ))  # fmt: skip
-    release_id = _send(services, figures, sent_on) if is_whole else None
+    sent_on, store = today - timedelta(days=_SENT), services.store
+    present, store.clock = store.clock, FixedClock(datetime.combine(sent_on, time(9, 20), services.zone))
+    try:
+        _save_contacts(press, media, sent_on)
+        release_id = _send(services, figures, sent_on) if is_whole else None
+    finally:
+        store.clock = present
     for rank, title in enumerate(("Le numérique local se donne une nouvelle charte", "Six engagements pour les entreprises du numérique",
                                   "L’invitée de la matinale : faire durer nos ordinateurs", "Une charte pour un numérique plus durable")):
         press.save_coverage(SaveCoverage(
@@ -52,7 +51,7 @@ def save_press(services: Any, figures: Profile, today: date, *, is_whole: bool) 
     start = services.press_papers.start() if is_whole else ReleaseStart(figures="", about=f"{figures.tagline}.", contact="")
     press.save_release(replace(
         _release(start, figures, today), title="Quarante petites entreprises vont tester leurs défenses contre les cyberattaques",
-        lead=f"Pendant quatre jours, quarante entreprises de moins de vingt salariés subiront une fausse attaque informatique, préparée par des adhérents de {figures.name}. Chacune repartira avec trois mesures à prendre dans le mois.",
+        lead=f"Pendant quatre jours, quarante entreprises de moins de vingt salariés subiront une fausse attaque informatique, préparée par des adhérents du réseau. Chacune repartira avec trois mesures à prendre dans le mois.",
         text=f"L’exercice est gratuit et ne touche à aucune donnée réelle.\n{start.figures}",
         quote="Une petite entreprise se croit trop petite pour être attaquée, jusqu’au matin où elle ne peut plus facturer.",
         embargo_on=today + timedelta(days=9), embargo_time=time(6),
@@ -70,13 +69,17 @@ def _release(start: ReleaseStart, figures: Profile, on: date) -> SaveRelease:
 
 def _send(services: Any, figures: Profile, on: date) -> int:
     """Written with the figures of its day."""
-    store = services.store
-    present, store.clock = store.clock, FixedClock(datetime.combine(on, time(9, 20), services.zone))
-    try:
-        release_id = int(services.press.save_release(_release(services.press_papers.start(), figures, on)))
-        letters = services.press_papers.letters(release_id)
-        chosen = {each.party_id: (each.channel,) for each in letters.addressees if each.aside is None}
-        services.outbox.record_left(services.write_out(letters, chosen, enclosures=[each.key for each in letters.enclosures], held_s=0))
-    finally:
-        store.clock = present
+    release_id = int(services.press.save_release(_release(services.press_papers.start(), figures, on)))
+    letters = services.press_papers.letters(release_id)
+    chosen = {each.party_id: (each.channel,) for each in letters.addressees if each.aside is None}
+    services.outbox.record_left(services.write_out(letters, chosen, enclosures=[each.key for each in letters.enclosures], held_s=0))
     return release_id
+
+
+def _save_contacts(press: Any, media: tuple[tuple[str, str], ...], sent_on: date) -> None:
+    for rank, ((medium, area), (name, subjects, rhythm)) in enumerate(zip(media, _PEOPLE, strict=True)):
+        press.save_contact(SavePressContact(
+            kind=ContactKind.PARTNER if rank == 5 else ContactKind.JOURNALIST, name=name, medium=medium, area=area, subjects=subjects,
+            rhythm=rhythm, email=f"redaction@media-{rank + 1}.example", accepts_embargo=rank in (0, 1, 5), refuses=rank == 4,
+            heard_on=sent_on - timedelta(days=30 * rank),
+        ))  # fmt: skip

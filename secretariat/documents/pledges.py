@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
 
 from secretariat.base.i18n import _
+from secretariat.base.text import unbroken
 from secretariat.documents.blocks import Block, PlacedBox, PlacedText, Strip, gap, height_of, paragraph
 from secretariat.documents.fonts import Face, width
 from secretariat.documents.ink import Ink
@@ -18,7 +19,8 @@ from secretariat.documents.styles import BORDER, HAIRLINE, INK, INK_SOFT, MARGIN
 from secretariat.documents.target import Target
 
 _TEXT_SIZES = (13.0, 12.0, 11.0, 10.0, 9.0)
-_WALLS = ((2, 14.0), (2, 12.0), (3, 10.0), (3, 9.0), (3, 8.0))  # columns and size, the roomiest first
+_WALLS = ((2, 14.0), (2, 12.0), (3, 10.0), (3, 9.0), (3, 8.0), (3, 7.0))  # columns and size, the roomiest first
+_DENSE = 8.0
 _GUTTER, _FIRST_ROOM, _NEXT_ROOM = 6.0, 236.0, 248.0
 
 
@@ -36,12 +38,12 @@ class SigningSheet:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wall:
-    """Signatories to put up, each a name with the small line below it; the ``note`` closes the list."""
+    """Signatories to put up, each a name, a day and who signed; the ``note`` closes the list."""
 
     title: str
     subtitle: str
     count: str
-    names: Sequence[tuple[str, str]]
+    names: Sequence[tuple[str, str, str]]
     note: str = ""
 
 
@@ -72,14 +74,14 @@ def _page_count(paper: Paper, blocks: Sequence[Block]) -> int:
 
 def _heading(title: str, subtitle: str, accent: str) -> Block:
     return Block((
-        *paragraph(title, size=22.0, pitch=10.0, face=Face.BOLD, fill=accent, mark=TITLE),
+        *paragraph(unbroken(title), size=22.0, pitch=10.0, face=Face.BOLD, fill=accent, mark=TITLE),
         *paragraph(subtitle, size=10.5, pitch=6.0, fill=INK_SOFT),
         Strip(5.0, boxes=(PlacedBox(MARGIN, 3.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),)),
     ))  # fmt: skip
 
 
 def _text(text: str, size: float) -> Block:
-    lines = filter(str.strip, text.splitlines())
+    lines = filter(str.strip, unbroken(text).splitlines())
     return Block(
         tuple(strip for each in lines for strip in (gap(size * 0.25), *paragraph(each, size=size, pitch=size / 2)))
     )
@@ -124,15 +126,16 @@ def _wall(wall: Wall, head: Letterhead, columns: int, size: float) -> tuple[Bloc
     return heading, count, *pages, note
 
 
-def _entry(entry: tuple[str, str], x: float, wide: float, size: float) -> list[Strip]:
-    def lines() -> Iterator[Strip]:
-        yield from paragraph(entry[0], x=x, wide=wide, size=size, pitch=size * 0.44, face=Face.SEMIBOLD)
-        if entry[1]:
-            small = max(size * 0.72, 6.5)
-            yield from paragraph(entry[1], x=x, wide=wide, size=small, pitch=small * 0.44, fill=INK_SOFT)
-        yield Strip(size * 0.16)
-
-    return list(lines())
+def _entry(entry: tuple[str, str, str], x: float, wide: float, size: float) -> list[Strip]:
+    name, day, signer = entry
+    small, pitch = max(size * 0.68, 6.0), size * 0.42
+    used = width(day, Face.REGULAR, small) / MM
+    lines = paragraph(name, x=x, wide=wide - used - 1.5, size=size, pitch=pitch, face=Face.SEMIBOLD)
+    dated = PlacedText(x + wide - used, lines[-1].texts[0].baseline, ((Face.REGULAR, day),), small, INK_SOFT, PARAGRAPH)
+    lines[-1] = lines[-1]._replace(texts=(*lines[-1].texts, dated))
+    if signer:
+        lines += paragraph(signer, x=x, wide=wide, size=small, pitch=small * 0.44, fill=INK_SOFT)
+    return [*lines, Strip(size * (0.14 if size > _DENSE else 0.02))]
 
 
 def _draw(placed: Sequence[tuple[float, Strip]], ink: Ink, top: float) -> None:

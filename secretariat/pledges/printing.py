@@ -54,10 +54,7 @@ def signing_sheet(pledge: PledgeRow, line: SignatoryLine | None) -> SigningSheet
 
 def wall(sheet: PledgeSheet) -> Wall:
     """Those who gave their leave, each once with the day of the signature; the others are only counted (NET-43)."""
-    names = [
-        (each.name, " · ".join(filter(None, (public_signer(each), short_date(each.signatures[0].signed_on)))))
-        for each in sheet.published
-    ]
+    names = [(each.name, short_date(each.signatures[0].signed_on), public_signer(each)) for each in sheet.published]
     return Wall(
         title=sheet.pledge.title, subtitle=_subtitle(sheet.pledge), names=names,
         count=count_words(sheet), note=unnamed_words(sheet),

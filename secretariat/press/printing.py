@@ -12,6 +12,7 @@ from secretariat.association.rows import AssociationSheet
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _
 from secretariat.base.paths import safe_file_name
+from secretariat.base.text import unbroken
 from secretariat.documents.letter_parts import Letter, Part, Words
 from secretariat.documents.release import ReleasePaper, write_release
 from secretariat.mailing.phrases.fields import reader_values
@@ -26,17 +27,18 @@ PAGE = "release"
 
 
 def _paragraphs(text: str) -> tuple[str, ...]:
-    return tuple(filter(None, map(str.strip, text.splitlines())))
+    return tuple(filter(None, map(str.strip, unbroken(text).splitlines())))
 
 
 def release_paper(release: ReleaseRow, association: AssociationSheet) -> ReleasePaper:
     """The embargo stands at the top for as long as it runs."""
     at = release.embargo_at if release.is_embargoed else None
-    quote = " ".join(release.quote.split()).strip('«»"“” \u00a0')
+    quote = unbroken(" ".join(release.quote.split())).strip('«»"“” \u00a0')
     notes = ((_("About the association"), release.about), (_("Press contact"), release.contact))
     return ReleasePaper(
         dateline=_("{city}, {date}", city=association.city, date=date_text(release.dated_on)),
-        embargo=_("Under embargo until {moment}", moment=embargo_words(at)) if at else "", title=release.title,
+        embargo=_("Under embargo until {moment}", moment=embargo_words(at)) if at
+        else "", title=unbroken(release.title),
         lead=_paragraphs(release.lead), paragraphs=_paragraphs(release.text), quoted=release.quoted,
         quote=quote and _("“{text}”", text=quote), notes=tuple(each for each in notes if each[1]),
     )  # fmt: skip

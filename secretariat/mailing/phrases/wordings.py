@@ -13,9 +13,9 @@ from jinja2.meta import find_undeclared_variables
 from jinja2.sandbox import ImmutableSandboxedEnvironment, SecurityError
 
 from secretariat.base.errors import Refusal
-from secretariat.base.formats import NO_BREAK, enumeration
+from secretariat.base.formats import enumeration
 from secretariat.base.i18n import N_, Labelled, _
-from secretariat.base.text import fold, said_once, with_word
+from secretariat.base.text import fold, said_once, unbroken, with_word
 
 
 class WrongWording(Refusal):
@@ -201,7 +201,7 @@ def _written(passage: _Passage, values: tuple[tuple[str, Any], ...]) -> tuple[st
         ) from error
     except (SecurityError, TemplateError, TypeError, ValueError, ArithmeticError) as error:
         raise _broken(_line_of(error)) from error
-    return tuple(_bold(said_once(_BEFORE_SIGN.sub(NO_BREAK, paragraph))) for paragraph in _paragraphs(text))
+    return tuple(_bold(said_once(unbroken(paragraph))) for paragraph in _paragraphs(text))
 
 
 def _cut(kind: WordingKind, text: str) -> list[tuple[Place | None, str]]:
@@ -250,8 +250,6 @@ environment = ImmutableSandboxedEnvironment(
 
 
 environment.filters |= {word: partial(with_word, word) for word in ("de", "le", "que")}
-# No line begins with a sign that French parts from its word, nor ends with the one that opens a quotation.
-_BEFORE_SIGN = re.compile(r" (?=[:;?!»])|(?<=«) ")
 # In « le **{{ day }}** » only the day is bold.
 _BEFORE_FIELD = re.compile(r"\b(de|le|que) ((?:(?<!le )\*\*)?){{ (\w+) }}")
 

@@ -56,6 +56,7 @@ class PledgesService(Actions):
             if command.dated_on > self._today(unit):
                 raise _wrong("dated_on", _TO_COME)
             editions = () if command.id is None else reads.pledge(unit.session, command.id).editions
+            _refuse_other_kind(unit, command)
             is_correction = command.is_correction and bool(editions)
             before = editions[:-1] if is_correction else editions
             if before and command.dated_on < before[-1].dated_on:
@@ -224,6 +225,13 @@ def _is_named(line: SignatoryLine, command: SaveSignature, party_id: int | None)
     if party_id is not None or line.is_person != command.is_person or name_key(line.name) != name_key(command.name):
         return False
     return not line.is_person or (line.id < 0 and line.signatures[0].email.casefold() == command.email.casefold())
+
+
+def _refuse_other_kind(unit: WriteUnit, command: SavePledge) -> None:
+    if command.id is not None and unit.get(Pledge, command.id).kind is not command.kind:
+        signed = select(Signature.id).join(Edition).where(Edition.pledge_id == command.id)
+        if unit.session.scalar(signed.limit(1)):
+            raise _wrong("kind", N_("A text that was signed keeps its kind: make a new text instead."))
 
 
 def _refuse_twice(name: str, given: list[SignatureRow], command: SaveSignature) -> None:
