@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import UTC, date, datetime, time, timedelta
+from decimal import Decimal
 from random import Random
 from zoneinfo import ZoneInfo
 
@@ -18,13 +19,14 @@ from secretariat.members.commands import NewMember
 _SEED = 39
 _YEARS = ((1, 0.945, 0.97), (2, 0.86, 0.9))
 """So many years ago there was this share of today's events, each with this share of today's people."""
+_GUESTS_PAY = {"breakfast": 15, "afterwork": 10, "training": 60, "conference": 30}
 _NEVER, _FAITHFUL, _EXCUSED = 0.11, 0.1, 0.14
 
 
 def make_past_events(
     profile: Profile, today: date, guests: Sequence[Guest], members: Sequence[NewMember], city: str
 ) -> list[BulkEvent]:
-    """All were held, and free. Some firms came to many, some to none, and who joined later came now and then."""
+    """All were held; members paid nothing for them. Some firms came to many, some to none, and who joined later came now and then."""
     random, joined = Random(_SEED), {each.name: each.joined_on or date.max for each in members}
     found: list[BulkEvent] = []
     for back, events, people in _YEARS:
@@ -52,6 +54,7 @@ def _event(
         ends_on=end.date(), ends=end.time(), mode=EventMode.REMOTE if is_remote else EventMode.ON_SITE,
         place="" if is_remote else random.choice(words.ROOMS), city="" if is_remote else city,
         link="https://visio.example/rencontre" if is_remote else "", capacity=capacity,
+        guest_price=Decimal(_GUESTS_PAY.get(kind, 0) * (1 if profile.currency == "EUR" else 120)),
     )  # fmt: skip
     wanted = int((capacity or 120) * share * random.uniform(0.5, 0.95))
     came = dict.fromkeys(random.choices(pool, k=wanted)) if pool else {}
@@ -69,4 +72,5 @@ def _registrations(random: Random, guests: Sequence[Guest], begins: datetime) ->
         yield made_from(
             BulkRegistration, guest, state=RegistrationState.PRESENT if is_there else RegistrationState.EXCUSED,
             registered_at=registered, arrived_at=begins if is_there else None,
+            paid_on=registered.date() if is_there else None,
         )  # fmt: skip

@@ -51,7 +51,7 @@ def save_press(services: Any, figures: Profile, today: date, *, is_whole: bool) 
     start = services.press_papers.start() if is_whole else ReleaseStart(figures="", about=f"{figures.tagline}.", contact="")
     press.save_release(replace(
         _release(start, figures, today), title="Quarante petites entreprises vont tester leurs défenses contre les cyberattaques",
-        lead=f"Pendant quatre jours, quarante entreprises de moins de vingt salariés subiront une fausse attaque informatique, préparée par des adhérents du réseau. Chacune repartira avec trois mesures à prendre dans le mois.",
+        lead="Pendant quatre jours, quarante entreprises de moins de vingt salariés subiront une fausse attaque informatique, préparée par des adhérents du réseau. Chacune repartira avec trois mesures à prendre dans le mois.",
         text=f"L’exercice est gratuit et ne touche à aucune donnée réelle.\n{start.figures}",
         quote="Une petite entreprise se croit trop petite pour être attaquée, jusqu’au matin où elle ne peut plus facturer.",
         embargo_on=today + timedelta(days=9), embargo_time=time(6),

@@ -16,7 +16,7 @@ from secretariat.reports.rows import Figure, Line, Report
 from secretariat.reports.rules import COMERS, SHARED_OUT, SIZES, Card, Unit, change, shares
 
 _YEAR_OF_WORK = FULL_TIME_HOURS * 60
-_KINDS = {
+KINDS = {
     EventKind.BREAKFAST: N_("Breakfasts"), EventKind.AFTERWORK: N_("After-works"),
     EventKind.CONFERENCE: N_("Conferences"), EventKind.TRAINING: N_("Trainings"), EventKind.WORKSHOP: N_("Workshops"),
     EventKind.CLUB: N_("Clubs"), EventKind.COMMISSION: N_("Commissions"), EventKind.FAIR: N_("Fairs"),
@@ -39,12 +39,12 @@ def year_label(first_on: date) -> str:
 
 def kind_name(key: str, word: str) -> str:
     """« Webinaires »; the association's own ``word`` for a kind stays as it was typed."""
-    return next((_(plural) for kind, plural in _KINDS.items() if key == kind and word == _(kind.label)), word)
+    return next((_(plural) for kind, plural in KINDS.items() if key == kind and word == _(kind.label)), word)
 
 
 def kind_in_sentence(figure: Figure) -> str:
     """« les webinaires », « les rencontres “Café RH” »."""
-    if figure.name in map(_, _KINDS.values()):
+    if figure.name in map(_, KINDS.values()):
         return _("the {kinds}", kinds=figure.name.lower())
     return _("the “{kind}” events", kind=figure.name)
 
