@@ -13,7 +13,19 @@ from PySide6.QtWidgets import QWidget
 from secretariat.base.collector import spare_loaded
 from secretariat.base.geography import communes
 from secretariat.base.i18n import N_
-from secretariat.directory.places import Dues, Events, Home, Mail, Meetings, Members, Place, Pledges, Sitting, Writing
+from secretariat.directory.places import (
+    Dues,
+    Events,
+    Home,
+    Mail,
+    Meetings,
+    Members,
+    Place,
+    Pledges,
+    Sitting,
+    Writing,
+    YearReport,
+)
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -56,6 +68,8 @@ FRAMED = (
     Tab(key="writing", place=Writing, label=N_("Write"), icon="mail", page="mailing.desk:WritingPage"),
     Tab(key="pledges", place=Pledges, label=N_("Pledges"), icon="sign", page="pledges.page:PledgesPage",
         under="members"),
+    Tab(key="report", place=YearReport, label=N_("Year’s report"), icon="table", page="reports.page:ReportPage",
+        under="home"),
 )
 """Pages with a frame of their own, that no tab leads to."""
 

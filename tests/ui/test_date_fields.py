@@ -36,13 +36,15 @@ MEANING = {
         Tense.PAST,
     ),
     **dict.fromkeys(("received_on", "answered_on"), Tense.PAST),
+    **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), Tense.PAST),
+    **dict.fromkeys(("embargo_on",), Tense.COMING),
     **dict.fromkeys(("born_on", "founded_on", "admitted_on"), Tense.ORIGIN),
     **dict.fromkeys(
         ("held_on", "ends_on", "due_on", "answer_by", "promised_on", "planned_end_on", "proxies_due_on", "roll_on",
          "candidacies_due_on", "debited_on"),
         Tense.COMING,
     ),
-    **dict.fromkeys(("since", "starts_on", "ended_on", "called_on"), Tense.EITHER),
+    **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), Tense.EITHER),
     **dict.fromkeys(("joined_on", "effective_on"), Tense.ENTRY),
 }  # fmt: skip
 

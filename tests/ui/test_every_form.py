@@ -36,6 +36,7 @@ from secretariat.directory.places import (
     MailToRedo,
     PersonalData,
     Sitting,
+    VotersTies,
     WeeklyLetter,
 )
 from secretariat.directory.rows import MemberRow
@@ -56,6 +57,7 @@ from secretariat.ui.mailing.redo import RedoLine
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.meeting_papers import ExtractDialog
 from secretariat.ui.meetings.minutes_course import MinutesCourse
+from secretariat.ui.meetings.ties import TiesDialog
 from secretariat.ui.members import moves
 from secretariat.ui.members.admission import AdmissionDialog
 from secretariat.ui.members.bulk import BulkDialog
@@ -81,6 +83,8 @@ from tests.ui.forms import (
     members,
     on_agenda,
     open_form,
+    pledges,
+    press,
     sending_button,
     sources,
 )
@@ -92,6 +96,12 @@ from tests.ui.trainings import a_half_day
 from tests.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
+
+def the_limits(window: MainWindow) -> None:
+    window.go_to(VotersTies())
+    settle(window)
+    next(each for each in window.findChildren(TiesDialog) if each.isVisible()).ask_limits()
+
 
 def company(window: MainWindow) -> MemberRow:
     page = members(window)
@@ -369,6 +379,8 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("bodies/editors.py", lambda window: in_bodies(window, lambda view: view.new_mandate())),
         ("bodies/hours.py", lambda window: in_bodies(window, lambda view: view._open_hours(None))),
     ],
+    "meetings, rate": [("bodies/hours_actions.py", lambda window: in_bodies(window, lambda view: view._open_rate()))],
+    "meetings, ties": [("meetings/ties.py", the_limits)],
     "meetings, election": [("meetings/candidates.py", an_election)],
     "meetings, minutes": [
         ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.SIGNED))),
@@ -386,6 +398,15 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
             lambda window: PersonalData(window.context.opened.directory.rows()[0].id))),
     ],
     "mail": [("mailing/redo.py", a_refused_address)],
+    "pledges": [
+        ("pledges/forms.py", lambda window: pledges(window).new_text()),
+        ("pledges/forms.py", lambda window: (page := pledges(window)).sign(page.sheet.to_ask[0])),
+        ("pledges/forms.py", lambda window: pledges(window, 2).note_approach()),
+    ],
+    "mail, press": [
+        ("press/forms.py", lambda window, part=part: press(window, part).new_record())
+        for part in ("releases", "contacts", "coverage")
+    ],
     "mail, letter": [("newsletter/tenders.py", a_tender)],
     "home": [
         ("settings/cards.py", in_settings("categories", "Ajouter une catégorie")),

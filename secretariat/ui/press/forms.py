@@ -38,8 +38,9 @@ def _offering(words: Iterable[str], name: str) -> QLineEdit:
     return made
 
 
-def _of(row: Any) -> dict[str, Any]:
-    return {"id": row.id, "version": row.version} if row else {}
+def _made(command: Callable[..., Any], row: Any) -> Callable[[Mapping[str, Any]], Any]:
+    """What turns the values typed into a command on that row, or on a new one."""
+    return lambda typed: command(id=row and row.id, version=row and row.version, **typed)
 
 
 def open_release(page: Page, row: ReleaseRow | None, start: ReleaseStart, then: Callable[[int], object]) -> FormDialog:
@@ -58,21 +59,22 @@ def open_release(page: Page, row: ReleaseRow | None, start: ReleaseStart, then: 
     form.add("about", _("About the association"), _lines(76),
              help=_("With the figures of the last approved report, if any."))
     form.add("contact", _("Press contact"), QLineEdit(), help=_("A name, a mobile number, an e-mail address."))
-    form.add("dated_on", _("Date"), DateEdit(Tense.EITHER, today=context.today), 4, required=True)
+    form.add("released_on", _("Date"), DateEdit(Tense.EITHER, today=context.today), 4, required=True)
     form.add("embargo_on", _("Embargo until"), DateEdit(Tense.COMING, today=context.today), 4)
     form.add("embargo_time", _("Hour"), TimeEdit(), 4)
     dialog = FormDialog(
         page, form, title=_("Change the release") if row
         else _("New press release"), verb=_("Save"), size=QSize(820, 700),
-        make=lambda values: SaveRelease(**_of(row), **values), then=lambda: made and then(made[-1]),
+        make=lambda typed: _made(SaveRelease, row)({"dated_on": typed.pop("released_on"), **typed}),
+        then=lambda: made and then(made[-1]),
         send=lambda command: made.append(context.opened.press.save_release(command)),
         draft_name=f"release:{row.id if row else 'new'}",
     )  # fmt: skip
-    values = {"dated_on": context.today(), "text": start.figures, "about": start.about, "contact": start.contact}
+    values = {"released_on": context.today(), "text": start.figures, "about": start.about, "contact": start.contact}
     if row is not None:
         at = row.embargo_at
         values = {key: getattr(row, key, None) for key in form.fields}
-        values |= {"embargo_on": at and at.date(), "embargo_time": at and at.time()}
+        values |= {"released_on": row.dated_on, "embargo_on": at and at.date(), "embargo_time": at and at.time()}
     dialog.begin(values)
     form.focus("title")
     return dialog
@@ -109,7 +111,7 @@ def contact_form(context: UiContext, row: PressContactRow | None, known: Sequenc
     return SideForm(
         _("Change the contact") if row
         else _("New contact"), _("At work only; without any exchange, kept for three years."),
-        form, lambda typed: SavePressContact(**_of(row), **typed), verb=_("Save"), drafts=context.drafts,
+        form, _made(SavePressContact, row), verb=_("Save"), drafts=context.drafts,
         draft_name=f"press-contact:{row.id if row else 'new'}",
     )  # fmt: skip
 
@@ -135,6 +137,6 @@ def coverage_form(
     return SideForm(
         _("Change the press mention") if row else _("New press mention"),
         _("The link and a sentence of your own: passing on a copy of the article needs a licence."), form,
-        lambda typed: SaveCoverage(**_of(row), **typed), verb=_("Save"), drafts=context.drafts,
+        _made(SaveCoverage, row), verb=_("Save"), drafts=context.drafts,
         draft_name=f"coverage:{row.id if row else 'new'}",
     )  # fmt: skip
