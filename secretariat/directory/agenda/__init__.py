@@ -22,6 +22,7 @@ from secretariat.members.rows import TwinsRow
 from secretariat.newsletter.rows import IssueSheet
 from secretariat.pledges.rows import Lobbying
 from secretariat.privacy import rows as privacy_rows
+from secretariat.subsidies.rows import Deadline
 
 GONE = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
 
@@ -150,6 +151,7 @@ class Facts:
     events: tuple[EventRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None
+    subsidies: tuple[Deadline, ...] = ()
     privacy: privacy_rows.Waiting = field(default_factory=privacy_rows.Waiting)
     lobbying: Lobbying | None = None
     copied_on: date | None = None
