@@ -67,6 +67,7 @@ if TYPE_CHECKING:
     from secretariat.reports.service.member_year import MemberYearsService
     from secretariat.search.service import SearchService
     from secretariat.seasons.service import SeasonsService
+    from secretariat.subsidies.service import SubsidiesService
 
 # All tables: opening a file compares them, and what is deleted or undone may be tied to any of them.
 for _tables in (
@@ -77,6 +78,7 @@ for _tables in (
     "books.records", "notes.records", "privacy.records",
     "reports.records",
     "pledges.records", "press.records",
+    "subsidies.records",
 ):  # fmt: skip
     import_module(f"secretariat.{_tables}")
 
@@ -181,6 +183,11 @@ class Application:
     press_papers: PressPapersService = _service(
         "press.service.papers:PressPapersService", figures="application.releases:release_figures"
     )
+    subsidies: SubsidiesService = _service(
+        "subsidies.service:SubsidiesService",
+        figures="application.dossiers:year_figures",
+        frozen_paper="reports.service.given:frozen_paper",
+    )
     seasons: SeasonsService = _service("seasons.service:SeasonsService")
     privacy: PrivacyService = _service("privacy.service:PrivacyService")
     reports: ReportsService = _service("reports.service:ReportsService")
@@ -211,6 +218,7 @@ class Application:
             _later("bodies.entailed:mandates_entailed"),
             _later("dues.entailed:dues_entailed"),
             _later("application.matches:lines_entailed"),
+            _later("subsidies.entailed:grants_entailed"),
             _later("members.entailed:members_entailed"),
             _later("notes.entailed:notes_entailed"),
             _later("mailing.entailed:mailings_entailed"),
@@ -218,6 +226,7 @@ class Application:
         store.sequels = (
             _later("application.matches:follow_payments"),
             _later("application.matches:follow_locks"),
+            _later("subsidies.entailed:follow_grants"),
             _later("meetings.register.entailed:follow_approvals"),
             _later("reports.entailed:follow_reports"),
         )

@@ -21,6 +21,7 @@ from secretariat.directory.places import (
     Meetings,
     Members,
     Place,
+    Pledges,
     Sitting,
     Writing,
     YearReport,
@@ -65,6 +66,8 @@ TABS = (
 FRAMED = (
     Tab(key="sitting", place=Sitting, label=N_("Sitting"), icon="vote", page="sitting.page:SittingPage"),
     Tab(key="writing", place=Writing, label=N_("Write"), icon="mail", page="mailing.desk:WritingPage"),
+    Tab(key="pledges", place=Pledges, label=N_("Pledges"), icon="sign", page="pledges.page:PledgesPage",
+        under="members"),
     Tab(key="report", place=YearReport, label=N_("Year’s report"), icon="table", page="reports.page:ReportPage",
         under="home"),
 )

@@ -83,6 +83,8 @@ from tests.ui.forms import (
     members,
     on_agenda,
     open_form,
+    pledges,
+    press,
     sending_button,
     sources,
 )
@@ -90,6 +92,7 @@ from tests.ui.hands import Hands
 from tests.ui.interview import open_statutes
 from tests.ui.signing import header_of
 from tests.ui.test_mail_page import SENDER, write_to
+from tests.ui.test_subsidies import subsidies
 from tests.ui.trainings import a_half_day
 from tests.ui.windows import settle
 
@@ -354,6 +357,12 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("dues/payment.py", in_campaign(lambda page: page.new_record())),
         ("dues/side.py", in_campaign(lambda page: page.edit_record())),
     ],
+    "dues, subsidies": [
+        ("subsidies/forms.py", lambda window: subsidies(window).new_record()),
+        ("subsidies/forms.py", lambda window: subsidies(window, 5).say_sent()),
+        ("subsidies/expense.py", lambda window: subsidies(window, 5).edit_expense(None)),
+        ("subsidies/answers.py", lambda window: subsidies(window, 5).papers.entries.lines()[0].click()),
+    ],
     "dues, instalments": [("dues/side.py", instalments)],
     "dues, exchange": [("dues/side.py", an_exchange)],
     "dues, invoice": [("dues/invoices.py", an_invoice)],
@@ -396,6 +405,15 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
             lambda window: PersonalData(window.context.opened.directory.rows()[0].id))),
     ],
     "mail": [("mailing/redo.py", a_refused_address)],
+    "pledges": [
+        ("pledges/forms.py", lambda window: pledges(window).new_text()),
+        ("pledges/forms.py", lambda window: (page := pledges(window)).sign(page.sheet.to_ask[0])),
+        ("pledges/forms.py", lambda window: pledges(window, 2).note_approach()),
+    ],
+    "mail, press": [
+        ("press/forms.py", lambda window, part=part: press(window, part).new_record())
+        for part in ("releases", "contacts", "coverage")
+    ],
     "mail, letter": [("newsletter/tenders.py", a_tender)],
     "home": [
         ("settings/cards.py", in_settings("categories", "Ajouter une catégorie")),

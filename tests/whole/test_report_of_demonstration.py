@@ -58,8 +58,8 @@ _COUNTS = {
     "full_time": "sum(minutes) FROM hours",
     "worth": """sum((minutes * coalesce(
         (SELECT amount FROM hour_rate WHERE since <= given_on ORDER BY since DESC),
-        CASE WHEN given_on >= '2026-12' THEN 1251 WHEN given_on >= '2026-06' THEN 1231 ELSE 1202 END) + 30) / 60)
-        FROM hours""",
+        CASE WHEN given_on >= '2026-12' THEN 1251 WHEN given_on >= '2026-06' THEN 1231
+        WHEN given_on >= '2026-01' THEN 1202 END) + 30) / 60) FROM hours""",
     "kind:": "kind, count(*) FROM came GROUP BY 1",
     "area:": "coalesce(departement, 'guests'), count(*) FROM came LEFT JOIN party ON party.id = firm GROUP BY 1",
     "firm:": "firm, count(*) FROM came WHERE firm IS NOT NULL GROUP BY 1",
