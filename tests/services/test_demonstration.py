@@ -23,7 +23,10 @@ from secretariat.meetings.rules import MeetingState, MinutesState, Presence
 from secretariat.meetings.sitting.rules import MovementKind
 from secretariat.members.rules import Channel
 from secretariat.newsletter.rules import IssueState
+from secretariat.reports.rules import Card
 from secretariat.store.store import Store
+from tests.helpers.reading import pages_of
+from tests.services.conftest import NOON
 
 
 @pytest.mark.parametrize("profile", ["shown", "caledonian"])
@@ -41,12 +44,23 @@ def test_nobody_holds_more_proxies_than_the_statutes_allow(request: pytest.Fixtu
     assert app.association.sheet().name.split()[0].lower() in app.association.sheet().email
 
 
-@pytest.fixture
-def caledonian(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
-    app = Application(Store.create(tmp_path / "demo.secretariat", clock=clock, actor="A", seat="s"))
+@pytest.fixture(scope="module")
+def caledonian(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+    file = tmp_path_factory.mktemp("caledonian") / "demo.secretariat"
+    app = Application(Store.create(file, clock=FixedClock(NOON), actor="A", seat="s"))
     app.build_demonstration(profile="caledonie")
     yield app
     app.close()
+
+
+def test_the_caledonian_report_has_its_domains_its_provinces_and_its_francs(caledonian: Application) -> None:
+    report, paper = caledonian.reports.report(2027), io.BytesIO()
+    assert (report.value("members"), report.value("jobs"), len(report.of(Card.DOMAINS))) == (108, 1874, 32)
+    assert {each.name for each in report.of(Card.PLACES)} <= {"Sud", "Nord", "Îles Loyauté"}
+    assert caledonian.reports.report(2026).value("events") == 54
+    caledonian.reports.write_pdf(report, paper)
+    text = pages_of(paper.getvalue())
+    assert ("€" in text, "département" in text.lower(), "par province" in text) == (False, False, True)
 
 
 @pytest.mark.parametrize(("month", "day"), [(1, 1), (6, 20), (12, 31)])

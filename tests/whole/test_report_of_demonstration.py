@@ -44,6 +44,9 @@ owed AS (
 opinion AS (
     SELECT project_id, opinion, max(held_on) FROM project_examination JOIN resolution ON resolution.id = resolution_id
     JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted' GROUP BY project_id),
+received AS (
+    SELECT funder_id, amount FROM subsidy_step JOIN subsidy ON subsidy.id = subsidy_id
+    WHERE aid = 'money' AND amount IS NOT NULL AND done_on BETWEEN :first AND :last),
 hours AS (SELECT * FROM hours_given WHERE given_on BETWEEN :first AND :last)
 """
 _BOARDS = "JOIN sat ON sat.id = meeting_id WHERE sat.kind = 'board'"
@@ -106,6 +109,9 @@ _COUNTS = {
     "called": "sum(called) FROM owed WHERE year = :year",
     "collected": "sum(paid) FROM owed WHERE year = :year",
     "collection": "sum(paid), sum(called) FROM owed WHERE year = :year",
+    "subsidies": "sum(amount) FROM received",
+    "funding": "sum(amount), sum(amount) + (SELECT sum(paid) FROM owed WHERE year = :year) FROM received",
+    "funder:": "funder_id, sum(amount) FROM received GROUP BY 1",
     "due:": "category_id, sum(paid) FROM owed WHERE year = :year GROUP BY 1",
 }
 
@@ -161,6 +167,7 @@ def test_each_figure_is_its_lines_and_each_card_adds_up(sheet: ReportSheet) -> N
     for total, cards in (
         ("participations", (Card.KINDS, Card.AREAS, Card.MONTHS)), ("jobs", (Card.JOBS,)), ("collected", (Card.DUES,)),
         ("members", (Card.COMERS, Card.PLACES, Card.SIZES, Card.CATEGORIES)), ("sittings", (Card.MEETINGS,)),
+        ("subsidies", (Card.FUNDERS,)),
     ):  # fmt: skip
         assert {sum(each.value for each in report.of(card)) for card in cards} == {report.value(total)}
 

@@ -11,7 +11,10 @@ from secretariat.dues.reads.ledger import Ledger, stands
 from secretariat.dues.records import Campaign, Due
 from secretariat.members.records import Category
 from secretariat.reports.reads.counting import Count, Ground, grouped, hundredths, summed
+from secretariat.reports.rows import Line
 from secretariat.reports.rules import Lead
+from secretariat.subsidies.reads import received_in
+from secretariat.subsidies.records import Subsidy
 
 
 def count_dues(ground: Ground, span: Span) -> Iterator[Count]:
@@ -32,3 +35,20 @@ def count_dues(ground: Ground, span: Span) -> Iterator[Count]:
     names = dict(ground.session.execute(select(Category.id, Category.name)).all())
     for category, pairs in grouped(paid, lambda pair: pair[0]).items():
         yield summed(f"due:{category}", (line for _category, line in pairs), name=names[category])
+
+
+def count_subsidies(ground: Ground, span: Span) -> Iterator[Count]:
+    """The public money that came in the period, and what it weighs beside the dues."""
+    received = [each for each in received_in(ground.session, *span) if each.aid.is_counted]
+    lines = {
+        each.id: Line(f"{each.funder} · {each.title}", Lead.SUBSIDY, each.subsidy_id, each.on, hundredths(each.amount))
+        for each in received
+    }
+    subsidies = summed("subsidies", lines.values())
+    yield subsidies
+    if received:
+        dues = next(each for each in count_dues(ground, span) if each.key == "collected")
+        yield subsidies._replace(key="funding", whole=subsidies.value + dues.value)
+    funders = dict(ground.session.execute(select(Subsidy.id, Subsidy.funder_id)).all())
+    for funder_id, its in grouped(received, lambda each: funders[each.subsidy_id]).items():
+        yield summed(f"funder:{funder_id}", (lines[each.id] for each in its), name=its[0].funder)

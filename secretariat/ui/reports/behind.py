@@ -37,6 +37,7 @@ _LEADS: dict[Lead, tuple[str, Callable[[int], Place]]] = {
     Lead.DUES: (N_("See in Dues"), places.DuesOf),
     Lead.HOURS: (N_("See the hours"), lambda _id: places.Bodies(hours=True)),
     Lead.MAILING: (N_("See the mailing"), places.OneMailing),
+    Lead.SUBSIDY: (N_("See the subsidy"), places.Subsidies),
     Lead.PROJECT: (N_("See the project"), places.OneProject),
     Lead.ACTION: (N_("See the actions"), lambda _id: places.Objectives()),
     Lead.PLEDGE: (N_("See the signatories"), places.Pledges),
