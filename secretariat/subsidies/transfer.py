@@ -37,7 +37,8 @@ def listed_expenses(headers: Sequence[str], rows: Sequence[Sequence[Any]], subsi
             for each in headers]
     told = [key for key in keys if key]
     if "label" not in told or not {"paid", "planned"} & set(told) or len(set(told)) < len(told):
-        raise Refusal(N_("Give the table one column “Label” and one “Paid”; “Account”, “Planned” and “Year” may follow."))
+        said = N_("Give the table one column “Label” and one “Paid”; “Account”, “Planned” and “Year” may follow.")
+        raise Refusal(said)
     if len(rows) > _MOST_LINES:
         raise Refusal(N_("This table has more than {most} lines: give the total of each expense."), most=_MOST_LINES)
     found: dict[tuple[str, int], ListedExpense] = {}

@@ -124,7 +124,8 @@ def test_the_page_thanks_counts_and_tells_what_a_guest_would_have_paid(app: Appl
     assert not re.search("retard|impayé|reste à", text)  # it has paid nothing
 
 
-@pytest.mark.parametrize(("currency", "price", "is_said"), [("EUR", 30, False), ("EUR", 31, True), ("XPF", 3000, False)])
+@pytest.mark.parametrize(("currency", "price", "is_said"),
+                         [("EUR", 30, False), ("EUR", 31, True), ("XPF", 3000, False)])
 def test_a_small_difference_is_not_boasted_of(app: Application, currency: str, price: int, is_said: bool) -> None:
     firm = owing(app, currency=currency)["Horizon"]
     event(app, "Soirée", MARCH, (firm, "Luc Morin"), guest_price=Decimal(price))
@@ -223,7 +224,8 @@ def test_the_page_goes_with_the_call_behind_a_letter_and_beside_an_e_mail(app: A
     assert re.search(r"Page (\d) sur (\d)", letter)[2] == re.search(r"Page (\d) sur \1", year)[1]  # type: ignore[index]
     assert "Nuage IA, votre année avec nous" in year
     kept = {
-        row.party_id: [["avec nous" in each for each in texts(file.content)] for file in app.outbox.content(row.id).files]
+        row.party_id: [["avec nous" in each for each in texts(file.content)]
+                       for file in app.outbox.content(row.id).files]
         for row in app.outbox.messages(mailing)
     }
     assert [any(each) for each in kept[ids["Horizon"]]] == [False, True]

@@ -7,7 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 from PySide6.QtCore import QPoint
-from PySide6.QtWidgets import QApplication, QLineEdit
+from PySide6.QtWidgets import QApplication
 
 from secretariat.directory.places import BankLines, Subsidies
 from secretariat.subsidies.rules import Standing
@@ -36,9 +36,8 @@ def fill(window: MainWindow, hands: Hands, **typed: str) -> None:
     for key, text in typed.items():
         form.focus(key)
         hands.type(text)
-        control = form.fields[key].control
-        if isinstance(control, QLineEdit) and control.completer() and control.completer().popup().isVisible():
-            control.completer().popup().hide()
+        if QApplication.activePopupWidget():
+            hands.press("Esc")
     hands.press("Ctrl+Return")
     settle(window)
     assert QApplication.activeModalWidget() is None, form.values()

@@ -63,7 +63,7 @@ class ExpenseActions(SubsidyActions):
         table = open_table(file, progress=progress)
         with self._store.write(N_("Expenses taken from “{file}”: check their shares"), file=file.name) as unit:
             row, session = self._open_row(unit, subsidy_id), unit.session
-            lines = listed_expenses(table.headers, table.rows, row)
+            lines = listed_expenses(table.headers, [each.cells for each in table.rows], row)
             known = {(bare(each.label), each.year): each for each in session.scalars(select(Expense))}
             for line in lines:
                 new = Expense(label=line.label, year=line.year, nature=line.nature or Nature.OTHER, paid=Decimal(0))
