@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from secretariat.base.errors import Refusal
 from secretariat.base.formats import short_date
-from secretariat.base.i18n import _
+from secretariat.base.i18n import N_, _
 from secretariat.cli.console import say, say_json
 from secretariat.cli.context import CommandContext, command, whole_number
 from secretariat.search.rules import Fit, Group
@@ -23,6 +24,8 @@ def add_commands(commands: Any) -> None:
 def search(context: CommandContext, arguments: Any) -> None:
     """``search``; finding nothing is no failure."""
     text = " ".join(arguments.words)
+    if not text.strip():
+        raise Refusal(N_("Give a name, a number or a word to look for."))
     found = context.app.search.find(text, group=arguments.group and Group(arguments.group), most=arguments.most)
     if arguments.json:
         answers = [

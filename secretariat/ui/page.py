@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Protocol
 
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QMenu, QWidget
 
 if TYPE_CHECKING:
     from secretariat.directory.places import Place
@@ -61,6 +61,10 @@ class Page(QWidget):
     def note_call(self) -> bool:
         """Ctrl+J: put the cursor where a call is noted; false where no record is shown."""
         return False
+
+    def menu_in_hand(self) -> tuple[str, QMenu] | None:
+        """The name of the record that is shown, and its menu « ⋯ » made anew: the search offers what is in it."""
+        return None
 
     def shown_list(self) -> ShownList | None:
         """What « Exporter » and « Imprimer » give: the table on the screen."""

@@ -18,6 +18,7 @@ from secretariat.base.errors import Cancelled
 from secretariat.base.progress import Progress
 from secretariat.directory.places import InJournal, OneMeeting, OneMember
 from secretariat.dues.commands import RecordPayment
+from secretariat.events.commands import CreateEvent, Register
 from secretariat.interchange.paper_texts import open_documents
 from secretariat.interchange.writers import write_table
 from secretariat.meetings.commands import SaveMeeting, SaveMinutes
@@ -213,3 +214,15 @@ def test_word_excel_and_text_files_are_read_and_a_damaged_one_stops_no_other(tmp
     write_table(tmp_path / "a.xlsx", ["Poste", "Ville"], [["Salon", "Niort"]])
     contents = (word.getvalue(), b"%PDF-1.4 rien", (tmp_path / "a.xlsx").read_bytes(), "Été\r\n".encode("cp1252"))
     assert list(open_documents(contents)) == [["Bail & loyer", "Fin"], [], ["Poste ; Ville\nSalon ; Niort"], ["Été"]]
+
+
+def test_a_caller_hears_what_was_promised_and_whose_registration_it_is(app: Application, caillou: int) -> None:
+    caller = app.members.member(caillou).contacts[0].person_id
+    app.notes.save_task(SaveTask(party_id=caillou, text="Envoyer le plan", due_on=date(2027, 6, 3)))
+    for day, who in ((10, {"name": "Élodie Jarry"}), (20, {"person_id": caller})):
+        when = {"starts_on": date(2027, 6, day), "starts": time(9), "ends_on": date(2027, 6, day), "ends": time(11)}
+        event = app.events.create_event(CreateEvent(title=f"Atelier {day}", **when))
+        app.events.register(Register(event_id=event, organisation_id=caillou, **who))
+    assert [" ".join(each.text.split()) for each in app.search.to_know(caillou, caller)] == [
+        "À faire : Envoyer le plan", "Inscrit à « Atelier 20 »", "Élodie Jarry vient à « Atelier 10 »"
+    ]  # fmt: skip

@@ -13,6 +13,7 @@ from secretariat.directory.places import MeetingStep, NotingCall, OneMeeting, On
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.writing.commands import AddAnnex
 from secretariat.members.commands import AddMember, EditMember
+from secretariat.members.rules import State
 from secretariat.search.rules import Group
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.pages import TABS, tab_of
@@ -273,3 +274,53 @@ def test_a_pdf_is_opened_at_the_page_that_was_found(opened: MainWindow, hands: H
     hands.press("Return")
     assert preview_shown().preview.page == page > 1
     hands.press("Esc")
+
+
+@pytest.mark.parametrize(
+    ("typed", "line", "key", "state"),
+    [("Tartempion Robotique", 1, "name", State.ACTIVE), ("04 65 71 00 99", 2, "phone", State.PROSPECT)],
+)
+def test_what_was_not_found_stands_in_the_form_that_creates_it(
+    opened: MainWindow, hands: Hands, typed: str, line: int, key: str, state: State
+) -> None:
+    ask(opened, typed)
+    hands.press(*["Down"] * line, "Return")
+    form = opened.current_page().editing.editor.form
+    assert (form.typed()[key], form.typed()["state"]) == (typed, state)
+
+
+def test_an_unknown_number_stands_in_the_note_about_it(opened: MainWindow, hands: Hands) -> None:
+    ask(opened, "04 65 71 00 99")
+    hands.press("Up", "Return")
+    assert "04 65 71 00 99" in QApplication.activeModalWidget().form.typed()["text"]
+    hands.press("Escape")
+
+
+def test_what_is_done_to_one_record_is_found_from_anywhere(opened: MainWindow) -> None:
+    for text, found in (
+        ("change d’entreprise", "Un contact change"), ("prospect", "Nouveau prospect"), ("séparer", "Séparer"),
+        ("importer des inscrits", "Coller ou importer"), ("helloasso", "Coller ou importer"),
+        ("traiteur", "Exporter les participants"), ("ajouter un contact", "Ajouter un contact"),
+        ("attestation", "Certificats"), ("saisir des p", "Enregistrer un paiement"),
+    ):  # fmt: skip
+        assert any(each.startswith(found) for each in titles(ask(opened, text), Group.ACTIONS)[:3]), text
+
+
+def test_the_menu_of_the_record_in_hand_is_searched_and_nothing_is_removed_at_once(
+    opened: MainWindow, hands: Hands
+) -> None:
+    app = an_app(opened)
+    firm = next(detail for row in app.directory.rows() if (detail := app.members.member(row.id)).contacts)
+    opened.go_to(OneMember(firm.id))
+    settle(opened)
+    sheet = ask(opened, "archiver")
+    sheet.lines.choose([hit.detail.text for hit in sheet.lines.hits].index(firm.name))
+    before = app.history()
+    hands.press("Return")
+    menu = QApplication.activePopupWidget()
+    assert (menu.activeAction().text(), app.history()) == ("Archiver", before)
+    menu.close()
+    assert ask(opened, "change d’entreprise").lines.hits[0].title.text.endswith(firm.contacts[0].name)
+    hands.press("Return")
+    assert firm.contacts[0].name in QApplication.activeModalWidget().windowTitle()
+    hands.press("Escape")

@@ -69,8 +69,13 @@ class InJournal(OneMember):
     file_id: int | None = None
 
 
+@dataclass(frozen=True)
 class NewMember(Members):
-    """An empty member's form."""
+    """A member's form, with what is known already."""
+
+    name: str = ""
+    phone: str = ""
+    is_prospect: bool = False
 
 
 class Candidates(Members):

@@ -54,5 +54,7 @@ def tables_changed(session: Session, entries: frozenset[int]) -> set[str]:
 def lately_changed(session: Session) -> list[Place]:
     """The members, events and meetings that were last worked on, the latest first."""
     change = journal_change.c
-    latest = select(change.table_name, change.first_id).order_by(change.id.desc()).limit(_LATELY)
-    return [_RECORDS[table](id_) for table, id_ in session.execute(latest) if table in _RECORDS]
+    latest = select(change.entry_id, change.table_name, change.first_id).order_by(change.id.desc()).limit(_LATELY)
+    # Of an action on many records, one is enough.
+    first = {entry: _RECORDS[table](id_) for entry, table, id_ in session.execute(latest) if table in _RECORDS}
+    return list(first.values())

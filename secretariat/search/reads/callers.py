@@ -1,9 +1,10 @@
-"""What to know before answering somebody: dues, registrations, the pouvoir, the last call."""
+"""What to know before answering somebody: what was promised, dues, registrations, the pouvoir, the last call."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date, datetime
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
@@ -24,18 +25,20 @@ from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.records import Membership
 from secretariat.members.rules import State
+from secretariat.notes.reads import tasks
 from secretariat.notes.records import Note
 from secretariat.notes.rules import NoteKind
 from secretariat.search.rows import ToKnow
 
-_EVENTS = 2
+_EVENTS = _TASKS = 2
 
 
-def to_know(session: Session, party_id: int, now: datetime, today: date) -> tuple[ToKnow, ...]:
-    """Of a member; nothing of one that is gone."""
+def to_know(session: Session, party_id: int, person_id: int | None, now: datetime, today: date) -> tuple[ToKnow, ...]:
+    """Of a member, for which ``person_id`` calls; nothing of one that is gone."""
     return (
+        *_promised(session, party_id, today),
         *_dues(session, party_id, today),
-        *_registrations(session, party_id, now, today),
+        *_registrations(session, party_id, person_id or party_id, now, today),
         *_proxy(session, party_id, today),
         *_notes(session, party_id, today),
     )
@@ -52,17 +55,32 @@ def _dues(session: Session, party_id: int, today: date) -> Iterator[ToKnow]:
         yield ToKnow("euro", "ok", _("Dues paid"), dues[0].label)
 
 
-def _registrations(session: Session, party_id: int, now: datetime, today: date) -> Iterator[ToKnow]:
+def _promised(session: Session, party_id: int, today: date) -> Iterator[ToKnow]:
+    for task in tasks(session, party_id)[:_TASKS]:
+        tone = "bad" if task.due_on and task.due_on < today else "warn"
+        when = day_month(task.due_on, today) if task.due_on else ""
+        yield ToKnow("check", tone, _("To do: {text}", text=task.text), when)
+
+
+def _registrations(session: Session, party_id: int, caller_id: int, now: datetime, today: date) -> Iterator[ToKnow]:
+    """Those of the caller first; a colleague is named."""
     query = (
-        select(Event.title, Event.starts_at, Event.time_zone, Registration.state)
+        select(Event.title, Event.starts_at, Event.time_zone, Registration.state, Registration.person_id,
+               Registration.name)
         .join(Event, Event.id == Registration.event_id)
-        .where((Registration.organisation_id == party_id) | (Registration.person_id == party_id))
+        .where((Registration.organisation_id == party_id) | (Registration.person_id == caller_id))
         .where(Event.ends_at >= now, Event.state.not_in(NOT_COUNTED))
         .where(Registration.state.in_(EXPECTED | {RegistrationState.WAITING}))
         .order_by(Event.starts_at, Registration.id)
-    )
-    for title, starts_at, zone, state in list({row[:2]: row for row in session.execute(query)}.values())[:_EVENTS]:
+    )  # fmt: skip
+    first: dict[object, Any] = {}
+    for row in sorted(session.execute(query), key=lambda row: row.person_id != caller_id):
+        first.setdefault(row[:2], row)
+    for title, starts_at, zone, state, person_id, name in list(first.values())[:_EVENTS]:
         said = _(N_("Registered for “{title}”") if state in EXPECTED else N_("Waits for “{title}”"), title=title)
+        if person_id != caller_id:
+            other = N_("{name} comes to “{title}”") if state in EXPECTED else N_("{name} waits for “{title}”")
+            said = _(other, name=name, title=title)
         yield ToKnow("calendar", "info", said, day_month(starts_at.astimezone(ZoneInfo(zone)).date(), today))
 
 

@@ -16,6 +16,7 @@ from secretariat.base.i18n import _, pgettext
 from secretariat.base.text import fold, town_key
 from secretariat.directory.places import OneEvent, OneMember
 from secretariat.events.records import Event, Registration
+from secretariat.events.rules import RegistrationState
 from secretariat.members.reads import present_memberships
 from secretariat.members.records import CompetenceDomain, Contact, Membership, Party, PartyDomain, PartyMerge, PartyName
 from secretariat.members.rules import ENDED, State
@@ -101,7 +102,7 @@ def guests(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
         select(Registration.name, Registration.organisation_name, Registration.email, Event.id, Event.title,
                Event.starts_at)
         .join(Event, Event.id == Registration.event_id)
-        .where(Registration.person_id.is_(None))
+        .where(Registration.person_id.is_(None), Registration.state != RegistrationState.CANCELLED)
         .order_by(Event.starts_at, Registration.id)
     )  # fmt: skip
     for name, firm, email, event_id, title, starts_at in {row[:3]: row for row in session.execute(query)}.values():

@@ -102,10 +102,10 @@ class SearchService(Actions):
         since = [each for one in sections for each in one.answers if (each.passage.day or day) >= day]
         return min(since, key=lambda each: each.passage.day or day, default=None)
 
-    def to_know(self, party_id: int) -> tuple[ToKnow, ...]:
-        """What to know of a member before answering the telephone."""
+    def to_know(self, party_id: int, person_id: int | None = None) -> tuple[ToKnow, ...]:
+        """What to know of a member, or of one of its contacts, before answering the telephone."""
         with self._store.read() as unit:
-            return callers.to_know(unit.session, party_id, self._store.clock.now(), self._today(unit))
+            return callers.to_know(unit.session, party_id, person_id, self._store.clock.now(), self._today(unit))
 
     def content(self, digest: str) -> bytes:
         """The bytes of a document that was found. Raises ``NotFound``."""

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.base import formats
 from secretariat.base.dates import add_months
@@ -121,6 +121,11 @@ class EventsPage(EventSides, TakesScans):
         """Show one event, whatever its month, with the cursor where names are typed."""
         self._is_entering = True
         self._find(record_id)
+
+    def menu_in_hand(self) -> tuple[str, QMenu] | None:
+        if (sheet := self.panel.sheet) is None or sheet.row.id != self._chosen:
+            return None
+        return sheet.row.title, self.actions_of.menu(sheet, self.edit_record)
 
     def shown_list(self) -> ShownList:
         """What the list shows, or the month as a list with all its columns."""
@@ -300,9 +305,8 @@ class EventsPage(EventSides, TakesScans):
             menu.popup(place)
 
     def _open_menu(self, place: QPoint) -> None:
-        sheet = self.panel.sheet
-        if sheet is not None and sheet.row.id == self._chosen:
-            self.actions_of.menu(sheet, self.edit_record).popup(place)
+        if (in_hand := self.menu_in_hand()) is not None:
+            in_hand[1].popup(place)
 
     def _print_attendance(self) -> None:
         sheet = self.panel.sheet

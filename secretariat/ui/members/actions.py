@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject, QPoint
@@ -104,6 +105,7 @@ class MemberActions(QObject):
         menu.addSeparator()
         if row.kind is PartyKind.ORGANISATION:
             offer(_("Add a contact…"), "user", self.add_contact)
+            self._offer_changes_of_firm(menu, row)
             offer(_("Record a headcount…"), "people", self.record_headcount)
         if row.state in (State.PROSPECT, State.CANDIDATE):
             offer(_("Admit…"), "usercheck", lambda: self.admit((row,)))
@@ -130,6 +132,16 @@ class MemberActions(QObject):
         else:
             offer(_("Archive"), "folder", lambda: self.archive((row,)))
         offer(_("Delete"), "trash", lambda: self.delete((row,)))
+
+    def _offer_changes_of_firm(self, menu: QMenu, row: MemberRow) -> None:
+        from secretariat.ui.members.firms import open_change
+
+        page, today = self.page, self.page.context.today()
+        contacts = page.sheet.detail.contacts if page.sheet is not None and page.sheet.detail.id == row.id else ()
+        if not page.app.store.is_read_only and (present := [each for each in contacts if each.is_present(today)]):
+            who = menu.addMenu(icon("building"), _("A contact changes firm"))
+            for each in present:
+                who.addAction(f"{each.name.replace('&', '&&')}…", partial(open_change, page, each.id))
 
     def show_year(self, row: MemberRow) -> None:
         from secretariat.ui.members.year_page import open_year

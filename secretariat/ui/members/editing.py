@@ -9,8 +9,9 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.base.errors import Refusal, StaleRecord
 from secretariat.base.i18n import _, pgettext
+from secretariat.directory.places import NewMember
 from secretariat.members.commands import AddMember, EditMember
-from secretariat.members.rules import PartyKind
+from secretariat.members.rules import PartyKind, State
 from secretariat.ui.act import act, send
 from secretariat.ui.members.editor import MemberEditor
 from secretariat.ui.members.editor_parts import ConsentsBox, ContactsBox, StatesBox
@@ -46,6 +47,12 @@ class Editing(QObject):
         """Type a new member, whose name may be known already."""
         self._name = name
         self._read(None, kind)
+
+    def open_begun(self, known: NewMember) -> None:
+        """Type a new member of whom something was typed elsewhere."""
+        begun = {"phone": known.phone, "state": State.PROSPECT if known.is_prospect else ""}
+        self._typed = {key: value for key, value in begun.items() if value}
+        self.open_new(name=known.name)
 
     def open_edit(self, party_id: int) -> None:
         """Change a member."""

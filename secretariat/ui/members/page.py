@@ -7,7 +7,7 @@ from typing import Any
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeySequence, QShortcut
-from PySide6.QtWidgets import QSizePolicy, QWidget
+from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.application import Application
 from secretariat.base import formats
@@ -189,6 +189,10 @@ class MembersPage(Page):
         if row is not None and not self.noting.edit_in_hand():
             self.editing.open_edit(row.id)
 
+    def menu_in_hand(self) -> tuple[str, QMenu] | None:
+        row = self.view.current_row()
+        return None if row is None or self.editing.is_open else (row.name, self.actions_.menu((row,)))
+
     def export_records(self) -> None:
         self.actions_.export_records(self.view.shown_rows())
 
@@ -200,7 +204,7 @@ class MembersPage(Page):
                 self.show_record(party_id)
                 self.noting.go_to(place)
             case NewMember():
-                self.new_record()
+                self.editing.open_begun(place)
             case Candidates():
                 self.live.when_shown(lambda: self.toolbar.chips.choose(CANDIDATES))
             case UnreachableMembers():

@@ -8,6 +8,7 @@ from datetime import timedelta
 from functools import cache, cached_property
 
 from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QMenu
 
 from secretariat.application import Application
 from secretariat.base.formats import day_month, money
@@ -42,7 +43,7 @@ _SOON = timedelta(days=30)
 
 @dataclass(frozen=True, kw_only=True)
 class Offer:
-    """Something to do: at a ``place``, or by an ``action`` of the menus.
+    """Something to do: at a ``place``, or by an ``action`` of the menus; with a ``menu``, it is only pointed at.
 
     ``words`` are others that people type for it; ``about`` is what it is done to, and finds it only beside them.
     ``key`` names it for counting how often it serves; one that is there for today only has none.
@@ -56,6 +57,7 @@ class Offer:
     key: str = ""
     place: Place | None = None
     action: QAction | None = None
+    menu: QMenu | None = None
 
     @cached_property
     def said(self) -> tuple[_Said, _Said, _Said]:
@@ -135,15 +137,17 @@ def read_today(app: Application) -> Today:
     return Today(details, tuple(offers), tuple(lists))
 
 
-def all_offers(menus: Menus, today: Today) -> Offers:
-    """Those of today first."""
+def all_offers(menus: Menus, today: Today, in_hand: Sequence[Offer] = ()) -> Offers:
+    """Those of today first; those of the record ``in_hand`` before what only tells the way to them."""
     known = [
         Offer(title=_(each.title), words=_(each.words), icon=each.icon, key=each.title, place=each.place,
-              detail=today.details.get(each.place) or _where(each.place),
+              detail=_(each.way) if each.way else today.details.get(each.place) or _where(each.place),
               about=_("meeting assembly board") if isinstance(each.place, Meetings) else _where(each.place))
         for each in KNOWN
     ]  # fmt: skip
-    return Offers((*today.offers, *known, *today.lists, *_of_menus(menus)))
+    ways = {each.title for each in KNOWN if each.way}
+    found, hints = ([each for each in known if (each.key in ways) is is_way] for is_way in (False, True))
+    return Offers((*today.offers, *found, *today.lists, *_of_menus(menus), *in_hand, *hints))
 
 
 def _where(place: Place) -> str:
@@ -164,6 +168,16 @@ def _of_menus(menus: Menus) -> Iterator[Offer]:
     for title, action in menus.choices:
         said = _("{name}: {value}", name=_plain(title), value=_plain(action.text()))
         yield Offer(title=said, detail=_plain(_("&View")), words=_("mode display"), icon="settings", action=action)
+
+
+def of_record(name: str, menu: QMenu, above: str = "") -> Iterator[Offer]:
+    """What the menu of a record offers. Only what opens a form is done from here: the rest is shown in its menu."""
+    for action in menu.actions():
+        title = _("{name}: {value}", name=above, value=_plain(action.text())) if above else _plain(action.text())
+        if isinstance(below := action.menu(), QMenu):
+            yield from of_record(name, below, title)
+        elif action.isEnabled() and not action.isSeparator():
+            yield Offer(title=title, detail=name, action=action, menu=None if action.text().endswith("…") else menu)
 
 
 def _plain(text: str) -> str:

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QMenu, QWidget
+from shiboken6 import isValid
 
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.progress import Progress
@@ -19,7 +20,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.jobs import Job
 from secretariat.ui.live import Live
 from secretariat.ui.menus import Menus
-from secretariat.ui.search.actions import Offer, Today, all_offers, fitting, meant, read_today, usual_offers
+from secretariat.ui.search.actions import Offer, Today, all_offers, fitting, meant, of_record, read_today, usual_offers
 from secretariat.ui.search.hits import Hit, Part, parts_of
 
 _WHOLE = 500  # lines of one group; its heading tells of the rest
@@ -45,7 +46,10 @@ class Finder(QObject):
         super().__init__(sheet)
         self._context, self._sheet, self._menus = context, sheet, menus
         self._search = context.opened.search
-        self._offers = all_offers(menus, Today())
+        self._of_today = Today()
+        self._menu: QMenu | None = None
+        self._in_hand: tuple[Offer, ...] = ()
+        self._offers = all_offers(menus, self._of_today)
         self._job: Job | None = None
         self._is_old = False
         self._unread = 0
@@ -86,9 +90,13 @@ class Finder(QObject):
     def _nothing(self, text: str) -> Shown:
         said = _("Nothing for “{text}” among actions, members and their contacts, decisions, minutes, events, notes and"
                  " documents.", text=text.strip())  # fmt: skip
+        typed = text.strip()
+        known = NewMember(phone=typed) if question_of(text).dialled else NewMember(name=typed)
         offers = (
-            Offer(title=_("Create a member"), icon="plus", place=NewMember()),
-            Offer(title=_("Write a note"), detail=_("My tasks"), icon="note", place=NewTask(text.strip())),
+            Offer(title=_("Create a member"), detail=typed, icon="plus", place=known),
+            Offer(title=_("Create a prospect"), detail=_("Who only asks: neither called for dues nor convened"),
+                  icon="plus", place=replace(known, is_prospect=True)),
+            Offer(title=_("Write a note"), detail=_("My tasks"), icon="note", place=NewTask(typed)),
         )
         hits = tuple(Hit(each, question_of(""), Fit.IS) for each in offers)
         return Shown([] if self._context.opened.store.is_read_only else [Part("", hits)], said=said, is_nothing=True)
@@ -102,8 +110,15 @@ class Finder(QObject):
             self._context.settings.ui[_USES] = uses | {hit.found.key: uses.get(hit.found.key, 0) + 1}
 
     def _show_today(self, today: Today) -> None:
-        self._offers = all_offers(self._menus, today)
+        self._of_today, self._offers = today, all_offers(self._menus, today, self._in_hand)
         self.changed.emit()
+
+    def look_at(self, in_hand: tuple[str, QMenu] | None) -> None:
+        """Offer from now on what the menu of this record does."""
+        if self._menu is not None and isValid(self._menu):
+            self._menu.deleteLater()
+        self._menu, self._in_hand = (in_hand[1], tuple(of_record(*in_hand))) if in_hand else (None, ())
+        self._offers = all_offers(self._menus, self._of_today, self._in_hand)
 
     # Following the file
 

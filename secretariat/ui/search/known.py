@@ -24,6 +24,7 @@ from secretariat.directory.places import (
     LateDues,
     Mail,
     MeetingStep,
+    Members,
     MessageToMembers,
     MinutesRegister,
     Models,
@@ -56,14 +57,19 @@ from secretariat.directory.places import (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Known:
-    """Something that is done at a place; ``words`` are others that people type for it, singular and plural."""
+    """Something that is done at a place; ``words`` are others that people type for it, singular and plural.
+
+    What is done to one record leads to where they are, and tells the ``way`` from there.
+    """
 
     title: str
     words: str
     icon: str
     place: Place
+    way: str = ""
 
 
+_OF_MEMBER, _OF_EVENT = N_("Choose the member, then “⋯”"), N_("Choose the event, then “⋯”")
 KNOWN = (
     Known(title=N_("Membership cards"), words=N_("card badges print"), icon="card", place=CardsToPrint()),
     Known(title=N_("Address labels"), words=N_("label envelopes mailing post"), icon="tag", place=LabelsToPrint()),
@@ -73,6 +79,20 @@ KNOWN = (
     Known(title=N_("Models"), words=N_("model templates texts wording"), icon="edit", place=Models()),
     Known(title=N_("Mailings"), words=N_("outbox sent drafts begun letters"), icon="send", place=Mail()),
     Known(title=N_("New member"), words=N_("add join application membership"), icon="plus", place=NewMember()),
+    Known(title=N_("New prospect"), words=N_("add create caller interested firm"), icon="plus",
+          place=NewMember(is_prospect=True)),
+    Known(title=N_("Add a contact to a member"), words=N_("new person employee"), icon="user", place=Members(),
+          way=_OF_MEMBER),
+    Known(title=N_("A contact changes firm"), words=N_("change employer company post leaves"), icon="building",
+          place=Members(), way=_OF_MEMBER),
+    Known(title=N_("Separate two merged records"), words=N_("separating undo merge"), icon="link", place=Members(),
+          way=N_("Choose the member, then the line of the merge in its journal")),
+    Known(title=N_("Paste or import participants"), words=N_("list tickets HelloAsso Eventbrite file registrations"),
+          icon="upload", place=Events(), way=_OF_EVENT),
+    Known(title=N_("Export the participants, list for the caterer"), words=N_("registered Excel meals"),
+          icon="download", place=Events(), way=_OF_EVENT),
+    Known(title=N_("Certificates of a training"), words=N_("attestation of attendance half-days trainees"),
+          icon="sign", place=Events(), way=_OF_EVENT),
     Known(title=N_("My tasks"), words=N_("to do list task pending"), icon="check", place=MyTasks()),
     Known(title=N_("New task"), words=N_("add tasks write note memo"), icon="plus", place=NewTask()),
     Known(title=N_("Fields of the association"), words=N_("own custom field add column"), icon="columns",

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QSizePolicy, QTextEdit, QWidget
 
 from secretariat.base.formats import day_month
 from secretariat.base.i18n import _
+from secretariat.directory.places import OneMember
 from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.search.rows import Answer, Source, ToKnow
 from secretariat.search.rules import Group
@@ -43,7 +44,7 @@ class Reading(Panel):
         super().__init__("window", margins=(_MARGIN, 16), spacing=10)
         self._context = context
         self._sequel: Answer | None = None
-        self._member_id: int | None = None
+        self._member: OneMember | None = None
         self._avatar = Avatar("", 48)
         self.title, self.subtitle, self.pill = label("", "sub", wrap=True), label("", "small", wrap=True), Pill()
         for each in (self.title, self.subtitle):
@@ -92,7 +93,7 @@ class Reading(Panel):
         """Show what a line is; nothing without one."""
         self._whole.setVisible(hit is not None)
         member = hit.member if hit is not None else None
-        self._ask(member.party_id if member is not None else None)
+        self._ask(member)
         if hit is None:
             return
         answer = hit.answer
@@ -156,15 +157,15 @@ class Reading(Panel):
         self.text.setMaximumHeight(max(18, int(measured.size().height()) + 2))
         self._card.setMaximumHeight(self.text.maximumHeight() + 26)
 
-    def _ask(self, party_id: int | None) -> None:
-        if party_id != self._member_id:
-            self._member_id = party_id
+    def _ask(self, member: OneMember | None) -> None:
+        if member != self._member:
+            self._member = member
             self.to_know.hide()  # never what is known of the one before, under this name
-            if party_id is None:
+            if member is None:
                 self._live.forget()
             else:
-                self._live.ask(lambda app: app.search.to_know(party_id), self._show_facts)
-        elif party_id is None:
+                self._live.ask(lambda app: app.search.to_know(member.party_id, member.person_id), self._show_facts)
+        elif member is None:
             self.to_know.hide()
 
     def _show_facts(self, facts: Sequence[ToKnow]) -> None:

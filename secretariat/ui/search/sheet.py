@@ -106,6 +106,7 @@ class SearchSheet(QWidget):
             self._forget_soon.stop()
             self.chips.chip(_ALL).setChecked(True)
             self.finder.catch_up()
+            self.finder.look_at(self._window.current_page().menu_in_hand())
             self.setGeometry(self._window.rect())
             self.show()
             self.raise_()
@@ -245,7 +246,10 @@ class SearchSheet(QWidget):
         self.finder.remember(hit)
         self.leave()
         found = hit.found
-        if isinstance(found, Offer) and found.action is not None:
+        if isinstance(found, Offer) and found.action is not None and found.menu is not None:
+            found.menu.popup(self._window.mapToGlobal(self.frame.geometry().center()), found.action)
+            found.menu.setActiveAction(found.action)
+        elif isinstance(found, Offer) and found.action is not None:
             QTimer.singleShot(0, found.action, found.action.trigger)
         elif isinstance(found, Answer) and found.passage.file is not None:
             from secretariat.ui.search.documents import open_document
