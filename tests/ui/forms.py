@@ -9,10 +9,13 @@ from typing import Any
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QScrollArea
 
 import secretariat.ui
+from secretariat.directory.places import Pledges, Press
 from secretariat.ui.bodies.view import BodiesView
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.members.page import MembersPage
+from secretariat.ui.pledges.page import PledgesPage
+from secretariat.ui.press.page import PressPage
 from secretariat.ui.widgets.form import Form
 from tests.ui.windows import settle
 
@@ -32,6 +35,22 @@ def members(window: MainWindow) -> MembersPage:
 def meetings(window: MainWindow) -> MeetingsPage:
     page = window.current_page()
     assert isinstance(page, MeetingsPage)
+    return page
+
+
+def pledges(window: MainWindow, pledge_id: int | None = None) -> PledgesPage:
+    window.go_to(Pledges(pledge_id))
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, PledgesPage)
+    return page
+
+
+def press(window: MainWindow, part: str) -> PressPage:
+    window.go_to(Press(part))
+    settle(window)
+    page = window.findChild(PressPage)
+    assert page is not None
     return page
 
 

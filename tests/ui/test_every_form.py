@@ -83,6 +83,8 @@ from tests.ui.forms import (
     members,
     on_agenda,
     open_form,
+    pledges,
+    press,
     sending_button,
     sources,
 )
@@ -403,6 +405,15 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
             lambda window: PersonalData(window.context.opened.directory.rows()[0].id))),
     ],
     "mail": [("mailing/redo.py", a_refused_address)],
+    "pledges": [
+        ("pledges/forms.py", lambda window: pledges(window).new_text()),
+        ("pledges/forms.py", lambda window: (page := pledges(window)).sign(page.sheet.to_ask[0])),
+        ("pledges/forms.py", lambda window: pledges(window, 2).note_approach()),
+    ],
+    "mail, press": [
+        ("press/forms.py", lambda window, part=part: press(window, part).new_record())
+        for part in ("releases", "contacts", "coverage")
+    ],
     "mail, letter": [("newsletter/tenders.py", a_tender)],
     "home": [
         ("settings/cards.py", in_settings("categories", "Ajouter une catégorie")),

@@ -24,8 +24,10 @@ from secretariat.ui.widgets.panels import Panel, ScrollColumn
 PAGES = (
     ("welcome", N_("First steps"), "compass"),
     ("home", N_("Home"), "home"),
+    ("report", N_("Year’s report"), "table"),
     ("members", N_("Members"), "people"),
     ("import", N_("Taking over a file"), "upload"),
+    ("pledges", N_("Pledges"), "sign"),
     ("dues", N_("Dues"), "euro"),
     ("events", N_("Events"), "calendar"),
     ("meetings", N_("Meetings and minutes"), "meeting"),

@@ -79,7 +79,9 @@ class SentenceBox(QWidget):
         self.words = label("", wrap=True)
         self.words.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.pencil = icon_button("edit", _("Correct the sentence"), on=self.open, key="F2")
-        self._whole = column(line(), row((self.words, 1), self.pencil), spacing=6, margins=(6, 0, 0, 0))
+        rule = line()
+        rule.setFixedHeight(1)
+        self._whole = column(rule, row((self.words, 1), self.pencil), spacing=6, margins=(6, 0, 0, 0))
         self.setLayout(self._whole)
 
     @cached_property
