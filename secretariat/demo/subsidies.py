@@ -65,6 +65,9 @@ def save_subsidies(services: Any, figures: Profile, today: date) -> None:
     making.keep(main, StepKind.REPORT, Paper.CONVENTION, f"Convention {last}-118")
     making.keep(main, StepKind.REPORT, Paper.VOUCHERS, f"Factures et paies {last}")
     again = services.subsidies.repeat(main)
+    for cost, (_label, _nature, paid, *parts) in zip(services.subsidies.sheet(again).costs, _EXPENSES, strict=True):
+        making.spend(cost.label, cost.nature, today.year, paid * (today.month - 1) // 12,
+                     tuple((each.action, each.percent) for each in cost.shares), {again: parts[0]}, cost.id)
     making.follow(again, today.year, 120_000, 72_000, date.max, cap_percent=75, reference=f"{today.year}-096")
     green = making.ask(europe, _GREEN, 54_000, today.year + 1)
     for label, nature, planned in (("Chargée de mission", Nature.STAFF, 52_000), ("Diagnostics", Nature.FEES, 38_000)):
@@ -86,8 +89,7 @@ class _Making:
         return int(self._service.save_subsidy(command))
 
     def spend(self, label: str, nature: Nature, year: int, paid: int, shares: tuple[tuple[str, int], ...],
-              parts: dict[int, tuple[int, int]]) -> None:  # fmt: skip
-        expense_id = None
+              parts: dict[int, tuple[int, int]], expense_id: int | None = None) -> None:  # fmt: skip
         for subsidy_id, (percent, planned) in parts.items():
             if percent:
                 expense_id = self._service.save_expense(SaveExpense(

@@ -38,6 +38,8 @@ def fill(window: MainWindow, hands: Hands, **typed: str) -> None:
         hands.type(text)
         if QApplication.activePopupWidget():
             hands.press("Esc")
+        form.window().activateWindow()  # without a screen, nothing gives the keyboard back after a list of names
+        hands.wait()
     hands.press("Ctrl+Return")
     settle(window)
     assert QApplication.activeModalWidget() is None, form.values()

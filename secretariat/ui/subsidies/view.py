@@ -7,8 +7,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QPoint
-from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.base.formats import date_text, short_date
@@ -36,7 +36,6 @@ from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import EmptyState, Panel, ScrollColumn, centred
 from secretariat.ui.widgets.plain import PlainMenu
-from secretariat.ui.widgets.recording import records
 from secretariat.ui.widgets.steps import StepsRail
 
 _NARROW, _SIDE = 1240, 320
@@ -73,6 +72,9 @@ class SubsidiesView(Page):
         self.steps.chosen.connect(self.open_step)
         self.costs.edit_asked.connect(self.edit_expense)
         self.papers.chosen.connect(self._see_to)
+        for keys in ("Ctrl+Return", "Ctrl+Enter"):
+            QShortcut(QKeySequence(keys), self, self.open_dossier,
+                      context=Qt.ShortcutContext.WidgetWithChildrenShortcut).setAutoRepeat(False)  # fmt: skip
         DropVeil(self.detail, lambda: self.row.title if self.row and self._can_write else "", self._take_files)
         self.live = Live(self, context, lambda app: app.subsidies.overview(), self._show_overview)
         self.one = Live(self, context)
@@ -245,12 +247,6 @@ class SubsidiesView(Page):
 
     def shown_list(self) -> ShownList | None:
         return ShownList(title=_("Subsidies"), columns=written_columns(), rows=self.list.table.shown_rows())
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        if records(event):
-            self.open_dossier()
-        else:
-            super().keyPressEvent(event)
 
     def new_record(self) -> None:
         if self.overview is not None and self._can_write:
