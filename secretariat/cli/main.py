@@ -30,6 +30,7 @@ from secretariat.cli import (
     merging,
     payments,
     privacy,
+    projects,
     scales,
     search,
     slips,
@@ -89,7 +90,7 @@ def build_parser() -> argparse.ArgumentParser:
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
     money = (dues, scales, payments, slips, bank, invoices, accounts)
     records = (files, search, members, tasks, merging, privacy)
-    for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters):
+    for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, projects, mail, letters):
         part.add_commands(commands)
     return parser
 

@@ -21,7 +21,9 @@ from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
 from secretariat.demo.notes import save_notes
+from secretariat.demo.objectives import save_objectives
 from secretariat.demo.privacy import save_request
+from secretariat.demo.projects import save_projects
 from secretariat.demo.statutes import demo_statutes
 from secretariat.directory.criteria import GROUP, LATE
 from secretariat.members.commands import SaveCategory, SaveCollege, SaveList
@@ -122,6 +124,8 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     board = save_meetings(services, random, figures, place, today, [*alternating, *others], active=active)
     give_to_groups(services, board.bodies, today)
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
+    save_objectives(services, board.people, today)
+    save_projects(services, board, today)
     save_request(services, people[-1], today)
     save_notes(services, people, today)
     save_tenders(services, today, {domain for each in made for domain in each.domains})

@@ -21,7 +21,7 @@ from secretariat.members.records import Party
 from secretariat.objectives import printing, reads
 from secretariat.objectives.commands import SaveAction, SaveObjective
 from secretariat.objectives.records import Action, Objective
-from secretariat.objectives.rows import Plan
+from secretariat.objectives.rows import ActionRow, Plan
 
 
 class ObjectiveInUse(Refusal):
@@ -33,12 +33,17 @@ class NothingToTell(Refusal):
 
 
 class ObjectivesService(Actions):
-    """Reads give one :class:`Plan`."""
+    """Everything about objectives and actions."""
 
     def plan(self) -> Plan:
         """Everything, as of today."""
         with self._store.read() as unit:
             return reads.plan(unit.session, self._today(unit))
+
+    def late(self) -> tuple[ActionRow, ...]:
+        """The open actions that were due before today."""
+        with self._store.read() as unit:
+            return tuple(each for each in reads.actions(unit.session, self._today(unit)) if each.is_late)
 
     def save_objective(self, command: SaveObjective) -> int:
         """Add or change an objective; its id. Only an assembly votes one, and only by a resolution that it adopted."""

@@ -122,7 +122,10 @@ class AidRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProjectRow:
-    """All of one project; ``opinions`` and ``follow_ups`` from the oldest, ``days`` counted back from its closing."""
+    """All of one project; ``opinions`` and ``follow_ups`` from the oldest, ``days`` counted back from its closing.
+
+    Its carrier ``is_asked`` for news once the request that is due was written, ``asked_on`` the day on which it left.
+    """
 
     id: int
     version: int
@@ -147,6 +150,8 @@ class ProjectRow:
     stopped_on: date | None
     stop_reason: str
     days: Days
+    is_asked: bool = False
+    asked_on: date | None = None
 
     @property
     def sheets(self) -> tuple[tuple[int, ...], ...]:
@@ -196,6 +201,16 @@ class ProjectRow:
         if self.stage is not Stage.FOLLOWED or self.label is None:
             return None
         return _year_after(self.follow_ups[-1].noted_on if self.follow_ups else self.label.given_on)
+
+    @property
+    def news_reference(self) -> str:
+        """What names the next request for news among what was sent."""
+        return f"{self.label.number}-{len(self.follow_ups) + 1}" if self.label is not None else ""
+
+    def awaits_number(self, meeting_id: int) -> bool:
+        """Whether a meeting gave it a label that is complete and has no attestation yet."""
+        label = self.label if self.stop is None else None
+        return label is not None and label.meeting_id == meeting_id and label.is_complete and not label.number
 
     @property
     def due_on(self) -> date | None:

@@ -20,7 +20,9 @@ from secretariat.meetings.preparing.rows import MeetingPlan
 from secretariat.meetings.rows import MeetingRow, MeetingSheet
 from secretariat.members.rows import TwinsRow
 from secretariat.newsletter.rows import IssueSheet
+from secretariat.objectives.rows import ActionRow
 from secretariat.privacy import rows as privacy_rows
+from secretariat.projects.rows import ProjectRow
 
 GONE = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
 
@@ -138,6 +140,8 @@ class Facts:
     meetings: tuple[MeetingRow, ...] = ()
     drafts: tuple[MeetingSheet, ...] = ()
     plans: tuple[MeetingPlan, ...] = ()
+    projects: tuple[ProjectRow, ...] = ()
+    late_actions: tuple[ActionRow, ...] = ()
     late_decisions: tuple[DecisionRow, ...] = ()
     to_declare: ToDeclare | None = None
     recipient_counts: dict[int, int]

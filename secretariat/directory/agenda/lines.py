@@ -17,6 +17,7 @@ from secretariat.directory.agenda.mailings import mailing_lines
 from secretariat.directory.agenda.prefecture import prefecture_lines
 from secretariat.directory.agenda.preparation import preparation_lines, statutes_lines
 from secretariat.directory.agenda.privacy import privacy_lines
+from secretariat.directory.agenda.projects import project_lines
 from secretariat.directory.places import (
     Backups,
     BankLines,
@@ -66,6 +67,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *mailing_lines(facts),
         *_event_lines(facts),
         *_minutes_lines(facts),
+        *project_lines(facts),
         *prefecture_lines(facts),
         *_member_lines(facts),
         *privacy_lines(facts),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -114,4 +115,9 @@ def project_rows(session: Session, project_id: int | None = None) -> tuple[Proje
             days=counted_back(project.closes_on, rules.delays, where, held_on),
         )  # fmt: skip
 
-    return tuple(row(project, carrier) for project, carrier in found)
+    rows = [row(project, carrier) for project, carrier in found]
+    sent = bearing(session, [each.news_reference for each in rows if each.label], rows[0].closes_on)
+    return tuple(
+        replace(each, is_asked=True, asked_on=asked.sent_on) if (asked := sent.get(each.news_reference)) else each
+        for each in rows
+    )

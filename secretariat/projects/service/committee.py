@@ -117,7 +117,8 @@ class CommitteeActions(Actions):
         """
         with self._store.write("") as unit:
             unit.session.execute(select(Meeting.id).where(Meeting.id == meeting_id).with_for_update())
-            waiting = to_attest(project_rows(unit.session), meeting_id)
+            every = project_rows(unit.session)
+            waiting = [each.label for each in every if each.label and each.awaits_number(meeting_id)]
             if not waiting:
                 raise ProjectStep(N_("No project of this meeting waits for its attestation."))
             today, numbers = self._today(unit), []
@@ -128,12 +129,6 @@ class CommitteeActions(Actions):
             else:
                 unit.label(N_("Attestations {first} to {last} issued"), first=numbers[0], last=numbers[-1])
             return tuple(numbers)
-
-
-def to_attest(projects: tuple[ProjectRow, ...], meeting_id: int) -> list[OpinionRow]:
-    """The labels of a meeting that are complete and have no number."""
-    labels = (each.label for each in projects if each.stop is None)
-    return [each for each in labels if each and each.meeting_id == meeting_id and each.is_complete and not each.number]
 
 
 def _attest(unit: WriteUnit, opinion: OpinionRow, today: date) -> str:

@@ -13,7 +13,6 @@ from secretariat.documents.label_attestation import write_attestation
 from secretariat.documents.summary import write_summary
 from secretariat.documents.target import Target
 from secretariat.mailing.phrases.wordings import WordingKind
-from secretariat.mailing.reads import bearing
 from secretariat.mailing.rows import Enclosure, addressee
 from secretariat.mailing.service.written import WritingActions
 from secretariat.meetings.reads.seats import seats_at
@@ -64,13 +63,7 @@ class PaperActions(WritingActions):
                 each for each in project_rows(unit.session, project_id)
                 if each.follow_up_on is not None and (project_id or each.follow_up_on <= today + _AHEAD)
             ]  # fmt: skip
-            asked = bearing(unit.session, [_news_paper(each) for each in projects], today)
-
-            def judge(project: ProjectRow) -> Judged:
-                paper = _news_paper(project)
-                return paper, _had(asked[paper].sent_on) if paper in asked else None, True
-
-            return self._letters(unit, NEWS, projects, judge, project_id)
+            return self._letters(unit, NEWS, projects, _judge_news, project_id)
 
     def print_attestation(self, project_id: int, target: Target) -> None:
         """One page, fit to be joined to the request. Raises ``ProjectStep`` without a numbered label that stands."""
@@ -134,6 +127,5 @@ def _had(sent_on: date | None) -> Reason:
     return N_("was sent it on {date}"), {"date": date_text(sent_on)}
 
 
-def _news_paper(project: ProjectRow) -> str:
-    assert project.label is not None
-    return f"{project.label.number}-{len(project.follow_ups) + 1}"
+def _judge_news(project: ProjectRow) -> Judged:
+    return project.news_reference, _had(project.asked_on) if project.is_asked else None, True

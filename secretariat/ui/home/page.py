@@ -55,6 +55,7 @@ class Gathering:
         """Read what is to be shown."""
         self._read_association()
         self._read_meetings()
+        self._facts |= {"projects": self._app.projects.projects(), "late_actions": self._app.objectives.late()}
         self._read_members()
         self._read_dues()
         self._read_events()

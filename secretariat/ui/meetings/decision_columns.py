@@ -18,6 +18,7 @@ from secretariat.meetings.decisions.rows import DecisionRow
 from secretariat.meetings.decisions.rules import HORIZON_LABELS, STATE_LABELS, DecisionState
 from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState
+from secretariat.objectives.rows import ActionRow
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.plain import PlainMenu
 
@@ -112,8 +113,8 @@ def decision_columns() -> tuple[Column, ...]:
         Column(key="horizon", title=lambda: pgettext("decision", "Horizon"),
                text=lambda row: _(HORIZON_LABELS[row.horizon]), width=116, kind="muted",
                sort=lambda row: list(HORIZON_LABELS).index(row.horizon)),
-        Column(key="state", title=lambda: _("State"), text=lambda row: _state(row)[0], kind="pill", width=118,
-               tone=lambda row: _state(row)[1], sign=lambda row: _state(row)[2]),
+        Column(key="state", title=lambda: _("State"), text=lambda row: state_look(row)[0], kind="pill", width=118,
+               tone=lambda row: state_look(row)[1], sign=lambda row: state_look(row)[2]),
     )  # fmt: skip
 
 
@@ -134,7 +135,8 @@ def _due(row: DecisionRow) -> str:
     return short_date(row.due_on) if row.due_on is not None else "—"
 
 
-def _state(row: DecisionRow) -> tuple[str, str, str]:
+def state_look(row: DecisionRow | ActionRow) -> tuple[str, str, str]:
+    """The words, the tone and the sign of its pill."""
     if row.is_late:
         return _("Late"), "bad", "act"
     return _(STATE_LABELS[row.state]), *_LOOKS[row.state]

@@ -1,0 +1,46 @@
+"""The fictional objectives that last year's assembly voted, and where their actions stand."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+from typing import Any
+
+from secretariat.meetings.decisions.rules import DecisionState, Horizon
+from secretariat.objectives.commands import SaveAction, SaveObjective
+
+_SHORT, _MEDIUM, _LONG = Horizon
+_TO_DO, _RUNNING, _DONE, _DROPPED = DecisionState
+# Each action: its name, its term, the days from today to its end, its state, where it stands.
+_PLAN = (
+    ("Faire travailler les adhérents ensemble", "Plus d’affaires et de projets communs entre les entreprises.", (
+        ("Annuaire des compétences", _SHORT, -60, _DONE, "En ligne, mis à jour chaque trimestre."),
+        ("Animation de la filière", _MEDIUM, 200, _RUNNING, "Clubs et rencontres tenus au rythme prévu."),
+        ("Réponses groupées aux marchés publics", _MEDIUM, 150, _RUNNING, "Deux groupements formés."),
+        ("Lieu partagé pour les petites entreprises", _LONG, 800, _TO_DO, ""),
+    )),
+    ("Aider les entreprises à grandir et à recruter", "", (
+        ("Forum des stages avec les écoles", _SHORT, 45, _RUNNING, "Salle réservée, six écoles ont répondu."),
+        ("Mission à l’étranger", _SHORT, -90, _DROPPED, "Trois inscrits seulement ; à revoir l’an prochain."),
+        ("Accompagnement des entreprises", _MEDIUM, 200, _RUNNING, "Rendez-vous individuels chaque semaine."),
+    )),
+    ("Rendre la filière plus sobre", "Mesurer, puis réduire l’empreinte des services et du matériel.", (
+        ("Guide du réemploi du matériel", _SHORT, 20, _RUNNING, "Rédigé ; la relecture reste à faire."),
+        ("Numérique responsable", _LONG, 700, _RUNNING, "Premiers diagnostics réalisés."),
+    )),
+)  # fmt: skip
+
+
+def save_objectives(services: Any, people: Sequence[Any], today: date) -> None:
+    """Three of them; members of the board are in charge."""
+    assembly, rank = services.objectives.plan().last_assembly, 0
+    for title, details, actions in _PLAN:
+        objective_id = services.objectives.save_objective(
+            SaveObjective(title=title, details=details, meeting_id=assembly.meeting_id)
+        )
+        for name, horizon, days, state, standing in actions:
+            rank, due_on = rank + 1, today + timedelta(days=days)
+            services.objectives.save_action(SaveAction(
+                name=name, objective_id=objective_id, horizon=horizon, person_id=people[rank % len(people)].person_id,
+                due_on=due_on, state=state, closed_on=due_on, standing=standing,
+            ))  # fmt: skip

@@ -1,0 +1,1 @@
+"""Labelled projects: their list, one of them step by step, their forms."""
