@@ -31,6 +31,7 @@ from secretariat.cli import (
     payments,
     privacy,
     projects,
+    report,
     scales,
     search,
     slips,
@@ -90,8 +91,9 @@ def build_parser() -> argparse.ArgumentParser:
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
     money = (dues, scales, payments, slips, bank, invoices, accounts)
     records = (files, search, members, tasks, merging, privacy)
-    for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, projects, mail, letters):
+    for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters, report):
         part.add_commands(commands)
+    projects.add_commands(commands)
     return parser
 
 

@@ -13,7 +13,19 @@ from PySide6.QtWidgets import QWidget
 from secretariat.base.collector import spare_loaded
 from secretariat.base.geography import communes
 from secretariat.base.i18n import N_
-from secretariat.directory.places import Dues, Events, Home, Mail, Meetings, Members, Place, Sitting, Writing
+from secretariat.directory.places import (
+    Dues,
+    Events,
+    Home,
+    Mail,
+    Meetings,
+    Members,
+    Objectives,
+    Place,
+    Projects,
+    Sitting,
+    Writing,
+)
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -52,6 +64,10 @@ TABS = (
     Tab(key="mail", place=Mail, label=N_("Mail"), icon="mail", page="mailing.page:MailPage"),
 )
 FRAMED = (
+    Tab(key="projects", place=Projects, label=N_("Labelled projects"), icon="tag", page="projects.page:ProjectsPage",
+        under="meetings"),
+    Tab(key="objectives", place=Objectives, label=N_("Objectives and actions"), icon="compass",
+        page="objectives.page:ObjectivesPage", under="meetings"),
     Tab(key="sitting", place=Sitting, label=N_("Sitting"), icon="vote", page="sitting.page:SittingPage"),
     Tab(key="writing", place=Writing, label=N_("Write"), icon="mail", page="mailing.desk:WritingPage"),
 )

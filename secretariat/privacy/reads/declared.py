@@ -17,6 +17,7 @@ from secretariat.dues import records as dues
 from secretariat.dues.records import Due, Invoice, Payment
 from secretariat.events import records as events
 from secretariat.events.records import Event, Registration, RegistrationPayment
+from secretariat.guard.records import GuardLimits
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.meetings import records as meetings
 from secretariat.meetings.decisions.records import Decision
@@ -37,6 +38,7 @@ from secretariat.press.records import Coverage, PressContact, Release
 from secretariat.privacy.reads.holdings import Fact, Holding, Law, erased, named, stays
 from secretariat.privacy.records import DataRequest, Erasure, Reprieve, Retention
 from secretariat.projects import records as projects
+from secretariat.reports.records import ReportFigure, ReportText, ReportVersion
 from secretariat.store.base import Record
 
 _DAY, _SINCE, _UNTIL, _AMOUNT, _STATE = N_("Day"), N_("Since"), N_("Until"), N_("Sum"), N_("State")
@@ -292,7 +294,8 @@ _NOBODYS = (
     *_nobodys(N_("Events"), Event, events.NamedKind, events.Closing, events.EventOption, events.HalfDay),
     *_nobodys(N_("Dues"), dues.Scale, dues.ScaleLine, dues.ScaleReduction, dues.Campaign, dues.Slip, dues.Allocation,
               bank.BankAccount, bank.BankLayout, association.Lock, AccountNumber),
-    *_nobodys(N_("Hours given"), HourRate),
+    *_nobodys(N_("Settings"), HourRate, GuardLimits),
+    *_nobodys(N_("Activity report"), ReportVersion, ReportFigure, ReportText),
     *_nobodys(N_("Settings"), association.Wording, members.Category, members.College, members.OwnField,
               members.CompetenceDomain, members.ImportMapping, members.SavedList, Body, Declaration, Retention,
               Erasure),

@@ -25,6 +25,7 @@ from secretariat.directory.places import (
     OneMeeting,
     Place,
     Sitting,
+    VotersTies,
     YourStatutes,
 )
 from secretariat.meetings.preparing.rows import AgendaOffer, MeetingPlan
@@ -144,6 +145,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
                 self.new_record()
             case AttendanceSheet():
                 self._with_meeting(self.actions_of.print_attendance)
+            case VotersTies():
+                self._with_meeting(self.actions_of.show_ties)
             case CertifiedExtract():
                 self._with_meeting(self._ask_extract)
             case Decisions(only_late):
@@ -366,6 +369,7 @@ def connect(page: MeetingsPage) -> None:
     page.list.bodies_asked.connect(page.show_bodies)
     page.list.decisions_asked.connect(page.show_decisions)
     page.list.seals_asked.connect(page.show_seals)
+    page.list.place_asked.connect(page.context.go_to)
     page.list.menu_asked.connect(page.open_menu_at)
     view = page.view
     VoteDrops(view, page.actions_of.open_online, page.actions_of.takes_online)
@@ -386,4 +390,5 @@ def connect(page: MeetingsPage) -> None:
     view.documents.open_asked.connect(page.actions_of.files.open_document)
     view.documents.remove_asked.connect(page.actions_of.files.remove_document)
     view.documents.dropped.connect(page.actions_of.files.attach_new)
+    view.quorum.ties_asked.connect(lambda: page.actions_of.show_ties())
     view.quorum.roll_asked.connect(lambda: page.go(MeetingStep.ROLL))
