@@ -39,6 +39,7 @@ def opinion_rows(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
     """The opinions whose resolutions exist, in the order in which they were put."""
     query = (
         select(Examination, Resolution, Meeting, Body.name, Project.title, Party.id, Party.name)
+        .select_from(Examination)
         .join(Resolution, Resolution.id == Examination.resolution_id)
         .join(Meeting, Meeting.id == Resolution.meeting_id)
         .join(Body, Body.id == Meeting.body_id)

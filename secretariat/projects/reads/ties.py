@@ -22,7 +22,7 @@ def tied_people(session: Session, project: Project, on: date) -> dict[int, tuple
     """By person who belongs to its carrier or to a partner on a day, or is one: that name, and whether it carries."""
     partners = select(ProjectPartner.party_id).where(ProjectPartner.project_id == project.id)
     is_party = (Party.id == project.carrier_id) | Party.id.in_(partners)
-    names = dict(session.execute(select(Party.id, Party.name).where(is_party)).tuples().all())
+    names = dict(session.execute(select(Party.id, Party.name).where(is_party)).all())
     working = select(Contact.person_id, Contact.organisation_id).where(
         Contact.organisation_id.in_(names), Contact.until.is_(None) | (Contact.until >= on)
     )
@@ -30,7 +30,7 @@ def tied_people(session: Session, project: Project, on: date) -> dict[int, tuple
     seated = select(Mandate.person_id, Mandate.organisation_id).where(
         Mandate.organisation_id.in_(names), last_on | (Mandate.ended_on >= on)
     )
-    ties = [*((each, each) for each in names), *session.execute(working).tuples(), *session.execute(seated).tuples()]
+    ties = [*((each, each) for each in names), *session.execute(working), *session.execute(seated)]
     ties.sort(key=lambda tie: tie[1] == project.carrier_id)  # the closer tie is the one that is told
     return {person_id: (names[party_id], party_id == project.carrier_id) for person_id, party_id in ties if party_id}
 

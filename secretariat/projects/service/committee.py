@@ -7,6 +7,7 @@ from datetime import date
 from sqlalchemy import select
 
 from secretariat.association.actions import Actions, reading
+from secretariat.association.reads import association_sheet
 from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.formats import date_text
@@ -157,7 +158,7 @@ def _refuse_other(given: OpinionRow, command: WriteOpinion) -> None:
 
 
 def _meeting(unit: WriteUnit, command: Schedule) -> Meeting:
-    """The one that was chosen, or a new one."""
+    """The one that was chosen, or a new one, where its body last met or else at the seat."""
     if command.meeting_id is not None:
         meeting = unit.get(Meeting, command.meeting_id)
         refuse_ended(meeting)
@@ -172,7 +173,12 @@ def _meeting(unit: WriteUnit, command: Schedule) -> Meeting:
         raise ProjectStep(N_("Projects are examined by a commission or a committee: choose one of their meetings."))
     if command.meeting_id is not None:
         return meeting
-    asked = SaveMeeting(kind=MeetingKind.COMMISSION, held_on=command.held_on, starts=command.starts)
+    last = unit.session.scalar(select(Meeting).where(Meeting.body_id == body.id).order_by(Meeting.id.desc()).limit(1))
+    where = last or association_sheet(unit.session)
+    asked = SaveMeeting(
+        kind=MeetingKind.COMMISSION, held_on=command.held_on, starts=command.starts, room=last.room if last else "",
+        street=where.street, postcode=where.postcode, city=where.city,
+    )  # fmt: skip
     return add_meeting(unit, asked, title=body.name, body_id=body.id)
 
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+from sqlalchemy import select
+
 from secretariat.association.actions import Actions, reading
 from secretariat.association.reads import association_sheet
 from secretariat.base.errors import Invalid, Refusal
@@ -221,7 +223,7 @@ def _keep_partners(unit: WriteUnit, project: Project, names: tuple[str, ...]) ->
             unit.delete(each)
             is_changed = True
     bearers = defaultdict(list)
-    query = present_memberships(Party.id, Party.name).join(Party, Party.id == Membership.party_id)
+    query = select(Party.id, Party.name).where(Party.id.in_(present_memberships(Membership.party_id)))
     for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))) if typed else ():
         bearers[fold(name)].append(party_id)
     for key, name in typed.items():

@@ -1,0 +1,96 @@
+"""Objectives that an assembly voted, their actions, and the page that the next one asks for."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import replace
+from datetime import date, time, timedelta
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
+from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Invalid
+from secretariat.meetings.commands import SaveMeeting
+from secretariat.meetings.decisions.rules import DecisionState, Horizon
+from secretariat.meetings.voting.records import Resolution
+from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.objectives.commands import SaveAction, SaveObjective
+from secretariat.objectives.phrases import vote_text
+from secretariat.objectives.service import NothingToTell, ObjectiveInUse
+from tests.helpers.reading import pages_of
+from tests.helpers.tables import assert_undoable
+from tests.services.board_sample import prepare_board
+from tests.services.voting_sample import add_resolution
+
+
+def assembly(app: Application, held_on: date) -> int:
+    return app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18)))
+
+
+def test_an_objective_is_voted_by_an_assembly_and_by_nothing_else(app: Application) -> None:
+    board, _people = prepare_board(app)
+    resolution = add_resolution(app, assembly(app, date(2026, 6, 18)))
+    with pytest.raises(Invalid, match="assemblée générale"):
+        app.objectives.save_objective(SaveObjective(title="Grandir", meeting_id=board))
+    voted = SaveObjective(title="Grandir", resolution_id=resolution)
+    with pytest.raises(Invalid, match="pas été adoptée"):
+        app.objectives.save_objective(voted)
+    with app.store.write("Adopted") as unit:
+        unit.get(Resolution, resolution).state = ResolutionState.ADOPTED
+    objective = assert_undoable(app, lambda: app.objectives.save_objective(voted))
+    app.objectives.save_objective(SaveObjective(title="Durer", meeting_id=assembly(app, date(2027, 6, 24))))
+    assert [" ".join(vote_text(each).split()) for each in app.objectives.plan().objectives] == [
+        "Voté par l’assemblée du 18 juin 2026, résolution 1", "Proposé à l’assemblée du 24 juin 2027",
+    ]  # fmt: skip
+    action = app.objectives.save_action(SaveAction(name="Salon", objective_id=objective))
+    with pytest.raises(ObjectiveInUse):
+        app.objectives.remove_objective(objective)
+    assert_undoable(app, lambda: app.objectives.remove_action(action))
+    assert_undoable(app, lambda: app.objectives.remove_objective(objective))
+
+
+def test_an_action_is_late_until_it_ends_and_keeps_the_day_of_its_end(app: Application, clock: FixedClock) -> None:
+    _board, people = prepare_board(app)
+    command = SaveAction(name="Salon", person_id=people["Léa"], responsible="Lé", due_on=date(2027, 5, 31))
+    command = replace(command, action_id=assert_undoable(app, lambda: app.objectives.save_action(command)))
+    assert [each.responsible for each in app.objectives.late()] == ["Léa Guérin"]
+    app.objectives.save_action(replace(command, state=DecisionState.DONE))
+    clock.instant += timedelta(days=3)
+    app.objectives.save_action(replace(command, state=DecisionState.DONE, standing="Deux cents visiteurs."))
+    (row,) = app.objectives.plan().actions
+    assert (row.is_late, row.closed_on, row.noted_on) == (False, date(2027, 6, 1), date(2027, 6, 4))
+    app.objectives.save_action(command)
+    assert app.objectives.late()[0].closed_on is None
+    with pytest.raises(Invalid, match="pourquoi"):
+        replace(command, state=DecisionState.DROPPED)
+    for unnamed in (lambda: SaveAction(name=" "), lambda: SaveObjective(title="")):
+        with pytest.raises(Invalid):
+            unnamed()
+
+
+def test_the_page_tells_what_the_last_assembly_did_not_hear_and_is_attached_once(app: Application) -> None:
+    prepare_board(app)
+    with pytest.raises(NothingToTell, match="rien à dire"):
+        app.objectives.print_page(io.BytesIO())
+    held = assembly(app, date(2026, 6, 18))
+    objective = app.objectives.save_objective(SaveObjective(title="Grandir", meeting_id=held))
+    save, base = app.objectives.save_action, SaveAction(name="Siège")
+    save(base)
+    base = replace(base, objective_id=objective)
+    save(replace(base, name="Ancienne", state=DecisionState.DONE, closed_on=date(2026, 5, 1)))
+    save(replace(base, name="Locaux", horizon=Horizon.LONG, responsible="Le bureau"))
+    save(replace(base, name="Annuaire", state=DecisionState.DONE, standing="En ligne."))
+    save(replace(base, name="Guide", due_on=date(2027, 3, 1)))
+    with pytest.raises(NothingToTell, match="Aucune assemblée"):
+        app.objectives.page_to_attach()
+    coming = assembly(app, date(2027, 6, 24))
+    for _twice in range(2):
+        app.meetings.save_document(app.objectives.page_to_attach())
+    (document,) = app.meetings.sheet(coming).documents
+    page = " ".join(pages_of(app.meetings.document_content(document.digest or "")).split())
+    for each in ("assemblée du 24 juin 2027", "3 actions : 1 faite, 1 à faire, 1 en retard", "Le bureau", "En ligne."):
+        assert each in page
+    assert page.index("Guide") < page.index("Annuaire") < page.index("Locaux")
+    assert not any(each in page for each in ("Ancienne", "Siège"))
