@@ -29,12 +29,14 @@ from secretariat.cli import (
     members,
     merging,
     payments,
+    pledges,
     privacy,
     projects,
     report,
     scales,
     search,
     slips,
+    subsidies,
     tasks,
     votes,
     ways,
@@ -67,6 +69,11 @@ _USAGE = (
     N_("the following arguments are required: %s"),
     N_("unrecognized arguments: %s"),
     N_("expected one argument"),
+    N_("expected at least one argument"),
+    N_("one of the arguments %s is required"),
+    N_("not allowed with argument %s"),
+    N_("ambiguous option: %(option)s could match %(matches)s"),
+    N_("ignored explicit argument %r"),
     N_("invalid choice: %(value)r (choose from %(choices)s)"),
     N_("invalid %(type)s value: %(value)r"),
 )
@@ -89,8 +96,8 @@ def build_parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
-    money = (dues, scales, payments, slips, bank, invoices, accounts)
-    records = (files, search, members, tasks, merging, privacy)
+    records = (files, search, members, pledges, tasks, merging, privacy)
+    money = (dues, scales, payments, slips, bank, invoices, subsidies, accounts)
     for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters, report):
         part.add_commands(commands)
     projects.add_commands(commands)

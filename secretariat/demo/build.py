@@ -23,10 +23,13 @@ from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
 from secretariat.demo.notes import save_notes
 from secretariat.demo.objectives import save_objectives
-from secretariat.demo.past_events import make_past_events
+from secretariat.demo.past_events import make_past_events, with_habits
+from secretariat.demo.pledges import save_pledges
+from secretariat.demo.press import save_press
 from secretariat.demo.privacy import save_request
 from secretariat.demo.projects import save_projects
 from secretariat.demo.statutes import demo_statutes
+from secretariat.demo.subsidies import save_subsidies
 from secretariat.directory.criteria import GROUP, LATE
 from secretariat.members.commands import SaveCategory, SaveCollege, SaveList
 from secretariat.members.rules.criteria import Criterion, Relation
@@ -115,9 +118,10 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
         for each in people
     ]
     city = "Niort" if figures.territory is Territory.METROPOLE else "Nouméa"
-    services.events.add_events_in_bulk(make_events(random, figures, today, guests, city))
+    events = with_habits(make_events(random, figures, today, guests, city), guests)
+    services.events.add_events_in_bulk(events)
     sign_last_training(services, today)
-    services.events.add_events_in_bulk(make_past_events(figures, today, guests, made, city))
+    services.events.add_events_in_bulk(make_past_events(figures, today, events, guests, made))
     _report(progress, 3)
     place = {"street": "2, allée des Tilleuls", "postcode": "79000" if city == "Niort" else "98800", "city": city}
     seated = _distinct(people, figures.board)
@@ -133,6 +137,9 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     save_projects(services, board, today)
     save_request(services, people[-1], today)
     save_notes(services, people, today)
+    save_pledges(services, figures, today)
+    save_press(services, figures, today, is_whole=members is None)
+    save_subsidies(services, figures, today)
     save_tenders(services, today, {domain for each in made for domain in each.domains})
     if members is None:
         send_last_letter(services, today)

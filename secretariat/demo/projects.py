@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
-from secretariat.base.dates import previous_working_day
+from secretariat.base.dates import next_working_day, previous_working_day
 from secretariat.bodies.commands import SaveMandate
 from secretariat.bodies.rules import BodyKind
 from secretariat.demo.bodies import Board
@@ -92,7 +92,7 @@ class _Committee:
         """Files read and put on the agenda of one meeting; its id. The ``partner`` is in the second project."""
         service, meeting_id = self.services.projects, None
         for rank, told in enumerate(projects):
-            project_id = self.receive(told, call, held_on + timedelta(days=11), partner if rank == 1 else "")
+            project_id = self.receive(told, call, _closing(held_on), partner if rank == 1 else "")
             service.admit(project_id)
             first, second = (self.readers[(rank + step) % len(self.readers)].person_id for step in (0, 1))
             service.name_rapporteurs(NameRapporteurs(project_id=project_id, first_id=first, second_id=second))
@@ -112,7 +112,7 @@ class _Committee:
     def hold(self, projects: Sequence[_Told], call: str, held_on: date, partner: str = "") -> None:
         """Voted, written up and notified."""
         services, chair = self.services, self.readers[0]
-        with self.on(held_on - timedelta(days=22)):
+        with self.on(previous_working_day(held_on - timedelta(days=22))):
             meeting_id = self.prepare(projects, call, held_on, partner)
         services.meetings.convene(meeting_id, on=held_on - timedelta(days=10))
         sitting = Sitting(services=services, meeting_id=meeting_id, held_on=held_on, zone=services.zone)
@@ -136,6 +136,10 @@ class _Committee:
             chosen = {each.party_id: (each.channel,) for each in letters.addressees if each.aside is None}
             enclosures = [each.key for each in letters.enclosures]
             services.outbox.record_left(services.write_out(letters, chosen, enclosures=enclosures, held_s=0))
+
+
+def _closing(held_on: date) -> date:
+    return next_working_day(held_on + timedelta(days=10))
 
 
 def save_projects(services: Any, board: Board, today: date) -> None:
@@ -174,4 +178,4 @@ def save_projects(services: Any, board: Board, today: date) -> None:
     committee.hold(_LAST, f"Territoires numériques {last.year}", last, seated[-1].organisation)
     with committee.on(today - timedelta(days=6)):
         committee.prepare(_COMING, f"Transitions {coming.year}", coming)
-    committee.receive(_NEW, f"Transitions {coming.year}", coming + timedelta(days=11))
+    committee.receive(_NEW, f"Transitions {coming.year}", _closing(coming))

@@ -54,10 +54,7 @@ def signing_sheet(pledge: PledgeRow, line: SignatoryLine | None) -> SigningSheet
 
 def wall(sheet: PledgeSheet) -> Wall:
     """Those who gave their leave, each once with the day of the signature; the others are only counted (NET-43)."""
-    names = [
-        (each.name, " · ".join(filter(None, (public_signer(each), short_date(each.signatures[0].signed_on)))))
-        for each in sheet.published
-    ]
+    names = [(each.name, short_date(each.signatures[0].signed_on), public_signer(each)) for each in sheet.published]
     return Wall(
         title=sheet.pledge.title, subtitle=_subtitle(sheet.pledge), names=names,
         count=count_words(sheet), note=unnamed_words(sheet),
@@ -94,4 +91,5 @@ class PledgeLetters(WrittenLetters):
             return files
         pledge, page = self.sheet.pledge, io.BytesIO()
         write_signing_sheets(page, self.head, [signing_sheet(pledge, self._lines[addressee.party_id])])
-        return (*files, File(name=f"{safe_file_name(f'{pledge.title} - {addressee.name}')}.pdf", content=page.getvalue()))
+        return (*files,
+                File(name=f"{safe_file_name(f'{pledge.title} - {addressee.name}')}.pdf", content=page.getvalue()))

@@ -22,9 +22,11 @@ from secretariat.directory.places import (
     Members,
     Objectives,
     Place,
+    Pledges,
     Projects,
     Sitting,
     Writing,
+    YearReport,
 )
 
 if TYPE_CHECKING:
@@ -70,6 +72,10 @@ FRAMED = (
         page="objectives.page:ObjectivesPage", under="meetings"),
     Tab(key="sitting", place=Sitting, label=N_("Sitting"), icon="vote", page="sitting.page:SittingPage"),
     Tab(key="writing", place=Writing, label=N_("Write"), icon="mail", page="mailing.desk:WritingPage"),
+    Tab(key="pledges", place=Pledges, label=N_("Pledges"), icon="sign", page="pledges.page:PledgesPage",
+        under="members"),
+    Tab(key="report", place=YearReport, label=N_("Year’s report"), icon="table", page="reports.page:ReportPage",
+        under="home"),
 )
 """Pages with a frame of their own, that no tab leads to."""
 

@@ -40,7 +40,7 @@ def test_the_committee_the_marks_and_the_file_are_counted_back(closes_on: date, 
 def test_new_caledonia_has_no_committee_on_its_own_holiday() -> None:
     closes_on = date(2027, 10, 4)
     assert counted_back(closes_on, Delays()).committee_on == date(2027, 9, 24)
-    assert counted_back(closes_on, Delays(), "").committee_on == date(2027, 9, 23)
+    assert counted_back(closes_on, Delays(), "caledonie").committee_on == date(2027, 9, 23)
 
 
 @given(st.dates(date(2020, 1, 1), date(2040, 1, 1)))

@@ -115,8 +115,9 @@ def test_news_are_asked_each_year_until_the_project_is_over(app: Application, co
 
 def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(app: Application, committee: Committee) -> None:
     project, service = committee.labelled(), app.projects
-    with pytest.raises(Invalid, match="LAB-2027-001"):
-        service.save_project(committee.command(call_title="Un autre appel", project_id=project))
+    with pytest.raises(Invalid, match="LAB-2027-001") as refused:
+        service.save_project(committee.command(call_title="Un autre appel", partners=("Duna",), project_id=project))
+    assert set(refused.value.errors) == {"call_title", "partners"}
     with pytest.raises(ProjectStep, match="a rendu son avis"):
         service.give_marks(GiveMarks(review_id=service.project(project).reviews[0].id, marks=GOOD[1]))
     with pytest.raises(ProjectStep, match="conservé"):

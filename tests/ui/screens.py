@@ -23,11 +23,17 @@ from secretariat.directory.places import (
     Members,
     MinutesRegister,
     NewSlip,
+    Objectives,
     OneGroup,
     OneMeeting,
+    Pledges,
+    Press,
+    Projects,
     Scales,
     Sitting,
+    Subsidies,
     WeeklyLetter,
+    YearReport,
     YourStatutes,
 )
 from secretariat.meetings.voting.rules.questions import Question
@@ -83,6 +89,12 @@ def _record(window: MainWindow) -> None:
     window.current_page().arrangement.enlarge()  # type: ignore[attr-defined]
 
 
+def _report(window: MainWindow) -> None:
+    window.go_to(YearReport())
+    settle(window)
+    window.current_page().open("events")  # type: ignore[attr-defined]
+
+
 def _at(step: MeetingStep) -> Way:
     return lambda window: window.go_to(OneMeeting(assembly(an_app(window)), step))
 
@@ -95,6 +107,8 @@ SCREENS: dict[str, Way] = {
     "debts": lambda window: window.go_to(LateDues()),
     "payments": _payments,
     "pile": lambda window: window.go_to(NewSlip()),
+    "subsidies": lambda window: window.go_to(Subsidies()),
+    "subsidy": lambda window: window.go_to(Subsidies(1)),
     "accountant": lambda window: window.go_to(Accountant()),
     "headcounts": lambda window: window.go_to(Headcounts()),
     "bank": _bank,
@@ -109,10 +123,16 @@ SCREENS: dict[str, Way] = {
     "decisions of all": lambda window: window.go_to(Decisions()),
     "mail": lambda window: window.go_to(Mail()),
     "letter": lambda window: window.go_to(WeeklyLetter()),
+    "pledges": lambda window: window.go_to(Pledges()),
+    **{f"press {part}": lambda window, part=part: window.go_to(Press(part))
+       for part in ("releases", "contacts", "coverage")},
     "seals": lambda window: window.go_to(MinutesRegister()),
     "signed minutes": _signed_minutes,
+    "projects": lambda window: window.go_to(Projects()),
+    "objectives": lambda window: window.go_to(Objectives()),
     "club": lambda window: window.go_to(OneGroup()),
     "record": _record,
+    "report": _report,
     **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
     "your statutes": lambda window: window.go_to(YourStatutes()),
 }  # fmt: skip

@@ -36,6 +36,7 @@ from secretariat.directory.places import (
     MailToRedo,
     PersonalData,
     Sitting,
+    VotersTies,
     WeeklyLetter,
 )
 from secretariat.directory.rows import MemberRow
@@ -56,6 +57,7 @@ from secretariat.ui.mailing.redo import RedoLine
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.meeting_papers import ExtractDialog
 from secretariat.ui.meetings.minutes_course import MinutesCourse
+from secretariat.ui.meetings.ties import TiesDialog
 from secretariat.ui.members import moves
 from secretariat.ui.members.admission import AdmissionDialog
 from secretariat.ui.members.bulk import BulkDialog
@@ -67,12 +69,14 @@ from secretariat.ui.members.lists import open_list
 from secretariat.ui.notes.forms import open_note
 from secretariat.ui.notes.tasks import ask_task
 from secretariat.ui.privacy.dialog import open_privacy
+from secretariat.ui.projects.forms import CarrierEdit
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
 from secretariat.ui.widgets.form import Form, write
 from secretariat.ui.widgets.values import CountEdit, MoneyEdit
 from tests.ui import places
+from tests.ui import project_ways as projects
 from tests.ui.forms import (
     Way,
     close_dialogs,
@@ -81,6 +85,8 @@ from tests.ui.forms import (
     members,
     on_agenda,
     open_form,
+    pledges,
+    press,
     sending_button,
     sources,
 )
@@ -88,10 +94,17 @@ from tests.ui.hands import Hands
 from tests.ui.interview import open_statutes
 from tests.ui.signing import header_of
 from tests.ui.test_mail_page import SENDER, write_to
+from tests.ui.test_subsidies import subsidies
 from tests.ui.trainings import a_half_day
 from tests.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
+
+def the_limits(window: MainWindow) -> None:
+    window.go_to(VotersTies())
+    settle(window)
+    next(each for each in window.findChildren(TiesDialog) if each.isVisible()).ask_limits()
+
 
 def company(window: MainWindow) -> MemberRow:
     page = members(window)
@@ -346,6 +359,12 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("dues/payment.py", in_campaign(lambda page: page.new_record())),
         ("dues/side.py", in_campaign(lambda page: page.edit_record())),
     ],
+    "dues, subsidies": [
+        ("subsidies/forms.py", lambda window: subsidies(window).new_record()),
+        ("subsidies/forms.py", lambda window: subsidies(window, 5).say_sent()),
+        ("subsidies/expense.py", lambda window: subsidies(window, 5).edit_expense(None)),
+        ("subsidies/answers.py", lambda window: subsidies(window, 5).papers.entries.lines()[0].click()),
+    ],
     "dues, instalments": [("dues/side.py", instalments)],
     "dues, exchange": [("dues/side.py", an_exchange)],
     "dues, invoice": [("dues/invoices.py", an_invoice)],
@@ -369,6 +388,10 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("bodies/editors.py", lambda window: in_bodies(window, lambda view: view.new_mandate())),
         ("bodies/hours.py", lambda window: in_bodies(window, lambda view: view._open_hours(None))),
     ],
+    "meetings, rate": [("bodies/hours_actions.py", lambda window: in_bodies(window, lambda view: view._open_rate()))],
+    "meetings, ties": [("meetings/ties.py", the_limits)],
+    "projects": [("projects/forms.py", way) for way in projects.FORMS],
+    "objectives": [("objectives/forms.py", way) for way in (projects.an_objective, lambda window: window.new_record())],
     "meetings, election": [("meetings/candidates.py", an_election)],
     "meetings, minutes": [
         ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.SIGNED))),
@@ -386,6 +409,15 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
             lambda window: PersonalData(window.context.opened.directory.rows()[0].id))),
     ],
     "mail": [("mailing/redo.py", a_refused_address)],
+    "pledges": [
+        ("pledges/forms.py", lambda window: pledges(window).new_text()),
+        ("pledges/forms.py", lambda window: (page := pledges(window)).sign(page.sheet.to_ask[0])),
+        ("pledges/forms.py", lambda window: pledges(window, 2).note_approach()),
+    ],
+    "mail, press": [
+        ("press/forms.py", lambda window, part=part: press(window, part).new_record())
+        for part in ("releases", "contacts", "coverage")
+    ],
     "mail, letter": [("newsletter/tenders.py", a_tender)],
     "home": [
         ("settings/cards.py", in_settings("categories", "Ajouter une catégorie")),
@@ -418,7 +450,7 @@ def fill(control: QWidget, today: date, member: int) -> None:
         control.set_value(12)
     elif isinstance(control, PersonField):
         control.setText(next(iter(control._choices)))
-    elif isinstance(control, MemberField):
+    elif isinstance(control, MemberField | CarrierEdit):
         control.set_value(member)
     elif isinstance(control, QComboBox):
         control.setCurrentIndex(next(at for at in range(control.count()) if control.itemData(at) is not None))

@@ -14,10 +14,12 @@ from secretariat.directory.agenda.debts import debt_lines
 from secretariat.directory.agenda.figures import event_figures
 from secretariat.directory.agenda.headcounts import headcount_lines
 from secretariat.directory.agenda.mailings import mailing_lines
+from secretariat.directory.agenda.pledges import pledge_lines
 from secretariat.directory.agenda.prefecture import prefecture_lines
 from secretariat.directory.agenda.preparation import preparation_lines, statutes_lines
 from secretariat.directory.agenda.privacy import privacy_lines
 from secretariat.directory.agenda.projects import project_lines
+from secretariat.directory.agenda.subsidies import subsidy_lines
 from secretariat.directory.places import (
     Backups,
     BankLines,
@@ -63,6 +65,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *_dues_lines(facts),
         *_bank_lines(facts),
         *_cheque_lines(facts),
+        *subsidy_lines(facts),
         *headcount_lines(facts),
         *mailing_lines(facts),
         *_event_lines(facts),
@@ -71,6 +74,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *prefecture_lines(facts),
         *_member_lines(facts),
         *privacy_lines(facts),
+        *pledge_lines(facts),
         *statutes_lines(facts),
         *_copy_lines(facts),
     ]

@@ -9,6 +9,7 @@ from pathlib import Path
 from secretariat.directory.places.place import Place as Place
 from secretariat.directory.places.pledges import *  # noqa: F403
 from secretariat.directory.places.projects import *  # noqa: F403
+from secretariat.directory.places.reports import *  # noqa: F403
 from secretariat.directory.places.writing import *  # noqa: F403  (all places are asked for here)
 
 
@@ -183,6 +184,17 @@ class Payments(Dues):
 
 class OnePayment(Payments):
     """The same at a payment, only to be read."""
+
+
+@dataclass(frozen=True)
+class Subsidies(Dues):
+    """« Financements », at one of them if told."""
+
+    subsidy_id: int | None = None
+
+
+class NewSubsidy(Subsidies):
+    """The form of a new request."""
 
 
 class Accountant(Dues):

@@ -28,7 +28,7 @@ def attestation(paper: Stationery, project: ProjectRow) -> Attestation:
     facts = (
         (_("Project"), project.title), (_("Carrier"), project.carrier), (_("Partners"), enumeration(project.partners)),
         (_("Call for projects"), phrases.call_text(project)),
-        (_("Examined by"), _("{meeting} of {date}", meeting=label.body, date=date_text(label.given_on))),
+        (_("Examined by"), _("{body}, sitting of {date}", body=label.body, date=date_text(label.given_on))),
         (_("Opinion"), _(label.opinion.label)),
     )  # fmt: skip
     terms = [
@@ -77,7 +77,7 @@ def grid_paper(paper: Stationery, project: ProjectRow) -> Summary:
     current = project.current
     parts = (
         Part(title=_("The project"), texts=tuple(filter(None, told))),
-        Part(title=_("The grid"), columns=columns, rows=rows, texts=(phrases.proposal_text(project),)),
+        Part(title=_("The grid"), columns=columns, rows=rows, leads=(phrases.proposal_text(project),)),
         *(Part(title=each.name, texts=(each.comment,)) for each in project.reviews if each.comment),
         Part(title=_("Who steps aside"), texts=tuple(map(phrases.aside_text, current.recused if current else ()))),
     )

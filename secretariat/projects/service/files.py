@@ -26,7 +26,7 @@ from secretariat.projects.service.base import ProjectStep, follow_file, in_hand,
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
 
-_ATTESTED = ("title", "carrier_id", "call_title")
+_ATTESTED = ("title", "carrier_id", "call_title", "closes_on")
 _UNJUDGED = (Stage.REVIEW, Stage.READY, Stage.SCHEDULED)
 
 
@@ -64,7 +64,10 @@ class FileActions(Actions):
                     N_("Attestation {number} says this: it no longer changes. For another call, present the project"
                        " again."), number=before.label.number,
                 )  # fmt: skip
-                if wrong := {name: said for name in _ATTESTED if getattr(before, name) != getattr(command, name)}:
+                wrong = {name: said for name in _ATTESTED if getattr(before, name) != getattr(command, name)}
+                if set(map(fold, before.partners)) != set(map(fold, command.partners)):
+                    wrong["partners"] = said
+                if wrong:
                     raise Invalid(wrong)
             received_on = command.received_on or (before.received_on if before else self._today(unit))
             project = unit.save(Project, command.project_id, command, received_on=received_on)

@@ -210,6 +210,11 @@ class ProjectsPage(BesidePage):
         else:
             self.context.go_to(place)
 
+    def end(self) -> None:
+        """Ask why the project that is shown goes no further."""
+        if (project := self._in_hand()) is not None:
+            self._forms().stop(project)
+
     def _remove(self) -> None:
         if (project := self._in_hand()) is not None:
             self.do(partial(self.app.projects.remove, project.id, project.version))
@@ -234,9 +239,9 @@ class ProjectsPage(BesidePage):
         menu.addAction(_("Present it for another call…"), lambda: self.ask(Ask.AGAIN))
         menu.addSeparator()
         if project.stop is None and project.label is not None:
-            menu.addAction(_("Withdraw the label"), lambda: self._forms().stop(project))
+            menu.addAction(_("Withdraw the label"), self.end)
         elif stage in (Stage.RECEIVED, Stage.REVIEW, Stage.READY):
-            menu.addAction(_("Not admissible, or withdrawn…"), lambda: self._forms().stop(project))
+            menu.addAction(_("Not admissible, or withdrawn…"), self.end)
         if not project.opinions:
             menu.addAction(_("Remove (typed by mistake)"), self._remove)
         return menu
