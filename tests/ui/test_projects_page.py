@@ -36,8 +36,8 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: Mai
         for key, text in zip(page.editor.form.fields, texts, strict=False):
             page.editor.form.focus(key)
             hands.type(text)
-            if (popup := QApplication.activePopupWidget()) is not None:
-                popup.hide()
+            if QApplication.activePopupWidget() is not None:
+                hands.press("Down", "Return")
         hands.press("Ctrl+Return")
         assert not page.is_editing, page.editor.form.wrong_keys()
 
