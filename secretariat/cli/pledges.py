@@ -92,12 +92,14 @@ def _counts(sheet: PledgeSheet) -> dict[str, Any]:
 
 
 def _told(line: SignatoryLine) -> dict[str, Any]:
-    keys = ("signed_on", "signer", "capacity", "means", "is_public", "withdrawn_on")
+    signatures = [
+        {"version": each.number, "signed_on": each.signed_on, "signer": each.signer, "capacity": each.capacity,
+         "means": each.means, "is_public": each.is_public, "withdrawn_on": each.withdrawn_on}
+        for each in line.signatures
+    ]  # fmt: skip
     return {
         "number": line.number, "name": line.name, "is_member": line.is_member, "state": line.commitment,
-        "asked_on": line.asked_on,
-        "signatures": [{"version": each.number, **{key: getattr(each, key) for key in keys}}
-                       for each in line.signatures],
+        "asked_on": line.asked_on, "signatures": signatures,
     }  # fmt: skip
 
 
@@ -186,10 +188,11 @@ def sign(context: CommandContext, arguments: Any) -> None:
     if ids and not is_told:
         app.pledges.sign_together(SignTogether(line_ids=ids, **common))
     else:
-        told = {key: getattr(arguments, key) for key in ("name", "email", "signer", "capacity")}
-        app.pledges.save_signature(
-            SaveSignature(party_id=ids[0] if ids else None, is_person=arguments.person, **told, **common)
-        )
+        party_id = ids[0] if ids else None
+        app.pledges.save_signature(SaveSignature(
+            party_id=party_id, is_person=arguments.person, name=arguments.name,
+            email=arguments.email, signer=arguments.signer, capacity=arguments.capacity, **common,
+        ))  # fmt: skip
     _say_done(context, arguments, text.id)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import partial
 
 from secretariat.base.i18n import _
 from secretariat.documents.blocks import Block, PlacedBox, Strip, gap, paragraph
@@ -40,7 +41,7 @@ def write_release(target: Target, head: Letterhead, release: ReleasePaper) -> in
 
 def _strips(release: ReleasePaper, accent: str, size: float) -> list[Strip]:
     pitch = size / 2
-    strips = paragraph(f"{_('Press release')} · {release.dateline}", size=10.0, face=Face.SEMIBOLD, fill=accent)
+    strips = paragraph(" · ".join((_("Press release"), release.dateline)), size=10.0, face=Face.SEMIBOLD, fill=accent)
     if release.embargo:
         strips += [gap(1.0), *paragraph(release.embargo, size=10.0, face=Face.BOLD, fill=WARNING)]
     strips += [gap(5.0), *paragraph(release.title, size=19.0, pitch=8.6, face=Face.BOLD, mark=TITLE), gap(2.0)]
@@ -48,11 +49,11 @@ def _strips(release: ReleasePaper, accent: str, size: float) -> list[Strip]:
         for text in texts:
             strips += [gap(3.0), *paragraph(text, size=size, pitch=pitch, face=face)]
     if release.quote:
-        inset = {"x": MARGIN + 6.0, "wide": TEXT_WIDTH - 12.0}
-        lines = [*paragraph(release.quote, x=inset["x"], wide=inset["wide"], size=size, pitch=pitch, face=Face.ITALIC),
-                 *paragraph(release.quoted, x=inset["x"], wide=inset["wide"], size=9.5, pitch=5.4, fill=INK_SOFT)]
-        strips += [gap(5.0),
-                   *(each._replace(boxes=(PlacedBox(MARGIN, 0.0, 1.0, each.height, fill=accent),)) for each in lines)]
+        inset = partial(paragraph, x=MARGIN + 6.0, wide=TEXT_WIDTH - 12.0)
+        lines = inset(release.quote, size=size, pitch=pitch, face=Face.ITALIC)
+        lines += inset(release.quoted, size=9.5, pitch=5.4, fill=INK_SOFT)
+        strips.append(gap(5.0))
+        strips += [each._replace(boxes=(PlacedBox(MARGIN, 0.0, 1.0, each.height, fill=accent),)) for each in lines]
     if release.notes:
         strips.append(Strip(8.0, boxes=(PlacedBox(MARGIN, 7.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),), keeps_with_next=True))
     for title, text in release.notes:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from datetime import date
 
 from secretariat.base.fields import FieldCheck
@@ -128,7 +128,7 @@ class NoteApproach:
     def __post_init__(self) -> None:
         check = FieldCheck(self)
         check.squeeze_all()
-        for field in ("official", "made_on", "made_by"):
-            check.require(field)
+        for field in fields(self):
+            check.require(field.name)
         check.years()
         check.finish()

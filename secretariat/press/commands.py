@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from datetime import date, time
 
 from secretariat.base.fields import FieldCheck
@@ -59,7 +59,6 @@ class SaveRelease:
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
-        check.squeeze("title", "quoted", "contact")
         check.require("title", N_("Type a title that tells the news."))
         check.require("dated_on")
         check.require("lead", N_("Say in a few lines who, what, where, when and why."))
@@ -68,9 +67,10 @@ class SaveRelease:
             check.refuse(missing, N_("An embargo has a day and an hour: type both, or none."))
         if self.quote.strip():
             check.require("quoted", N_("Type who said it, and as what."))
-        for field in ("title", "lead", "text", "quote", "about"):
-            if len(getattr(self, field)) > (most := LONGEST_NOTE if field == "title" else LONGEST_RELEASE):
-                check.refuse(field, N_("This is longer than {most} letters: shorten it."), most=most)
+        for field in fields(self):
+            if len(str(getattr(self, field.name))) > (most := LONGEST_NOTE if field.name == "title"
+                                                      else LONGEST_RELEASE):
+                check.refuse(field.name, N_("This is longer than {most} letters: shorten it."), most=most)
         check.years()
         check.finish()
 

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 
+from secretariat.directory.agenda import TodayLine
 from secretariat.directory.places import Members, NewRelease, OneMember, PageBefore, Pledges
 from secretariat.pledges.commands import NoteApproach
 from secretariat.ui.home.page import Gathering
@@ -70,7 +73,7 @@ def test_after_a_new_version_all_are_asked_by_the_desk_which_leads_back(opened: 
     hands.click(page.card.ask)
     settle(opened)
     desk = opened.current_page()
-    assert [each.name for each in desk.opened.text.addressees] == to_ask(page)  # type: ignore[attr-defined]
+    assert [each.name for each in desk.text.addressees] == to_ask(page)  # type: ignore[attr-defined]
     opened.go_to(PageBefore())
     assert (opened.current_page(), opened.header.tab("members").isChecked()) == (page, True)
 
@@ -88,17 +91,22 @@ def test_the_list_of_members_and_a_record_lead_to_the_pledges(opened: MainWindow
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, PledgesPage)
-    assert (page.pledge.kind, page.side.name.whole_text(), page.side.state.text()) == ("manifesto", line.name, "Signée")
+    assert (page.pledge.kind, page.side.name.whole_text(), page.side.state.text) == ("manifesto", line.name, "Signée")
 
 
 def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened: MainWindow) -> None:
     app = opened.context.opened
     manifesto = app.pledges.pledges()[1].id
+
+    def on_first_page() -> tuple[TodayLine, ...]:
+        with ThreadPoolExecutor() as aside:  # the window itself never reads the file
+            return aside.submit(Gathering(app, opened.settings).sheet).result().lines
+
     for count in range(1, 9):
         if count in (1, 8):
-            assert "lobbying" not in [each.key for each in Gathering(app, opened.settings).sheet().lines]
+            assert "lobbying" not in [each.key for each in on_first_page()]
         app.pledges.note_approach(NoteApproach(pledge_id=manifesto, made_on=app.today, made_by="Léa", official="Maire"))
-    (line,) = (each for each in Gathering(app, opened.settings).sheet().lines if each.key == "lobbying")
+    (line,) = (each for each in on_first_page() if each.key == "lobbying")
     assert line.place == Pledges(manifesto)
     assert pledges(opened, manifesto).card.strip.isVisible()
 
@@ -117,7 +125,7 @@ def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(opened: M
     assert sheet.title.text() == "Un titre"
     sheet.buttons[0].click()
     settle(opened)
-    text = opened.current_page().opened.text  # type: ignore[attr-defined]
+    text = opened.current_page().text  # type: ignore[attr-defined]
     assert (text.subtitle, [each.aside is None for each in text.addressees].count(True)) == ("Un titre", 5)
 
 

@@ -72,7 +72,7 @@ def open_text(
 
     values: dict[str, Any] = {"dated_on": today, "kind": PledgeKind.CHARTER}
     if pledge is not None:
-        values |= {key: getattr(pledge, key) for key in ("title", "kind", "is_open")}
+        values |= {"title": pledge.title, "kind": pledge.kind, "is_open": pledge.is_open}
         values |= {"text": pledge.edition.text, "adopted_by": pledge.edition.adopted_by, "is_correction": is_correction}
         values |= {"dated_on": pledge.edition.dated_on} if is_correction else {}
     dialog.begin(values)
@@ -87,10 +87,8 @@ def _add_when(form: Form, context: UiContext) -> None:
     form.add("means", _("How it was signed"), EnumField(Means, labels(Means)), 6)
 
 
-def _add_consent(form: Form) -> QCheckBox:
-    box = QCheckBox(_("The person gave express consent"))
-    form.add("has_consented", _("An opinion is kept on file"), box)
-    return box
+def _add_consent(form: Form) -> None:
+    form.add("has_consented", _("An opinion is kept on file"), QCheckBox(_("The person gave express consent")))
 
 
 def signature_form(
@@ -125,9 +123,12 @@ def signature_form(
     form.set_values({key: getattr(kept, key) for key in form.fields} if kept else values)
 
     def follow() -> None:
-        for key in form.fields.keys() & {"signer", "is_signer_public",
-                                         "has_consented"} if "name" in form.fields else ():
-            form.fields[key].setVisible(person.isChecked() == (key == "has_consented"))
+        """A person has no signer, and only a person is asked for consent."""
+        if "name" in form.fields:
+            for key in ("signer", "is_signer_public"):
+                form.fields[key].setVisible(not person.isChecked())
+            if "has_consented" in form.fields:
+                form.fields["has_consented"].setVisible(person.isChecked())
 
     def make(typed: Mapping[str, Any]) -> SaveSignature:
         told = {"name": who.name, "is_person": is_person} if who else {}
