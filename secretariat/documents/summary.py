@@ -20,7 +20,7 @@ from secretariat.documents.target import Target
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """Cells are formatted texts, one per column; ``leads`` stand above them, ``texts`` below; ``prose`` is set larger."""
+    """Cells are formatted texts, one per column; ``leads`` stand above, ``texts`` below; ``prose`` is set larger."""
 
     title: str
     leads: tuple[str, ...] = ()
