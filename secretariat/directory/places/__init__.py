@@ -6,6 +6,7 @@ import enum
 from dataclasses import dataclass
 from pathlib import Path
 
+from secretariat.directory.places.mail import *  # noqa: F403
 from secretariat.directory.places.place import Place as Place
 from secretariat.directory.places.pledges import *  # noqa: F403
 from secretariat.directory.places.projects import *  # noqa: F403
@@ -290,47 +291,6 @@ class OneGroup(Bodies):
     """The page of a club or a commission; without any named, of the one that was shown last."""
 
     body_id: int | None = None
-
-
-@dataclass(frozen=True)
-class Mail(Place):
-    """What was sent, and what became of it."""
-
-
-@dataclass(frozen=True)
-class OneMailing(Mail):
-    """What was written to its readers at once."""
-
-    mailing_id: int
-
-
-@dataclass(frozen=True)
-class MailToRedo(Mail):
-    """What did not reach its readers."""
-
-
-@dataclass(frozen=True)
-class LettersToPost(Mail):
-    """The letters that are printed and not posted."""
-
-
-class WeeklyLetter(Mail):
-    """The letter of the week."""
-
-
-@dataclass(frozen=True)
-class Press(Mail):
-    """« Presse et partenaires », at one of its parts: releases, contacts or coverage."""
-
-    part: str = ""
-
-
-class NewRelease(Press):
-    """A release to write, which begins with today's figures."""
-
-
-class Models(Mail):
-    """The texts of all letters."""
 
 
 @dataclass(frozen=True)
