@@ -69,12 +69,14 @@ from secretariat.ui.members.lists import open_list
 from secretariat.ui.notes.forms import open_note
 from secretariat.ui.notes.tasks import ask_task
 from secretariat.ui.privacy.dialog import open_privacy
+from secretariat.ui.projects.forms import CarrierEdit
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
 from secretariat.ui.widgets.form import Form, write
 from secretariat.ui.widgets.values import CountEdit, MoneyEdit
 from tests.ui import places
+from tests.ui import project_ways as projects
 from tests.ui.forms import (
     Way,
     close_dialogs,
@@ -388,6 +390,8 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     ],
     "meetings, rate": [("bodies/hours_actions.py", lambda window: in_bodies(window, lambda view: view._open_rate()))],
     "meetings, ties": [("meetings/ties.py", the_limits)],
+    "projects": [("projects/forms.py", way) for way in projects.FORMS],
+    "objectives": [("objectives/forms.py", way) for way in (projects.an_objective, lambda window: window.new_record())],
     "meetings, election": [("meetings/candidates.py", an_election)],
     "meetings, minutes": [
         ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.SIGNED))),
@@ -446,7 +450,7 @@ def fill(control: QWidget, today: date, member: int) -> None:
         control.set_value(12)
     elif isinstance(control, PersonField):
         control.setText(next(iter(control._choices)))
-    elif isinstance(control, MemberField):
+    elif isinstance(control, MemberField | CarrierEdit):
         control.set_value(member)
     elif isinstance(control, QComboBox):
         control.setCurrentIndex(next(at for at in range(control.count()) if control.itemData(at) is not None))

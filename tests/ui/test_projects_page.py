@@ -1,0 +1,122 @@
+"""Projects and objectives in the window, by the keyboard."""
+
+from __future__ import annotations
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from secretariat.directory.places import Meetings, RulesOfLabel
+from secretariat.meetings.decisions.rules import DecisionState
+from secretariat.projects.rules import Opinion, Stage
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.page import MeetingsPage
+from secretariat.ui.projects.page import ProjectsPage
+from secretariat.ui.projects.words import Ask
+from tests.ui.hands import Hands
+from tests.ui.project_ways import objectives, project
+from tests.ui.windows import settle
+
+pytestmark = pytest.mark.leaves_home
+
+
+def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: MainWindow, hands: Hands) -> None:
+    app = opened.context.opened
+    known = next(each for each in app.projects.projects() if each.title.startswith("Réemploi"))
+    opened.go_to(Meetings())
+    settle(opened)
+    meetings = opened.current_page()
+    assert isinstance(meetings, MeetingsPage)
+    hands.click(meetings.list.projects)
+    page = opened.current_page()
+    assert isinstance(page, ProjectsPage)
+    assert opened.header.tab("meetings").isChecked()
+
+    def typed(*texts: str) -> None:
+        assert page.editor is not None
+        for key, text in zip(page.editor.form.fields, texts, strict=False):
+            page.editor.form.focus(key)
+            hands.type(text)
+            if QApplication.activePopupWidget() is not None:
+                hands.press("Down", "Return")
+        hands.press("Ctrl+Return")
+        assert not page.is_editing, page.editor.form.wrong_keys()
+
+    def go_on(words: str) -> None:
+        assert (page.view.main.text(), page.view.main.hasFocus()) == (words, True)
+        hands.press("Space")
+
+    opened.new_record()
+    settle(opened)
+    typed("Hydra", known.carrier, known.call_title, "")
+    go_on("Déclarer recevable")
+    go_on("Désigner les rapporteurs")
+    typed(*(each.name for each in known.reviews))
+    for marks in ("434352", "335443"):
+        go_on("Saisir les notes")
+        typed(*marks)
+    go_on("Inscrire au comité")
+    typed()
+    row = page.view.project
+    assert row is not None
+    assert row.current is not None
+    assert known.current is not None
+    assert (row.title, row.closes_on, row.stage) == ("Hydra", known.closes_on, Stage.SCHEDULED)
+    assert (row.current.meeting_id, row.current.opinion) == (known.current.meeting_id, Opinion.LABELLED)
+    hands.click(opened.header.tab("meetings"))
+    assert opened.current_page() is meetings
+
+
+def test_a_step_that_is_not_due_says_what_comes_first(opened: MainWindow) -> None:
+    said: list[str] = []
+    opened.context.notify = lambda text, **_more: said.append(text)  # type: ignore[method-assign]
+    for begins, ask, words in (("Données", Ask.MARKS, "recevable"), ("Jumeau", Ask.MARKS, "a voté"),
+                               ("Musée", Ask.OPINION, "aucun ordre"), ("Place", Ask.NEWS, "labellisé")):  # fmt: skip
+        page = project(opened, begins)
+        page.ask(ask)
+        assert (words in said.pop(), page.is_editing) == (True, False)
+
+
+def test_the_carrier_of_a_draft_is_found_again(opened: MainWindow, hands: Hands) -> None:
+    page = project(opened, "Données")
+    other = opened.context.opened.dues.payers()[0]
+    for is_again in (False, True):
+        page.edit_record()
+        settle(opened)
+        assert page.editor is not None
+        if not is_again:
+            page.editor.form.fields["carrier_id"].control.set_value(other.party_id)  # type: ignore[attr-defined]
+            page.editor.keep_draft()
+        assert page.editor.form.value("carrier_id") == other.party_id
+        page.leave_editor()
+
+
+def test_the_rules_are_typed_and_a_wrong_floor_is_said_at_its_field(opened: MainWindow, hands: Hands) -> None:
+    opened.go_to(RulesOfLabel())
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, ProjectsPage)
+    assert page.editor is not None
+    for text, wrong in (("3,8", ("reserves_from",)), ("3,25", ())):
+        page.editor.form.focus("reserves_from")
+        hands.type(text)
+        hands.press("Ctrl+Return")
+        assert page.editor.form.wrong_keys() == wrong
+    assert opened.context.opened.projects.rules().grid.floors == (350, 325, 200)
+
+
+def test_an_action_is_written_under_its_objective_and_marked_done(opened: MainWindow, hands: Hands) -> None:
+    page = objectives(opened)
+    hands.press("Down")
+    opened.new_record()
+    settle(opened)
+    hands.type("Salon")
+    hands.press("Ctrl+Return")
+    row = page.table.current_row()
+    assert row is not None
+    assert (row.name, row.objective) == ("Salon", page.heading.title.whole_text())
+    page.mark(row, DecisionState.DONE)
+    settle(opened)
+    assert "2 faites" in page.heading.subtitle.whole_text()
+    page.attach_page()
+    settle(opened)
+    assert "Où en sont nos objectifs" in opened.context.opened.history(limit=1)[0].label
