@@ -158,7 +158,7 @@ def step(context: CommandContext, arguments: Any) -> None:
     if kind is StepKind.ADVANCE:
         fitting = (each for each in row.advances if arguments.on and not each.done_on and amount in (None, each.amount))
         was = next(fitting, type(was)(kind=kind))
-    days: dict[str, Any] = {"subsidy_id": row.id, "due_on": day(arguments.due, Tense.EITHER, was.due_on),
+    days: dict[str, Any] = {"subsidy_id": row.id, "due_on": day(arguments.due, Tense.COMING, was.due_on),
                             "done_on": day(arguments.on, Tense.PAST, was.done_on)}
     if kind in PAID:
         service.save_instalment(SaveInstalment(

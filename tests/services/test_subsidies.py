@@ -230,11 +230,18 @@ def test_francs_have_no_decimals(app: Application) -> None:
 
 
 def test_a_colleague_is_not_overwritten(app: Application) -> None:
-    shown = row(app, granted(app))
+    spend(app, id_ := granted(app), "Salaires", 10)
+    shown, cost = row(app, id_), app.subsidies.sheet(id_).costs[0]
     with elsewhere(app) as other:
-        render(other, shown.id)
-    with pytest.raises(StaleRecord):
-        app.subsidies.date_step(DateStep(subsidy_id=shown.id, version=shown.version, kind=StepKind.REPORT))
+        render(other, id_)
+        spend(other, id_, "Salaires", 10, id=cost.id, shares=(("Animation", 50),))
+    for late in (
+        lambda: app.subsidies.date_step(DateStep(subsidy_id=id_, version=shown.version, kind=StepKind.REPORT)),
+        lambda: app.subsidies.save_answers(SaveAnswers(subsidy_id=id_, version=shown.version, answers={})),
+        lambda: spend(app, id_, "Salaires", 10, id=cost.id, version=cost.version),
+    ):
+        with pytest.raises(StaleRecord):
+            late()
 
 
 def test_a_line_classed_as_a_grant_pays_the_instalment_of_its_amount_as_long_as_it_is_one(app: Application) -> None:

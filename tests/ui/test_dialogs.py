@@ -46,6 +46,7 @@ from tests.ui import places
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.test_mail_page import write_to
+from tests.ui.test_subsidies import subsidies
 from tests.ui.trainings import a_training
 from tests.ui.windows import settle
 
@@ -179,6 +180,8 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "TiesDialog": on_meeting(lambda page, _sheet: page.actions_of.show_ties()),
     "FormDialog": on_members(lambda acts, _rows: acts.change_state()),
     "ConflictDialog": conflict,
+    "DossierDialog": lambda window: subsidies(window, 5).open_dossier(),
+    "FilesDialog": lambda window: subsidies(window, 1).open_files(),
     "LineReader": on_members(lambda acts, rows: acts.page.noting.open(
         next(line for row in rows for line in acts.page.app.directory.record(row.id).journal if line.note))),
     "MergeDialog": on_members(lambda acts, rows: open_merge(acts.page, *(each.id for each in firms_of(rows)[:2]))),

@@ -382,6 +382,8 @@ ELSEWHERE = {
     "members/firms.py": "read again while it is open: refused when the contact is no longer the same",
     "privacy/request_form.py": "one line of the register, refused when it is no longer the same",
     "sitting/proxies.py": "steps, nothing typed",
+    **{f"subsidies/{name}.py": "refused when a colleague changed it since: services/test_subsidies.py"
+       for name in ("answers", "expense", "forms")},
 }
 
 

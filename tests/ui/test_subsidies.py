@@ -7,7 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 from PySide6.QtCore import QPoint
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat.directory.places import BankLines, Subsidies
 from secretariat.subsidies.rules import Standing
@@ -120,7 +120,9 @@ def test_a_subsidy_is_followed_from_its_request_to_its_final_account(
     settle(opened)
     hands.click(dialog.supply)
     settle(opened)
-    assert (dialog.paper, dialog.preview.page_count()) == (Paper.CONVENTION, 2)
+    assert (dialog.paper, dialog.preview.page_count) == (Paper.CONVENTION, 2)
+    hands.click(next(each for each in dialog.findChildren(QPushButton) if each.accessibleName() == "Page suivante"))
+    assert dialog.shown.whole_text() == "Convention signée · page 2 sur 2"
     dialog.reject()
     dialog, account = prepared(opened, hands, home / "compte.zip")
     assert {"01-compte-rendu.pdf", "03-convention.pdf", "06-recit.pdf"} < set(account.namelist())

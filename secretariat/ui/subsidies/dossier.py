@@ -196,7 +196,7 @@ class DossierDialog(SheetDialog):
     def _turn(self, by: int) -> None:
         """From the last page of a file to the first of the next."""
         count = sum(bool(each.shown) for each in self._of(self.paper))
-        if 1 <= self.preview.page() + by <= self.preview.page_count():
+        if 1 <= self.preview.page + by <= self.preview.page_count:
             self.preview.turn(by)
         elif 0 <= self._at + by < count:
             self.choose(self.paper, self._at + by, from_end=by < 0)

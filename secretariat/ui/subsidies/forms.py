@@ -99,13 +99,13 @@ def open_step(page: Page, row: SubsidyRow, kind: StepKind, *, is_sent: bool = Fa
         form.add("granted", _("Amount granted"), MoneyEdit(currency=row.currency), 6,
                  help=_("{amount} asked for", amount=sum_text(row.asked, row.currency)))
         form.add("refusal", _("If it is refused, why"), QLineEdit())
-        form.add("due_on", _("Answer expected on"), _day(row, Tense.EITHER), 6)
+        form.add("due_on", _("Answer expected on"), _day(row, Tense.COMING), 6)
         values |= {"granted": row.granted, "refusal": row.refusal}
     elif kind is StepKind.CONVENTION:
         make, send = RecordConvention, service.record_convention
         form.add("done_on", _("Convention signed on"), _day(row, Tense.PAST), 4)
         form.add("reference", _("Its number"), QLineEdit(), 4)
-        form.add("due_on", _("To sign by"), _day(row, Tense.EITHER), 4)
+        form.add("due_on", _("To sign by"), _day(row, Tense.COMING), 4)
         form.add("cap_percent", _("Ceiling, in % of the cost"), CountEdit(PERCENT), 4)
         form.add("volunteering", _("Volunteering admitted"), MoneyEdit(currency=row.currency), 4)
         form.add("gap_percent", _("Gap to explain, in %"), CountEdit(PERCENT), 4, required=True)
@@ -114,7 +114,7 @@ def open_step(page: Page, row: SubsidyRow, kind: StepKind, *, is_sent: bool = Fa
         make, send, named["kind"] = DateStep, service.date_step, kind
         law = _("By law, {day}", day=date_text(report_due(row.closed_on))) if kind is StepKind.REPORT else ""
         form.add("done_on", _("Dossier sent on"), _day(row, Tense.PAST), 6)
-        form.add("due_on", _("To send by"), _day(row, Tense.EITHER), 6, help=law)
+        form.add("due_on", _("To send by"), _day(row, Tense.COMING), 6, help=law)
     dialog = FormDialog(
         page, form, title=_(kind.label), subtitle=f"{row.title} · {row.funder}", verb=_("Save"),
         make=lambda typed: make(**named, **typed), send=send, draft_name=f"subsidy-step:{row.id}:{kind}",
@@ -143,7 +143,7 @@ def open_instalment(
     form.add("amount", _("Amount"), MoneyEdit(currency=row.currency), 6,
              help=_("{amount} to come", amount=sum_text(row.awaited, row.currency)))
     form.add("kind", _("Kind"), ComboField([(each, _(each.label)) for each in PAID]), 6)
-    form.add("due_on", _("Payment expected on"), _day(row, Tense.EITHER), 6, help=law)
+    form.add("due_on", _("Payment expected on"), _day(row, Tense.COMING), 6, help=law)
     form.add("done_on", _("Money came on"), _day(row, Tense.PAST), 6)
     form.add("line_id", _("Line of the bank"), ComboField([(None, NOTHING), *choices]),
              help=_("Class the line as a grant in “Bank”: it finds the payment of its amount by itself."))
