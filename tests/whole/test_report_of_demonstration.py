@@ -46,7 +46,7 @@ opinion AS (
     JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted' GROUP BY project_id),
 received AS (
     SELECT funder_id, amount FROM subsidy_step JOIN subsidy ON subsidy.id = subsidy_id
-    WHERE aid = 'money' AND amount IS NOT NULL AND done_on BETWEEN :first AND :last),
+    WHERE aid IN ('money', 'de_minimis') AND amount IS NOT NULL AND done_on BETWEEN :first AND :last),
 hours AS (SELECT * FROM hours_given WHERE given_on BETWEEN :first AND :last)
 """
 _BOARDS = "JOIN sat ON sat.id = meeting_id WHERE sat.kind = 'board'"
@@ -62,7 +62,7 @@ _COUNTS = {
     "worth": """sum((minutes * coalesce(
         (SELECT amount FROM hour_rate WHERE since <= given_on ORDER BY since DESC),
         CASE WHEN given_on >= '2026-12' THEN 1251 WHEN given_on >= '2026-06' THEN 1231
-        WHEN given_on >= '2026-01' THEN 1202 END) + 30) / 60) FROM hours""",
+        WHEN given_on >= '2026-01' THEN 1202 ELSE 1188 END) + 30) / 60) FROM hours""",
     "kind:": "kind, count(*) FROM came GROUP BY 1",
     "area:": "coalesce(departement, 'guests'), count(*) FROM came LEFT JOIN party ON party.id = firm GROUP BY 1",
     "firm:": "firm, count(*) FROM came WHERE firm IS NOT NULL GROUP BY 1",

@@ -200,8 +200,8 @@ class Cards(QWidget):
         everything: list[QWidget] = [self._nothing, *self.cards.values()]
         tiles: list[QWidget] = [*self.tiles.values()]
         for grid, things, count in ((self._top, tiles, 3 * columns), (self._grid, self._shown, columns)):
-            while grid.count():
-                grid.takeAt(0)
+            for thing in (*tiles, *everything):  # an item that was only taken out would keep a height that is old
+                grid.removeWidget(thing)
             for at in range(max(count, grid.columnCount())):
                 grid.setColumnStretch(at, at < count)
             for at, thing in enumerate(things):

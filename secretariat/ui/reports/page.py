@@ -76,7 +76,9 @@ class ReportPage(Page):
     def go_to(self, place: Place) -> None:
         if isinstance(place, YearReport):
             self.choose(place.year, meeting_id=place.meeting_id)
-            self._live.when_shown(self.show_portrait if isinstance(place, YearPortrait) else self.activate)
+            self.cards.tiles["members"].setFocus()
+            if isinstance(place, YearPortrait):
+                self._live.when_shown(self.show_portrait)
 
     def activate(self) -> None:
         if not self.isAncestorOf(QApplication.focusWidget() or self.window()):
