@@ -21,7 +21,7 @@ def compare(file: str, rounds: int) -> dict[str, Any]:
     app = Application(Store.open(Path(file), actor="Camille Morel", seat="benchmark"))
 
     def read() -> Any:
-        found = app.member_years.pages(app.today.year - 1)
+        found = app.member_years.pages()
         return found.words, [found.page(id_) for id_, each in found.members.items() if each.is_counted]
 
     words, pages = read()

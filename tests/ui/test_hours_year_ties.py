@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton
 
-from secretariat.directory.places import Bodies, Members, OneMeeting
+from secretariat.directory.places import Bodies, Members, OneMeeting, YearReport
 from secretariat.reports.service.member_year import KEY
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.ties import TiesDialog
@@ -61,6 +61,13 @@ def test_the_page_of_a_member_opens_from_its_menu_and_goes_with_a_letter(opened:
     settle(opened)
     desk: Any = opened.current_page()
     assert KEY in desk.options.keys()  # noqa: SIM118
+
+
+def test_the_report_gives_one_page_for_each_of_its_members(opened: MainWindow) -> None:
+    page = page_at(opened, YearReport(an_app(opened).today.year - 1))
+    choose(opened, page.more_menu(page.sheet), "Une page par adhérent")
+    assert len(texts(preview_shown()._content)) == page.sheet.report.value("members")
+    preview_shown().reject()
 
 
 def test_the_ties_are_reached_from_the_preparation_of_an_assembly_and_printed(opened: MainWindow, hands: Hands) -> None:

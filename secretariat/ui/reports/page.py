@@ -185,11 +185,18 @@ class ReportPage(Page):
             _option(menu, said, number == report.number, partial(self.choose, report.year, number=number))
         return menu
 
+    def show_member_pages(self, year: int) -> None:
+        """« Votre année avec nous » of every member, in the order of the envelopes."""
+        service, title = self.context.opened.member_years, _("Your year with us")
+        preview_print(self.context, self, lambda target, progress: service.print_pages(target, year, progress=progress),
+                      title=title, file_name=f"{title} {year}.pdf", waiting=_("One page for each member"))  # fmt: skip
+
     def more_menu(self, sheet: ReportSheet) -> QMenu:
         """The other papers, what is set, freezing without an assembly, another version."""
         menu, report, service = PlainMenu(self), sheet.report, self.context.opened.reports
         year, is_draft = report.year, report.frozen_on is None
         menu.addAction(_("One-page portrait, for the press and the region"), self.show_portrait)
+        menu.addAction(_("One page for each member"), lambda: self.show_member_pages(year))
         menu.addSeparator()
         for name, said in (
             ("names_firms", _("Name in the PDF the firms that come most")),
