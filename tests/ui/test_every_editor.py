@@ -26,6 +26,8 @@ from secretariat.members.commands import SaveOwnField
 from secretariat.members.records import Category, College, Contact, OwnField, Party
 from secretariat.newsletter.commands import SaveTender
 from secretariat.newsletter.records import Tender
+from secretariat.pledges.records import Signature
+from secretariat.press.records import PressContact
 from secretariat.store.base import Record
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.mailing.page import MailPage
@@ -36,7 +38,7 @@ from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.widgets.form import BEFORE, Form
 from secretariat.ui.widgets.recording import recorded_command
 from tests.helpers.seats import elsewhere
-from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agenda, open_form, sources
+from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agenda, open_form, pledges, press, sources
 from tests.ui.hands import Hands
 from tests.ui.places import edit_registration
 from tests.ui.windows import settle
@@ -216,7 +218,25 @@ def edit_settings(section: str, kind: type[Record]) -> Open:
     return open_it
 
 
+def edit_signature(window: MainWindow) -> int:
+    page = pledges(window)
+    assert page.sheet is not None
+    who = page.sheet.signatories[0]
+    page.sign(who, who.signature)
+    return who.signatures[0].id
+
+
+def edit_press_contact(window: MainWindow) -> int:
+    page = press(window, "contacts")
+    page.edit_contact(contact := page.part.list.model.rows[0])
+    return int(contact.id)
+
+
 EDITORS = (
+    Edited(made_in="pledges/forms.py", tab="pledges", kind=Signature, typed="signer", other="capacity",
+           open_it=edit_signature),
+    Edited(made_in="press/forms.py", tab="mail", kind=PressContact, typed="subjects", other="rhythm",
+           open_it=edit_press_contact),
     Edited(made_in="members/editor_values.py", tab="members", kind=Party, typed="city", other="website",
            open_it=edit_member),
     Edited(made_in="members/contact.py", tab="members", kind=Contact, typed="function", other="since",

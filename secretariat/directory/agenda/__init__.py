@@ -20,7 +20,9 @@ from secretariat.meetings.preparing.rows import MeetingPlan
 from secretariat.meetings.rows import MeetingRow, MeetingSheet
 from secretariat.members.rows import TwinsRow
 from secretariat.newsletter.rows import IssueSheet
+from secretariat.pledges.rows import Lobbying
 from secretariat.privacy import rows as privacy_rows
+from secretariat.subsidies.rows import Deadline
 
 GONE = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
 
@@ -149,7 +151,9 @@ class Facts:
     events: tuple[EventRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None
+    subsidies: tuple[Deadline, ...] = ()
     privacy: privacy_rows.Waiting = field(default_factory=privacy_rows.Waiting)
+    lobbying: Lobbying | None = None
     copied_on: date | None = None
     first_used_on: date | None = None
     is_file: bool = True
