@@ -20,8 +20,10 @@ from secretariat.directory.places import (
     Mail,
     Meetings,
     Members,
+    Objectives,
     Place,
     Pledges,
+    Projects,
     Sitting,
     Writing,
     YearReport,
@@ -64,6 +66,10 @@ TABS = (
     Tab(key="mail", place=Mail, label=N_("Mail"), icon="mail", page="mailing.page:MailPage"),
 )
 FRAMED = (
+    Tab(key="projects", place=Projects, label=N_("Labelled projects"), icon="tag", page="projects.page:ProjectsPage",
+        under="meetings"),
+    Tab(key="objectives", place=Objectives, label=N_("Objectives and actions"), icon="compass",
+        page="objectives.page:ObjectivesPage", under="meetings"),
     Tab(key="sitting", place=Sitting, label=N_("Sitting"), icon="vote", page="sitting.page:SittingPage"),
     Tab(key="writing", place=Writing, label=N_("Write"), icon="mail", page="mailing.desk:WritingPage"),
     Tab(key="pledges", place=Pledges, label=N_("Pledges"), icon="sign", page="pledges.page:PledgesPage",

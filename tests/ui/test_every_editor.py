@@ -26,8 +26,10 @@ from secretariat.members.commands import SaveOwnField
 from secretariat.members.records import Category, College, Contact, OwnField, Party
 from secretariat.newsletter.commands import SaveTender
 from secretariat.newsletter.records import Tender
+from secretariat.objectives.records import Action
 from secretariat.pledges.records import Signature
 from secretariat.press.records import PressContact
+from secretariat.projects.records import Project
 from secretariat.store.base import Record
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.mailing.page import MailPage
@@ -38,6 +40,7 @@ from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.widgets.form import BEFORE, Form
 from secretariat.ui.widgets.recording import recorded_command
 from tests.helpers.seats import elsewhere
+from tests.ui import project_ways
 from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agenda, open_form, pledges, press, sources
 from tests.ui.hands import Hands
 from tests.ui.places import edit_registration
@@ -257,6 +260,10 @@ EDITORS = (
            open_it=edit_election, letter="1"),
     Edited(made_in="meetings/decision_editors.py", tab="meetings", kind=Decision, typed="text", other="due_on",
            open_it=edit_decision),
+    Edited(made_in="projects/forms.py", tab="projects", kind=Project, typed="title", other="call_title",
+           open_it=project_ways.edit_project),
+    Edited(made_in="objectives/forms.py", tab="objectives", kind=Action, typed="name", other="standing",
+           open_it=project_ways.edit_action),
     Edited(made_in="bodies/editors.py", tab="meetings", kind=Body, typed="name", other="seats",
            open_it=edit_in_bodies("bodies")),
     Edited(made_in="bodies/editors.py", tab="meetings", kind=Mandate, typed="title", other="planned_end_on",

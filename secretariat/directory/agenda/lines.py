@@ -18,6 +18,7 @@ from secretariat.directory.agenda.pledges import pledge_lines
 from secretariat.directory.agenda.prefecture import prefecture_lines
 from secretariat.directory.agenda.preparation import preparation_lines, statutes_lines
 from secretariat.directory.agenda.privacy import privacy_lines
+from secretariat.directory.agenda.projects import project_lines
 from secretariat.directory.agenda.subsidies import subsidy_lines
 from secretariat.directory.places import (
     Backups,
@@ -69,6 +70,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *mailing_lines(facts),
         *_event_lines(facts),
         *_minutes_lines(facts),
+        *project_lines(facts),
         *prefecture_lines(facts),
         *_member_lines(facts),
         *privacy_lines(facts),

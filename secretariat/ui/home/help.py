@@ -24,6 +24,7 @@ from secretariat.ui.widgets.panels import Panel, ScrollColumn
 PAGES = (
     ("welcome", N_("First steps"), "compass"),
     ("home", N_("Home"), "home"),
+    ("report", N_("Year’s report"), "table"),
     ("members", N_("Members"), "people"),
     ("import", N_("Taking over a file"), "upload"),
     ("pledges", N_("Pledges"), "sign"),
@@ -32,6 +33,8 @@ PAGES = (
     ("meetings", N_("Meetings and minutes"), "meeting"),
     ("sitting", N_("Holding a sitting"), "vote"),
     ("register", N_("Minutes and decisions"), "sign"),
+    ("projects", N_("Labelled projects"), "tag"),
+    ("objectives", N_("Objectives and actions"), "compass"),
     ("writing", N_("Write"), "edit"),
     ("mail", N_("Mail"), "mail"),
     ("settings", N_("Settings and statutes"), "settings"),

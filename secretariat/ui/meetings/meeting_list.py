@@ -15,6 +15,7 @@ from secretariat.association.rules import MEETING_KIND_LABELS, MeetingKind
 from secretariat.base.formats import day_month, short_date, time_text
 from secretariat.base.i18n import _, pgettext
 from secretariat.base.text import is_found, is_written
+from secretariat.directory.places import Objectives, Projects
 from secretariat.meetings.rows import MeetingRow
 from secretariat.ui import draw, theme
 from secretariat.ui.meetings import words
@@ -162,6 +163,7 @@ class MeetingList(QFrame):
     bodies_asked = Signal()
     decisions_asked = Signal()
     seals_asked = Signal()
+    place_asked = Signal(object)
     menu_asked = Signal(QPoint)
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -205,7 +207,12 @@ class MeetingList(QFrame):
         self.seals = button(pgettext("short", "Register of minutes"), "link", on=self.seals_asked.emit)
         self.seals.setAccessibleName(_("Register of minutes"))
         self.seals.setToolTip(_("Register of minutes"))
-        foot.add(row(self.bodies, None), row(self.decisions, 12, self.seals, None))
+        self.projects = button(_("Projects"), "link", on=lambda: self.place_asked.emit(Projects()),
+                               tip=_("Labelled projects"))
+        self.objectives = button(_("Objectives"), "link", on=lambda: self.place_asked.emit(Objectives()),
+                                 tip=_("Objectives and actions"))
+        foot.add(row(self.bodies, None), row(self.decisions, 12, self.seals, None),
+                 row(self.projects, 12, self.objectives, None))
         whole = Panel("surface", margins=(0,), spacing=0)
         whole.add(top, line(), filters)
         holder = Panel("surface", margins=(0,))

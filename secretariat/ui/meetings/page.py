@@ -369,6 +369,7 @@ def connect(page: MeetingsPage) -> None:
     page.list.bodies_asked.connect(page.show_bodies)
     page.list.decisions_asked.connect(page.show_decisions)
     page.list.seals_asked.connect(page.show_seals)
+    page.list.place_asked.connect(page.context.go_to)
     page.list.menu_asked.connect(page.open_menu_at)
     view = page.view
     VoteDrops(view, page.actions_of.open_online, page.actions_of.takes_online)

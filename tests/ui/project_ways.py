@@ -1,0 +1,59 @@
+"""The ways to the forms of projects and objectives, in the demonstration."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from secretariat.directory.places import Objectives, OneProject
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.objectives.page import ObjectivesPage
+from secretariat.ui.projects.page import ProjectsPage
+from secretariat.ui.projects.words import Ask
+from tests.ui.windows import settle
+
+
+def project(window: MainWindow, begins: str) -> ProjectsPage:
+    """The page on the project whose title begins so."""
+    rows = window.context.opened.projects.projects()
+    window.go_to(OneProject(next(each.id for each in rows if each.title.startswith(begins))))
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, ProjectsPage)
+    return page
+
+
+def objectives(window: MainWindow) -> ObjectivesPage:
+    window.go_to(Objectives())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, ObjectivesPage)
+    return page
+
+
+def _asking(begins: str, ask: Ask) -> Callable[[MainWindow], None]:
+    return lambda window: project(window, begins).ask(ask)
+
+
+FORMS = (
+    lambda window: window.new_record(), _asking("Réemploi", Ask.OPINION), _asking("Capteurs", Ask.NEWS),
+    lambda window: project(window, "Données").end(),
+)  # fmt: skip
+"""Those that take anything; marks, rapporteurs, meetings and rules are typed in ``test_projects_page``."""
+
+
+def an_objective(window: MainWindow) -> None:
+    objectives(window).edit_objective(None)
+
+
+def edit_project(window: MainWindow) -> int:
+    page = project(window, "Données")
+    page.edit_record()
+    assert page.view.project is not None
+    return page.view.project.id
+
+
+def edit_action(window: MainWindow) -> int:
+    page = objectives(window)
+    row = min(page.table.shown_rows(), key=lambda each: each.id)
+    page.table.activated_row.emit(row)
+    return int(row.id)
