@@ -31,6 +31,7 @@ from secretariat.cli import (
     payments,
     pledges,
     privacy,
+    projects,
     report,
     scales,
     search,
@@ -99,6 +100,7 @@ def build_parser() -> argparse.ArgumentParser:
     money = (dues, scales, payments, slips, bank, invoices, subsidies, accounts)
     for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters, report):
         part.add_commands(commands)
+    projects.add_commands(commands)
     return parser
 
 

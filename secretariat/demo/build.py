@@ -22,10 +22,12 @@ from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
 from secretariat.demo.notes import save_notes
+from secretariat.demo.objectives import save_objectives
 from secretariat.demo.past_events import make_past_events, with_habits
 from secretariat.demo.pledges import save_pledges
 from secretariat.demo.press import save_press
 from secretariat.demo.privacy import save_request
+from secretariat.demo.projects import save_projects
 from secretariat.demo.statutes import demo_statutes
 from secretariat.demo.subsidies import save_subsidies
 from secretariat.directory.criteria import GROUP, LATE
@@ -131,6 +133,8 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     note_hours(services, figures, board.bodies, today)
     tie_members(services, figures, {each.organisation_id for each in board.people})
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
+    save_objectives(services, board.people, today)
+    save_projects(services, board, today)
     save_request(services, people[-1], today)
     save_notes(services, people, today)
     save_pledges(services, figures, today)

@@ -45,10 +45,10 @@ def assembly_page(paper: Stationery, plan: Plan) -> Summary:
 
 def _part(title: str, leads: Sequence[str], actions: Sequence[ActionRow]) -> Part:
     columns = (
-        Column(title=pgettext("objective", "Action"), width=4.6),
-        Column(title=pgettext("decision", "Horizon"), width=2.3), Column(title=_("In charge"), width=2.8),
-        Column(title=pgettext("decision", "Due"), width=2.1), Column(title=_("State"), width=2.2),
-        Column(title=_("Where it stands"), width=4.6),
+        Column(title=pgettext("objective", "Action"), width=39),
+        Column(title=pgettext("decision", "Horizon"), width=23), Column(title=_("In charge"), width=27),
+        Column(title=pgettext("decision", "Due"), width=21), Column(title=_("State"), width=22),
+        Column(title=_("Where it stands"), width=38),
     )  # fmt: skip
     rows = [
         (each.name, _(each.horizon.label), each.responsible or "—", short_date(each.due_on) if each.due_on else "—",

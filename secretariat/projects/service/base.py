@@ -5,6 +5,7 @@ from __future__ import annotations
 from sqlalchemy import select
 
 from secretariat.base.errors import Refusal
+from secretariat.base.formats import enumeration
 from secretariat.base.i18n import N_, _
 from secretariat.meetings.reads.seats import seats_at
 from secretariat.meetings.records import AgendaItem, Meeting
@@ -71,7 +72,7 @@ def follow_file(unit: WriteUnit, project_id: int) -> None:
         vote.title = item_title(row)
         if vote.agenda_item_id is not None:
             item = unit.get(AgendaItem, vote.agenda_item_id)
-            item.title, item.presenter = vote.title, ", ".join(each.name for each in row.reviews)
+            item.title, item.presenter = vote.title, enumeration([each.name for each in row.reviews])
     meeting = unit.get(Meeting, current.meeting_id)
     tied = tied_people(unit.session, unit.get(Project, project_id), meeting.held_on)
     for person_id in sorted({seat.person_id for seat in seats_at(unit.session, meeting)} & tied.keys()):
