@@ -36,9 +36,9 @@ def test_signatures_are_typed_in_a_row_and_keep_their_day_but_not_the_leave(open
     first, second, *others = alone(page)
     hands.press("Ctrl+N")
     hands.type(first)
-    hands.press("Return", "Return", "Space", "Return")
+    hands.press("Return", "Return")
     hands.type("hier")
-    hands.press("Ctrl+Return")
+    hands.press("Return", "Space", "Ctrl+Return")
     hands.type(second)
     hands.press("Return", "Return", "Ctrl+Return")
     assert page.sheet is not None
@@ -80,7 +80,7 @@ def test_after_a_new_version_all_are_asked_by_the_desk_which_leads_back(opened: 
 
 def test_the_list_of_members_and_a_record_lead_to_the_pledges(opened: MainWindow, hands: Hands) -> None:
     app = opened.context.opened
-    line = app.pledges.sheet(app.pledges.pledges()[1].id).signatories[1]
+    line = next(each for each in app.pledges.sheet(app.pledges.pledges()[1].id).signatories if each.is_member)
     opened.go_to(Members())
     settle(opened)
     members(opened).toolbar.pledges.click()

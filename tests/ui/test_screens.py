@@ -18,6 +18,7 @@ from secretariat.ui.members.import_wizard import open_import
 from secretariat.ui.pages import TABS
 from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog
 from secretariat.ui.theme import Theme
+from tests.ui.forms import close_dialogs, pledges, press
 from tests.ui.interview import open_statutes
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.screens import sitting
@@ -178,8 +179,23 @@ def test_the_first_screens_are_whole(looked: MainWindow) -> None:
     assistant.reject()
 
 
+def pledges_and_press(window: MainWindow) -> Iterator[None]:
+    page = pledges(window, 2)
+    yield
+    page.list.table.selectAll()
+    for open_form in (page.sign_ticked, page.note_approach, lambda: page.sign(None)):
+        open_form()
+        yield
+    for part in ("contacts", "coverage", "releases"):
+        shown = press(window, part)
+        yield
+        shown.new_record()
+        yield
+    close_dialogs(window)
+
+
 @pytest.mark.parametrize(
-    "part", [tabs, meeting, statutes, sitting, editors, settings, convocations, papers, help_pages]
+    "part", [tabs, pledges_and_press, meeting, statutes, sitting, editors, settings, convocations, papers, help_pages]
 )
 def test_every_screen_is_whole(
     looked: MainWindow, opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]

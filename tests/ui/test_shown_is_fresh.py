@@ -92,7 +92,9 @@ def _today(app: Application) -> date:
 
 
 # No action above concerns them.
-UNTOUCHED = {"scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours", "club"}
+UNTOUCHED = {
+    "press releases", "press contacts", "press coverage",  # test_pledges_and_press.py
+    "scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours", "club"}
 
 
 def shown(screen: QWidget) -> list[str]:

@@ -83,8 +83,9 @@ def open_text(
 
 
 def _add_when(form: Form, context: UiContext) -> None:
-    form.add("signed_on", _("Signed on"), DateEdit(Tense.PAST, today=context.today), 6, required=True)
-    form.add("means", _("How it was signed"), EnumField(Means, labels(Means)), 6)
+    form.add("signed_on", _("Signed on"), DateEdit(Tense.PAST, today=context.today), 5, required=True)
+    form.add("is_public", _("Leave to publish"), QCheckBox(_("The name may be published")), 7)
+    form.add("means", _("How it was signed"), EnumField(Means, labels(Means)))
 
 
 def _add_consent(form: Form) -> None:
@@ -102,7 +103,6 @@ def signature_form(
     if who is None or (kept is not None and kept.party_id is None):
         form.add("name", _("Organisation or person"), QLineEdit(), required=True)
         form.add("is_person", _("Who signs it"), person)
-    form.add("is_public", _("Leave to publish"), QCheckBox(_("The name may be published")))
     _add_when(form, context)
     if not is_person or "name" in form.fields:
         form.add("signer", _("Signed by"), QLineEdit())
@@ -151,7 +151,6 @@ def together_form(
 ) -> SideForm:
     """One day, one means and one leave for all who are ticked."""
     form, names = Form(), [each.name for each in lines]
-    form.add("is_public", _("Leave to publish"), QCheckBox(_("All these names may be published")))
     _add_when(form, context)
     if pledge.kind is PledgeKind.MANIFESTO and any(each.is_person for each in lines):
         _add_consent(form)
