@@ -94,7 +94,8 @@ def _today(app: Application) -> date:
 # No action above concerns them.
 UNTOUCHED = {
     "press releases", "press contacts", "press coverage",  # test_pledges_and_press.py
-    "scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours", "club"}
+    "scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours", "club",
+}  # fmt: skip
 
 
 def shown(screen: QWidget) -> list[str]:

@@ -83,8 +83,8 @@ def open_text(
 
 
 def _add_when(form: Form, context: UiContext) -> None:
-    form.add("signed_on", _("Signed on"), DateEdit(Tense.PAST, today=context.today), 5, required=True)
-    form.add("is_public", _("Leave to publish"), QCheckBox(_("The name may be published")), 7)
+    form.add("signed_on", _("Signed on"), DateEdit(Tense.PAST, today=context.today), 6, required=True)
+    form.add("is_public", _("Leave to publish"), QCheckBox(_("Yes")), 6)
     form.add("means", _("How it was signed"), EnumField(Means, labels(Means)))
 
 

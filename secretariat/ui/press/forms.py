@@ -85,8 +85,8 @@ def contact_form(context: UiContext, row: PressContactRow | None, known: Sequenc
     form, medium = Form(), _offering((each.medium for each in known), _("Medium"))
     area, rhythm = _offering((each.area for each in known), _("Area covered")), QLineEdit()
     form.add("medium", _("Medium or partner"), medium, required=True)
-    form.add("name", _("Name"), QLineEdit(), 7)
-    form.add("kind", _("Kind"), EnumField(ContactKind, labels(ContactKind)), 5)
+    form.add("name", _("Name"), QLineEdit(), 6)
+    form.add("kind", _("Kind"), EnumField(ContactKind, labels(ContactKind)), 6)
     form.add("email", _("E-mail"), QLineEdit())
     form.add("phone", _("Phone"), QLineEdit(), 6)
     form.add("area", _("Area covered"), area, 6)
@@ -94,7 +94,7 @@ def contact_form(context: UiContext, row: PressContactRow | None, known: Sequenc
     form.add("rhythm", _("Rhythm and closing"), rhythm, 6)
     form.add("accepts_embargo", _("Embargoes"), QCheckBox(_("Accepts them")), 6)
     form.add("refuses", _("Press releases"), QCheckBox(_("Wants no more")), 6)
-    form.add("heard_on", _("Last exchange"), DateEdit(Tense.PAST, today=context.today), 6, required=True)
+    form.add("heard_on", _("Last exchange"), DateEdit(Tense.PAST, today=context.today), 8, required=True)
     values: dict[str, Any] = {"heard_on": context.today(), "kind": ContactKind.JOURNALIST}
     if row is not None:
         values = {key: getattr(row, key, None) for key in form.fields}
