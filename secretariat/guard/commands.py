@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 
 from secretariat.base.fields import FieldCheck
 
@@ -19,7 +19,6 @@ class SetLimits:
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
-        for field in ("group_percent", "newcomers_percent", "sponsored", "proxies"):
-            check.between(field, 1, 100, is_required=True)
-        check.between("days", 1, 730, is_required=True)
+        for each in fields(self):
+            check.between(each.name, 1, 730 if each.name == "days" else 100, is_required=True)
         check.finish()

@@ -161,7 +161,8 @@ def edit_in_bodies(which: str) -> Open:
         found: list[Any] = []
 
         def edit(view: Any) -> None:
-            found.append(getattr(view._loaded, which)[0])
+            rows = getattr(view._loaded, which)
+            found.append((rows.entries if which == "hours" else rows)[0])
             {"bodies": view._open_body, "mandates": view._open_mandate, "hours": view._open_hours}[which](found[0])
 
         in_bodies(window, edit)

@@ -12,6 +12,7 @@ from shiboken6 import isValid
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.editor import Editor
 from secretariat.ui.widgets.form import Form
+from secretariat.ui.widgets.values import MoneyEdit
 from tests.ui import forms
 from tests.ui.forms import Way
 from tests.ui.hands import Hands
@@ -97,8 +98,8 @@ def test_the_button_and_the_key_that_leave_a_form_do_the_same(opened: MainWindow
             if editor is None:
                 break
             text = next(
-                field.control for field in form.fields.values()
-                if type(field.control) in (QLineEdit, QPlainTextEdit) and field.isVisible()
+                field.control for kinds in ((QLineEdit, QPlainTextEdit), (MoneyEdit,)) for field in form.fields.values()
+                if type(field.control) in kinds and field.isVisible()
             )  # fmt: skip
             hands.type("zz", into=text)
             if by_key:

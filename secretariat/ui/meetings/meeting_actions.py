@@ -119,6 +119,12 @@ class MeetingActions:
         self._app = page.app
         self.papers = MeetingPapers(page.context, page)
         self.files = MeetingFiles(page)
+        page.view.documents.add_asked.connect(self.files.add)
+        page.view.documents.attach_asked.connect(self.files.attach)
+        page.view.documents.open_asked.connect(self.files.open_document)
+        page.view.documents.remove_asked.connect(self.files.remove_document)
+        page.view.documents.dropped.connect(self.files.attach_new)
+        page.view.quorum.ties_asked.connect(self.show_ties)
         page.view.agenda.items.resolution_asked.connect(self.edit_resolution)
         page.view.agenda.items.election_asked.connect(self.edit_election)
         page.view.agenda.items.part_asked.connect(self.set_part)

@@ -14,7 +14,8 @@ from secretariat.meetings.rows import MeetingSheet, RollSheet
 from secretariat.meetings.rules import LOCKED_MINUTES, MeetingState
 from secretariat.ui.meetings import words
 from secretariat.ui.meetings.agenda import AgendaCard
-from secretariat.ui.meetings.cards import DocumentsCard, PlanningCard, QuorumCard, RulesCard
+from secretariat.ui.meetings.cards import DocumentsCard, PlanningCard, RulesCard
+from secretariat.ui.meetings.quorum_card import QuorumCard
 from secretariat.ui.widgets.basics import Pill, button, column, fill, icon_button, line, row, spaced
 from secretariat.ui.widgets.panels import PageHeader, Panel, ScrollColumn
 from secretariat.ui.widgets.steps import StepsRail
