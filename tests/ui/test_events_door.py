@@ -301,3 +301,21 @@ def test_a_name_that_is_typed_over_the_people_is_not_taken_for_the_chosen_one(
     hands.type("oza")
     hands.press("Return")
     assert [row.name for row in app.events.registrations(event_id) if row.state == "present"] == ["Zoé Ozanne"]
+
+
+def test_who_came_for_the_morning_is_checked_in_again_after_lunch(
+    screen: Screen, hands: Hands, app: Application, clock: FixedClock
+) -> None:
+    """A double click on who is present takes the arrival back: there is none yet for this half-day."""
+    day = {"starts_on": app.today, "starts": time(9), "ends_on": app.today, "ends": time(17)}
+    made = app.events.create_event(CreateEvent(title="RGPD", kind=EventKind.TRAINING, **day))
+    luc = app.events.add_walk_in(Register(event_id=made, name="Luc Roy")).registration_id
+    clock.instant += timedelta(hours=5)
+    screen.page.show_record(made)
+    hands.wait()
+    door = screen.page.panel.door
+    door.desk.withdraw_check_in(luc)
+    hands.wait()
+    hands.click(door.result.next)
+    hands.wait()
+    assert len(app.attendance.sheet(made).attended[luc]) == 2

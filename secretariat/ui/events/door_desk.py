@@ -62,9 +62,10 @@ class DoorDesk(QObject):
             self._ask(lambda app: app.events.register(command), lambda placed: self._end(said.registered(placed)))
 
     def withdraw_check_in(self, registration_id: int) -> None:
-        """Somebody has not arrived after all."""
+        """Somebody has not arrived after all; who was only there for an earlier half-day may be checked in instead."""
         self._result.hide()
-        self._ask(lambda app: app.events.undo_check_in(registration_id), self._moved)
+        instead = {"next_text": pgettext("door", "Check in"), "on_next": partial(self.check_in, registration_id)}
+        self._ask(lambda app: app.events.undo_check_in(registration_id), self._moved, **instead)
 
     def withdraw(self, chosen: RegistrationRow) -> None:
         """Somebody does not come."""
