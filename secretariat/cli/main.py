@@ -29,11 +29,14 @@ from secretariat.cli import (
     members,
     merging,
     payments,
+    pledges,
     privacy,
+    projects,
     report,
     scales,
     search,
     slips,
+    subsidies,
     tasks,
     votes,
     ways,
@@ -93,10 +96,11 @@ def build_parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
-    money = (dues, scales, payments, slips, bank, invoices, accounts)
-    records = (files, search, members, tasks, merging, privacy)
+    records = (files, search, members, pledges, tasks, merging, privacy)
+    money = (dues, scales, payments, slips, bank, invoices, subsidies, accounts)
     for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters, report):
         part.add_commands(commands)
+    projects.add_commands(commands)
     return parser
 
 

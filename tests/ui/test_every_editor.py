@@ -26,6 +26,10 @@ from secretariat.members.commands import SaveOwnField
 from secretariat.members.records import Category, College, Contact, OwnField, Party
 from secretariat.newsletter.commands import SaveTender
 from secretariat.newsletter.records import Tender
+from secretariat.objectives.records import Action
+from secretariat.pledges.records import Signature
+from secretariat.press.records import PressContact
+from secretariat.projects.records import Project
 from secretariat.store.base import Record
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.mailing.page import MailPage
@@ -36,7 +40,8 @@ from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.widgets.form import BEFORE, Form
 from secretariat.ui.widgets.recording import recorded_command
 from tests.helpers.seats import elsewhere
-from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agenda, open_form, sources
+from tests.ui import project_ways
+from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agenda, open_form, pledges, press, sources
 from tests.ui.hands import Hands
 from tests.ui.places import edit_registration
 from tests.ui.windows import settle
@@ -216,7 +221,25 @@ def edit_settings(section: str, kind: type[Record]) -> Open:
     return open_it
 
 
+def edit_signature(window: MainWindow) -> int:
+    page = pledges(window)
+    assert page.sheet is not None
+    who = page.sheet.signatories[0]
+    page.sign(who, who.signature)
+    return who.signatures[0].id
+
+
+def edit_press_contact(window: MainWindow) -> int:
+    page = press(window, "contacts")
+    page.edit_contact(contact := page.part.list.model.rows[0])
+    return int(contact.id)
+
+
 EDITORS = (
+    Edited(made_in="pledges/forms.py", tab="pledges", kind=Signature, typed="signer", other="capacity",
+           open_it=edit_signature),
+    Edited(made_in="press/forms.py", tab="mail", kind=PressContact, typed="subjects", other="rhythm",
+           open_it=edit_press_contact),
     Edited(made_in="members/editor_values.py", tab="members", kind=Party, typed="city", other="website",
            open_it=edit_member),
     Edited(made_in="members/contact.py", tab="members", kind=Contact, typed="function", other="since",
@@ -237,6 +260,10 @@ EDITORS = (
            open_it=edit_election, letter="1"),
     Edited(made_in="meetings/decision_editors.py", tab="meetings", kind=Decision, typed="text", other="due_on",
            open_it=edit_decision),
+    Edited(made_in="projects/forms.py", tab="projects", kind=Project, typed="title", other="call_title",
+           open_it=project_ways.edit_project),
+    Edited(made_in="objectives/forms.py", tab="objectives", kind=Action, typed="name", other="standing",
+           open_it=project_ways.edit_action),
     Edited(made_in="bodies/editors.py", tab="meetings", kind=Body, typed="name", other="seats",
            open_it=edit_in_bodies("bodies")),
     Edited(made_in="bodies/editors.py", tab="meetings", kind=Mandate, typed="title", other="planned_end_on",

@@ -20,7 +20,11 @@ from secretariat.meetings.preparing.rows import MeetingPlan
 from secretariat.meetings.rows import MeetingRow, MeetingSheet
 from secretariat.members.rows import TwinsRow
 from secretariat.newsletter.rows import IssueSheet
+from secretariat.objectives.rows import ActionRow
+from secretariat.pledges.rows import Lobbying
 from secretariat.privacy import rows as privacy_rows
+from secretariat.projects.rows import ProjectRow
+from secretariat.subsidies.rows import Deadline
 
 GONE = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
 
@@ -138,6 +142,8 @@ class Facts:
     meetings: tuple[MeetingRow, ...] = ()
     drafts: tuple[MeetingSheet, ...] = ()
     plans: tuple[MeetingPlan, ...] = ()
+    projects: tuple[ProjectRow, ...] = ()
+    late_actions: tuple[ActionRow, ...] = ()
     late_decisions: tuple[DecisionRow, ...] = ()
     to_declare: ToDeclare | None = None
     recipient_counts: dict[int, int]
@@ -149,7 +155,9 @@ class Facts:
     events: tuple[EventRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None
+    subsidies: tuple[Deadline, ...] = ()
     privacy: privacy_rows.Waiting = field(default_factory=privacy_rows.Waiting)
+    lobbying: Lobbying | None = None
     copied_on: date | None = None
     first_used_on: date | None = None
     is_file: bool = True

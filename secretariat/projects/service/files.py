@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+from sqlalchemy import select
+
 from secretariat.association.actions import Actions, reading
 from secretariat.association.reads import association_sheet
 from secretariat.base.errors import Invalid, Refusal
@@ -24,7 +26,7 @@ from secretariat.projects.service.base import ProjectStep, follow_file, in_hand,
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
 
-_ATTESTED = ("title", "carrier_id", "call_title")
+_ATTESTED = ("title", "carrier_id", "call_title", "closes_on")
 _UNJUDGED = (Stage.REVIEW, Stage.READY, Stage.SCHEDULED)
 
 
@@ -62,7 +64,10 @@ class FileActions(Actions):
                     N_("Attestation {number} says this: it no longer changes. For another call, present the project"
                        " again."), number=before.label.number,
                 )  # fmt: skip
-                if wrong := {name: said for name in _ATTESTED if getattr(before, name) != getattr(command, name)}:
+                wrong = {name: said for name in _ATTESTED if getattr(before, name) != getattr(command, name)}
+                if set(map(fold, before.partners)) != set(map(fold, command.partners)):
+                    wrong["partners"] = said
+                if wrong:
                     raise Invalid(wrong)
             received_on = command.received_on or (before.received_on if before else self._today(unit))
             project = unit.save(Project, command.project_id, command, received_on=received_on)
@@ -221,7 +226,7 @@ def _keep_partners(unit: WriteUnit, project: Project, names: tuple[str, ...]) ->
             unit.delete(each)
             is_changed = True
     bearers = defaultdict(list)
-    query = present_memberships(Party.id, Party.name).join(Party, Party.id == Membership.party_id)
+    query = select(Party.id, Party.name).where(Party.id.in_(present_memberships(Membership.party_id)))
     for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))) if typed else ():
         bearers[fold(name)].append(party_id)
     for key, name in typed.items():
