@@ -48,6 +48,11 @@ KNOWN = Directory(
         ("MARTIN\tPaul\tDioptrix\tp@a.example\t06 12 34 56 78", ["Paul Martin|Dioptrix|p@a.example"]),
         ("Samuel Joubert + 1", ["Samuel Joubert||", "Accompagnant de Samuel Joubert||"]),
         ("2. Julie Petit (+ conjoint), Canal+", ["Julie Petit|Canal+|", "Accompagnant de Julie Petit||"]),
+        ("M. et Mme Durand", ["Durand||", "Accompagnant de Durand||"]),
+        ("- Paul Roy <p@corail.example>, végétarien\nLuc Roy, sans gluten, Dioptrix\nZoé Lenoir (excusée)",
+         ["Paul Roy||p@corail.example", "Luc Roy|Dioptrix|", "Zoé Lenoir||"]),
+        ("Paul Roy <p@corail.example>, arrive tard", ["Paul Roy||p@corail.example"]),
+        ("Luc Roy, Menuiserie Dubois", ["Luc Roy|Menuiserie Dubois|"]),
         ("Samuel Joubert + Zoé Lenoir", ["Samuel Joubert||", "Zoé Lenoir||"]),
         ("Nous serons là avec Luc Roy <s@a.example> et Zoé Lenoir (z@b.example).",
          ["Luc Roy||s@a.example", "Zoé Lenoir||z@b.example"]),
@@ -114,6 +119,10 @@ def test_a_line_finds_whom_it_names(line: str, by: By, person_id: int | None) ->
 def test_a_doubt_is_asked_and_never_ticked(line: str, by: By) -> None:
     (step,) = plan(Ground(lines=recognise(lines_of_text(line, KNOWN), KNOWN), today=TODAY), Answers()).steps
     assert (step.by, step.deed, step.is_ticked, len(step.choices) > 1) == (by, Deed.CHOOSE, False, True)
+
+
+def test_a_wish_behind_a_name_is_kept_as_a_note() -> None:
+    assert [each.note for each in lines_of_text("Luc Roy, Corail, végétarien", KNOWN)] == ["végétarien"]
 
 
 def test_two_guests_of_one_name_are_not_merged_when_their_addresses_differ() -> None:

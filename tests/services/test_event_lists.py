@@ -273,6 +273,12 @@ def test_a_ticket_that_was_not_scanned_did_not_come(app: Application, clock: Fix
     ]  # fmt: skip
 
 
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_a_ticket_for_guests_that_was_sold_below_their_price_leaves_the_rest_to_pay(app: Application) -> None:
+    command = of_file(workshop(app), HELLOASSO, ticket(1, "Luc Roy", "", "40,00", tariff="Tarif non-adhérent"))
+    assert told(planned(app, command)) == [("Luc Roy", "Invité", "Inscrire, reste 50,00 €")]
+
+
 def test_an_amount_that_is_none_and_a_cancelled_event_are_refused(app: Application) -> None:
     event_id = workshop(app)
     with pytest.raises(WrongList, match="Ligne 3"):

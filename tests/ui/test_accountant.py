@@ -134,8 +134,8 @@ def test_what_is_missing_comes_first_when_narrow_and_each_button_leads_somewhere
     assert view.gaps.x() == view.totals.x()
     assert view.gaps.y() < view.totals.y() < view.pieces.y() < view.locking.y()
     assert view.gaps.height() >= view.gaps.minimumSizeHint().height()
-    assert view.pill.text == "3 points à régler"
-    for at in range(3):
+    assert view.pill.text == "4 points à régler"
+    for at in range(4):
         hands.click([each for each in view.gaps.findChildren(QPushButton) if each.isVisible()][at])
         settle(opened)
         assert not view.isVisible()

@@ -8,11 +8,16 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.base.text import bare
+from secretariat.base.text import bare, words
 from secretariat.events.rules import CHARGED, RegistrationState
 from secretariat.events.rules.lists.lines import ListLine
 from secretariat.events.rules.lists.recognising import By, Recognised, Who
 from secretariat.events.rules.tickets import ZERO, Footing, Prices, RegistrationChannel
+
+_USUAL = frozenset((
+    "tarif", "billet", "place", "non", "e", "s", "adherent", "adherents", "membre", "membres", "invite", "invites",
+    "member", "guest", "ticket",
+))  # fmt: skip
 
 
 class Deed(enum.StrEnum):
@@ -105,11 +110,13 @@ class Ground:
     def price(self, line: ListLine, footing: Footing) -> tuple[Decimal, str]:
         """The right price of a line, less its promo code, and its tariff unless it is a member's or a guest's.
 
-        A ticket that was sold at neither of the two prices is of a tariff that the association made on the site.
+        A ticket that was sold at neither of the two prices is of a tariff that the association made on the site,
+        unless it is only called after members or guests.
         """
         prices, tariff = self.prices, ""
         place = prices.of_place(footing, line.tariff)
-        is_of_site = not (prices.member or prices.guest) or bool(line.tariff and line.ticket)
+        is_named = not _USUAL.issuperset(words(line.tariff))
+        is_of_site = not (prices.member or prices.guest) or bool(is_named and line.ticket)
         if own := prices.tariff(line.tariff):
             tariff = own.name
         elif is_of_site and line.amount is not None and line.amount not in (prices.member, prices.guest):

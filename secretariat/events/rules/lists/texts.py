@@ -23,6 +23,8 @@ _PARTS = re.compile(r"\s*(?:[,;\t()]| [–—/-] )\s*")
 _AND = re.compile(r" (?:et|&|and) ")
 # « + 1 », « + conjointe », « (+2) »; never a telephone.
 _COMPANIONS = re.compile(r"(?:[\s(]+\+(?!\s*\d\d)|\+(?=\s*\d\b))\s*(\d\b)?([^,;\t]*)")
+_COUPLE = re.compile(r"^(M\.?|Mr|Monsieur|Mme|Madame) (?:et|&) (?:M\.?|Mr|Monsieur|Mme|Madame) ([^,;\t(+]+)")
+_REMARK = re.compile(r"(?:vegetarien|vegetalien|vegan|sans |allergi|repas\b|menu\b|(?:absent|excuse|present)e?s?$)")
 _WORD = re.compile(r"[^\W\d_]+(?:['’-][^\W\d_]+)*")
 _GREETING = re.compile(r"(?:bonjour|bonsoir|salut|hello|cher|chere)\b")
 _CLOSING = re.compile(
@@ -101,6 +103,7 @@ def with_ids(lines: Sequence[ListLine]) -> list[ListLine]:
 def _listed(typed: str, start: int, directory: Directory, is_signature: bool) -> list[ListLine]:
     """Whom a line names: « Paul Martin, Quai Libre », « Paul Martin <paul@…> », « Martin⇥Paul⇥Quai Libre »."""
     emails, said = _EMAIL.findall(typed), _EMAIL.sub("", typed).replace('"', "")
+    said = _COUPLE.sub(r"\1 \2 + 1", said)
     more = _COMPANIONS.search(said)
     if more and _is_person(more[2].strip(" )"), directory):
         said, more = said.replace("+", ",", 1), None
@@ -119,17 +122,26 @@ def _listed(typed: str, start: int, directory: Directory, is_signature: bool) ->
         names += [each for each in rest if _is_person(each, directory)]
         rest = [each for each in rest if each not in names and directory.firm(each)]
     rest = [each for each in rest if directory.firm(each) or _IN_NO_NAME.isdisjoint(words(each))]
+    remarks = [each for each in rest if _is_remark(each, emails, directory)]
+    rest = [each for each in rest if each not in remarks]
     organisation = next((each for each in rest if directory.firm(each)), rest[0] if rest else "")
     people = []
     for name in names:
         at = typed.find(name)
         span = (at, at + len(name)) if len(names) > 1 and at >= 0 else (0, len(typed))
         email = emails[0] if emails and len(names) == 1 else ""
-        people.append(_line(name, organisation, email, (start + span[0], start + span[1])))
+        line = _line(name, organisation, email, (start + span[0], start + span[1]))
+        people.append(replace(line, note=" · ".join(filter(None, (line.note, *remarks)))))
     for rank in range(1, int(more[1] or 1) + 1 if more else 0):
         called = companion_name(people[0].name, rank)
         people.append(ListLine(id="", name=called, is_companion=True))
     return people
+
+
+def _is_remark(part: str, emails: Sequence[str], directory: Directory) -> bool:
+    """What stands behind a name and is no firm: a wish, or small letters beside an address that tells the firm."""
+    is_told = part.islower() and any(map(directory.firm_at, emails))
+    return directory.firm(part) is None and (is_told or bool(_REMARK.match(fold(part))))
 
 
 def _spoken(typed: str, start: int, directory: Directory) -> Iterator[ListLine]:
