@@ -134,7 +134,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     tie_members(services, figures, {each.organisation_id for each in board.people})
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
     save_objectives(services, board.people, today)
-    save_projects(services, board, today)
+    save_projects(services, board, today, is_whole=members is None)
     save_request(services, people[-1], today)
     save_notes(services, people, today)
     save_pledges(services, figures, today)

@@ -88,11 +88,11 @@ class _Committee:
         ))  # fmt: skip
         return found
 
-    def prepare(self, projects: Sequence[_Told], call: str, held_on: date, partner: str = "") -> int:
+    def prepare(self, projects: Sequence[_Told], call: str, held_on: date, closes_on: date, partner: str = "") -> int:
         """Files read and put on the agenda of one meeting; its id. The ``partner`` is in the second project."""
         service, meeting_id = self.services.projects, None
         for rank, told in enumerate(projects):
-            project_id = self.receive(told, call, _closing(held_on), partner if rank == 1 else "")
+            project_id = self.receive(told, call, closes_on, partner if rank == 1 else "")
             service.admit(project_id)
             first, second = (self.readers[(rank + step) % len(self.readers)].person_id for step in (0, 1))
             service.name_rapporteurs(NameRapporteurs(project_id=project_id, first_id=first, second_id=second))
@@ -109,11 +109,11 @@ class _Committee:
         assert meeting_id is not None
         return meeting_id
 
-    def hold(self, projects: Sequence[_Told], call: str, held_on: date, partner: str = "") -> None:
-        """Voted, written up and notified."""
+    def hold(self, projects: Sequence[_Told], call: str, held_on: date, closes_on: date, partner: str = "") -> int:
+        """Voted and written up; the id of the meeting."""
         services, chair = self.services, self.readers[0]
         with self.on(previous_working_day(held_on - timedelta(days=22))):
-            meeting_id = self.prepare(projects, call, held_on, partner)
+            meeting_id = self.prepare(projects, call, held_on, closes_on, partner)
         services.meetings.convene(meeting_id, on=held_on - timedelta(days=10))
         sitting = Sitting(services=services, meeting_id=meeting_id, held_on=held_on, zone=services.zone)
         seats = [entry.party_id for entry in services.meetings.roll(meeting_id).entries]
@@ -130,6 +130,10 @@ class _Committee:
         services.sitting.close_sitting(meeting_id, sitting.at(12, 0))
         sitting.write_up(chair.name)
         services.register.sign(meeting_id, held_on + timedelta(days=3))
+        return meeting_id
+
+    def notify(self, meeting_id: int, held_on: date) -> None:
+        services = self.services
         with self.on(held_on):
             services.projects.issue(meeting_id)
             letters = services.projects.notifications(meeting_id)
@@ -142,8 +146,11 @@ def _closing(held_on: date) -> date:
     return next_working_day(held_on + timedelta(days=10))
 
 
-def save_projects(services: Any, board: Board, today: date) -> None:
-    """The commission of the label gets nine members and a quorum, and sits twice."""
+def save_projects(services: Any, board: Board, today: date, *, is_whole: bool) -> None:
+    """The commission of the label gets nine members and a quorum, and sits.
+
+    Only the whole demonstration has sent anything: in the others the opinions of last month wait to be notified.
+    """
     association, body_id = services.association.sheet(), board.bodies[BodyKind.COMMISSION]
     since, seated = date(today.year - 3, 9, 1), [board.people[rank] for rank in _SEATS]
     services.association.set_statute(SetStatute(
@@ -168,14 +175,18 @@ def save_projects(services: Any, board: Board, today: date) -> None:
         return previous_working_day(today + timedelta(days=days), association.territory)
 
     former, last, coming = worked(-345), worked(-26), worked(33)
-    committee.hold(_FORMER, f"Innovation collaborative {former.year}", former)
-    funded = services.projects.projects()[0]
-    told_on = former + timedelta(days=120)
-    services.projects.save_follow_up(SaveFollowUp(
-        project_id=funded.id, noted_on=today - timedelta(days=8), advance=Advance.RUNNING, jobs=3, aid=funded.asked,
-        aid_on=told_on, text="Quarante capteurs posés dans deux communes.",
-    ))  # fmt: skip
-    committee.hold(_LAST, f"Territoires numériques {last.year}", last, seated[-1].organisation)
+    if is_whole:
+        held = committee.hold(_FORMER, f"Innovation collaborative {former.year}", former, _closing(former))
+        committee.notify(held, former)
+        funded = services.projects.projects()[0]
+        services.projects.save_follow_up(SaveFollowUp(
+            project_id=funded.id, noted_on=today - timedelta(days=8), advance=Advance.RUNNING, jobs=3, aid=funded.asked,
+            aid_on=former + timedelta(days=120), text="Quarante capteurs posés dans deux communes.",
+        ))  # fmt: skip
+    closes_on = _closing(last if is_whole else today)
+    held = committee.hold(_LAST, f"Territoires numériques {last.year}", last, closes_on, seated[-1].organisation)
+    if is_whole:
+        committee.notify(held, last)
     with committee.on(today - timedelta(days=6)):
-        committee.prepare(_COMING, f"Transitions {coming.year}", coming)
+        committee.prepare(_COMING, f"Transitions {coming.year}", coming, _closing(coming))
     committee.receive(_NEW, f"Transitions {coming.year}", _closing(coming))

@@ -133,6 +133,7 @@ def test_last_years_assembly_was_really_held(shown: Application) -> None:
 def test_minutes_go_through_every_step_to_the_register(shown: Application) -> None:
     states = {row.reference: row.minutes_state for row in shown.meetings.meetings() if row.is_past}
     assert states.pop("2026-AGO-01") is MinutesState.SEALED
+    assert {states.pop(reference) for reference in [*states] if "-COM-" in reference} == {MinutesState.SIGNED}
     assert [states[reference] for reference in sorted(states)] == [
         MinutesState.SEALED, MinutesState.SEALED, MinutesState.APPROVED, MinutesState.DRAFT,
     ]  # fmt: skip

@@ -35,7 +35,7 @@ def _asking(begins: str, ask: Ask) -> Callable[[MainWindow], None]:
 
 
 FORMS = (
-    lambda window: window.new_record(), _asking("Réemploi", Ask.OPINION), _asking("Capteurs", Ask.NEWS),
+    lambda window: window.new_record(), _asking("Réemploi", Ask.OPINION), _asking("Jumeau", Ask.NEWS),
     lambda window: project(window, "Données").end(),
 )  # fmt: skip
 """Those that take anything; marks, rapporteurs, meetings and rules are typed in ``test_projects_page``."""

@@ -12,6 +12,7 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.projects.page import ProjectsPage
 from secretariat.ui.projects.words import Ask
+from secretariat.ui.widgets.rows_view import RowsView
 from tests.ui.hands import Hands
 from tests.ui.project_ways import objectives, project
 from tests.ui.windows import settle
@@ -70,10 +71,21 @@ def test_a_step_that_is_not_due_says_what_comes_first(opened: MainWindow) -> Non
     said: list[str] = []
     opened.context.notify = lambda text, **_more: said.append(text)  # type: ignore[method-assign]
     for begins, ask, words in (("Données", Ask.MARKS, "recevable"), ("Jumeau", Ask.MARKS, "a voté"),
-                               ("Musée", Ask.OPINION, "aucun ordre"), ("Place", Ask.NEWS, "labellisé")):  # fmt: skip
+                               ("Place", Ask.NEWS, "labellisé")):  # fmt: skip
         page = project(opened, begins)
         page.ask(ask)
         assert (words in said.pop(), page.is_editing) == (True, False)
+
+
+def test_notifying_numbers_the_labels_and_opens_the_desk(opened: MainWindow, hands: Hands) -> None:
+    page = project(opened, "Jumeau")
+    assert page.view.main.text() == "Notifier"
+    hands.double_click(page.view.main)
+    settle(opened)
+    labels = [each.label for each in opened.context.opened.projects.projects() if each.label]
+    assert [(each.number or "")[-3:] for each in labels] == ["001", "002", "003"]
+    (readers,) = (each for each in opened.current_page().findChildren(RowsView) if each.isVisible())
+    assert len(readers.shown_rows()) == 5
 
 
 def test_the_carrier_of_a_draft_is_found_again(opened: MainWindow, hands: Hands) -> None:

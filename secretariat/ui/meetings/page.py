@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
-from datetime import date
 from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QWidget
 
-from secretariat.application import Application
 from secretariat.base.i18n import _
 from secretariat.directory.places import (
     AttendanceSheet,
@@ -28,9 +25,7 @@ from secretariat.directory.places import (
     VotersTies,
     YourStatutes,
 )
-from secretariat.meetings.preparing.rows import AgendaOffer, MeetingPlan
-from secretariat.meetings.rows import MeetingRow, MeetingSheet, RollSheet
-from secretariat.meetings.rules import Presence
+from secretariat.meetings.rows import MeetingRow
 from secretariat.ui.act import act
 from secretariat.ui.bodies.view import BodiesView
 from secretariat.ui.context import UiContext
@@ -42,6 +37,7 @@ from secretariat.ui.meetings.meeting_list import MeetingList, list_columns
 from secretariat.ui.meetings.minutes import MinutesView, is_text_only
 from secretariat.ui.meetings.minutes_quoted import Quoting
 from secretariat.ui.meetings.parts import MeetingParts
+from secretariat.ui.meetings.reading import Shown, read_meeting, read_meetings
 from secretariat.ui.meetings.roll import RollView
 from secretariat.ui.meetings.seals import SealsView
 from secretariat.ui.meetings.sheet import MeetingView
@@ -56,30 +52,6 @@ from secretariat.ui.widgets.panels import EmptyState, centred
 from secretariat.ui.widgets.rows_view import RowsView
 
 _LEAST_RIGHT = 640
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Shown:
-    sheet: MeetingSheet
-    roll: RollSheet
-    plan: MeetingPlan
-    offers: tuple[AgendaOffer, ...]
-
-
-def _read_meetings(app: Application) -> tuple[tuple[MeetingRow, ...], date, Any]:
-    return app.meetings.meetings(), app.clock.today(str(app.zone)), app.writing.written()
-
-
-def _read_meeting(app: Application, meeting_id: int) -> _Shown:
-    sheet, roll = app.meetings.sheet_and_roll(meeting_id)
-    if any(sheet.presences.values()) and (sitting := app.sitting.sheet(meeting_id)).opened_at is not None:
-        # The attendance list adds those who came after others had left.
-        quorum = sitting.moment(sitting.opened_at).quorum
-        there = {
-            Presence.PRESENT: quorum.room, Presence.REMOTE: quorum.remote, Presence.REPRESENTED: quorum.represented
-        }  # fmt: skip
-        sheet = replace(sheet, presences={**sheet.presences, **there})
-    return _Shown(sheet=sheet, roll=roll, plan=app.preparing.plan(meeting_id), offers=app.preparing.offers(meeting_id))
 
 
 class MeetingsPage(MeetingParts, Page, TakesScans):
@@ -99,7 +71,7 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         self.setLayout(row(self.list, (self.right, 1), spacing=0))
         # Parts that are not shown do not widen the window.
         self.right.setMinimumWidth(_LEAST_RIGHT)
-        self._rows, self._chosen = Live(self, context, _read_meetings, self._show_rows), Live(self, context)
+        self._rows, self._chosen = Live(self, context, read_meetings, self._show_rows), Live(self, context)
         self.right.currentChanged.connect(self._give_room)
         connect(self)
 
@@ -250,13 +222,13 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
             return
         is_other = self.view.sheet is None or self.view.sheet.id != row.id
         self._wanted = row.id
-        self._chosen.ask(partial(_read_meeting, meeting_id=row.id), self._show)
+        self._chosen.ask(partial(read_meeting, meeting_id=row.id), self._show)
         if is_other:
             self.view.show_side(None)
             if self.right.currentWidget() is not self.view:
                 self.right.setCurrentWidget(self.view)
 
-    def _show(self, shown: _Shown) -> None:
+    def _show(self, shown: Shown) -> None:
         if shown.sheet.id != self._wanted:
             return
         self.view.show_meeting(shown.sheet, shown.roll, shown.plan, shown.offers)
