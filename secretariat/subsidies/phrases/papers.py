@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from secretariat.base.i18n import N_, _, pgettext
-from secretariat.subsidies.rows import PaperRow
+from secretariat.subsidies.rows.papers import PaperRow
 from secretariat.subsidies.rules.papers import Readiness
 
 _LEFT = {

@@ -15,7 +15,8 @@ from secretariat.documents.summary import Part, Summary, write_summary
 from secretariat.documents.tables import Align, Column
 from secretariat.subsidies import phrases
 from secretariat.subsidies.reads.papers import form_of
-from secretariat.subsidies.rows import CostRow, Dossier, total
+from secretariat.subsidies.rows import CostRow, total
+from secretariat.subsidies.rows.papers import Dossier
 from secretariat.subsidies.rules import Nature, StepKind, figures
 from secretariat.subsidies.rules.figures import ZERO
 from secretariat.subsidies.rules.papers import GAP, QUESTIONS, Paper

@@ -12,7 +12,7 @@ from secretariat.base.i18n import _
 from secretariat.base.text import fold
 from secretariat.documents.merging import bound
 from secretariat.subsidies.phrases.papers import left_line
-from secretariat.subsidies.rows import Dossier, Piece
+from secretariat.subsidies.rows.papers import Dossier, Piece
 from secretariat.subsidies.rules import StepKind
 from secretariat.subsidies.rules.papers import SEVERAL, Paper, Readiness
 

@@ -22,7 +22,8 @@ from secretariat.subsidies import phrases
 from secretariat.subsidies.reads import financial_year, subsidies, year_holding, year_total
 from secretariat.subsidies.reads.sheets import accounts_votes
 from secretariat.subsidies.records import Funder
-from secretariat.subsidies.rows import Activity, Dossier, PaperRow, SubsidySheet
+from secretariat.subsidies.rows import Activity, SubsidySheet
+from secretariat.subsidies.rows.papers import Dossier, PaperRow
 from secretariat.subsidies.rules import StepKind
 from secretariat.subsidies.rules.papers import GAP, PAPERS, QUESTIONS, STORY, Paper, Readiness, form_number
 

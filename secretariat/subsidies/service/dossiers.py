@@ -24,7 +24,8 @@ from secretariat.store.units import WriteUnit
 from secretariat.subsidies.commands import SaveAnswers
 from secretariat.subsidies.reads import financial_year, papers, sheets
 from secretariat.subsidies.records import Expense, Funder, Subsidy, SubsidyFile
-from secretariat.subsidies.rows import Activity, Dossier, Piece
+from secretariat.subsidies.rows import Activity
+from secretariat.subsidies.rows.papers import Dossier, Piece
 from secretariat.subsidies.rules import StepKind
 from secretariat.subsidies.rules.papers import PAPERS, SEVERAL, Paper
 from secretariat.subsidies.service.base import SubsidyActions

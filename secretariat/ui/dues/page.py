@@ -43,7 +43,6 @@ from secretariat.ui.dues.pile import PileView
 from secretariat.ui.dues.scale import ScaleView
 from secretariat.ui.live import Live
 from secretariat.ui.page import Page
-from secretariat.ui.shown_list import ShownList
 from secretariat.ui.subsidies.view import SubsidiesView
 from secretariat.ui.widgets.basics import add_page, column
 from secretariat.ui.widgets.fields import SearchField
@@ -233,10 +232,6 @@ class DuesPage(Page):
             view.repeat_record()
         else:
             super().repeat_record()
-
-    def shown_list(self) -> ShownList | None:
-        view = self._current()
-        return view.shown_list() if isinstance(view, SubsidiesView) else super().shown_list()
 
     def export_rows(self) -> None:
         """The list shown; on the accountant's part, the file."""

@@ -12,7 +12,7 @@ from secretariat.base.formats import number
 from secretariat.base.i18n import _
 from secretariat.subsidies.commands import SaveAnswers
 from secretariat.subsidies.phrases import gap_text
-from secretariat.subsidies.rows import Dossier
+from secretariat.subsidies.rows.papers import Dossier
 from secretariat.subsidies.rules import StepKind
 from secretariat.subsidies.rules.figures import full_time
 from secretariat.subsidies.rules.papers import GAP, QUESTIONS, STORY, form_number

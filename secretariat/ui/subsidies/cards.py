@@ -11,7 +11,8 @@ from secretariat.base import formats
 from secretariat.base.i18n import _, ngettext
 from secretariat.subsidies import phrases
 from secretariat.subsidies.phrases.papers import readiness_text
-from secretariat.subsidies.rows import Dossier, PaperRow, SubsidyRow, SubsidySheet
+from secretariat.subsidies.rows import SubsidyRow, SubsidySheet
+from secretariat.subsidies.rows.papers import Dossier, PaperRow
 from secretariat.subsidies.rules import PAID, StepKind
 from secretariat.subsidies.rules.papers import STORY, Readiness
 from secretariat.ui import draw

@@ -16,7 +16,7 @@ from secretariat.base.formats import file_size, long_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.subsidies import phrases
 from secretariat.subsidies.printing.packing import dossier_name
-from secretariat.subsidies.rows import Dossier, PaperRow, Piece
+from secretariat.subsidies.rows.papers import Dossier, PaperRow, Piece
 from secretariat.subsidies.rules import Standing
 from secretariat.subsidies.rules.papers import Paper, Readiness
 from secretariat.ui.act import act

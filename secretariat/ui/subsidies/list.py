@@ -50,8 +50,8 @@ def _told(each: SubsidyRow) -> str:
     return ", ".join((each.title, each.funder, phrases.sum_text(each.amount, each.currency), phrases.state(each)[0]))
 
 
-def written_columns() -> tuple[Column, ...]:
-    """What an export and a print of the list hold."""
+def _written() -> tuple[Column, ...]:
+    """What an export of the list hold."""
 
     def amount(key: str, title: Callable[[], str]) -> Column:
         return Column(key=key, title=title, kind="amount", text=lambda each: money(getattr(each, key), each.currency),
@@ -78,7 +78,7 @@ class SubsidyList(QFrame):
                                          key="Ctrl+N")
         self.model = RowsModel(
             [Column(key="title", title=lambda: _("Subsidies"), text=_told, tip=_told, paint=_paint, stretch=1,
-                    is_sortable=False)],
+                    is_sortable=False, written=_written())],
             search=lambda each: search_key(each.title, each.funder, each.reference), group=_group, parent=self,
         )  # fmt: skip
         self.table = RowsView(self.model, row_height=61, name=_("Subsidies"))

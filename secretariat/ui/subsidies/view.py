@@ -15,7 +15,8 @@ from secretariat.base.formats import date_text, short_date
 from secretariat.base.i18n import _
 from secretariat.directory.places import OneMember
 from secretariat.subsidies import phrases
-from secretariat.subsidies.rows import CostRow, Dossier, GrantLine, Overview, StepRow, SubsidyRow
+from secretariat.subsidies.rows import CostRow, GrantLine, Overview, StepRow, SubsidyRow
+from secretariat.subsidies.rows.papers import Dossier
 from secretariat.subsidies.rules import PAID, Standing, StepKind
 from secretariat.subsidies.rules.papers import Paper
 from secretariat.ui import theme
@@ -24,13 +25,12 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.notes.drops import DropVeil
 from secretariat.ui.page import Page
-from secretariat.ui.shown_list import ShownList
 from secretariat.ui.subsidies import cards, forms
 from secretariat.ui.subsidies.answers import open_answers, open_story
 from secretariat.ui.subsidies.costs import CostsCard
 from secretariat.ui.subsidies.expense import open_expense
 from secretariat.ui.subsidies.files import FilesDialog, ask_what, below
-from secretariat.ui.subsidies.list import WIDTH, SubsidyList, written_columns
+from secretariat.ui.subsidies.list import WIDTH, SubsidyList
 from secretariat.ui.widgets.basics import Pill, boxed, button, column, icon_button, line, row, shortcut_hint, stacked
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.notices import ResultStrip
@@ -244,9 +244,6 @@ class SubsidiesView(Page):
 
     def areas(self) -> list[QWidget]:
         return [each for each in (self.list.table, self.steps, self.costs, self.papers) if each.isVisible()]
-
-    def shown_list(self) -> ShownList | None:
-        return ShownList(title=_("Subsidies"), columns=written_columns(), rows=self.list.table.shown_rows())
 
     def new_record(self) -> None:
         if self.overview is not None and self._can_write:
