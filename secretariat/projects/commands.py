@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from datetime import date, time
 from decimal import Decimal
 
 from secretariat.base.fields import FieldCheck
 from secretariat.base.i18n import N_
 from secretariat.base.text import fold, squeeze
-from secretariat.projects.rules import Advance, Opinion, Stop
-from secretariat.projects.rules.grid import MOST_CRITERIA, TOP, Grid
+from secretariat.projects.rules import Advance, Delays, Opinion, Stop
+from secretariat.projects.rules.grid import MOST_CRITERIA, TOP
 
 FLOORS = ("labelled_from", "reserves_from", "adjourned_from")
 _NEGATIVE = N_("Type an amount above zero, or leave the field empty.")
@@ -203,11 +203,6 @@ class SaveRules:
                 check.refuse(name, N_("Type a note from 0 to 5, no higher than the one before it."))
             else:
                 above = least
-        for name in ("committee_days", "review_days", "file_days"):
-            check.between(name, 0, 120, is_required=True)
+        for each in fields(Delays):
+            check.between(each.name, 0, 120, is_required=True)
         check.finish()
-
-    @property
-    def grid(self) -> Grid:
-        criteria = tuple((squeeze(name), weight) for name, weight in self.criteria if weight)
-        return Grid(criteria=criteria, floors=tuple(int(getattr(self, name) * 100) for name in FLOORS))

@@ -8,7 +8,7 @@ from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.projects.rules import Advance, Opinion, Stop
-from secretariat.store.base import Record
+from secretariat.store.base import ANNOUNCED, Record
 from secretariat.store.types import Cents, Identifier, Json, Word
 
 
@@ -25,18 +25,18 @@ class LabelRules(Record):
 
 
 class Project(Record):
-    """A project that asks for the label for one call (NET-30).
+    """A project that asks for the label for one call (NET-30); what is announced stands on its attestation.
 
     ``grid`` is a copy of the one that its first marks were given on; ``aid`` what its funder notified on ``aid_on``.
     """
 
     __tablename__ = "project"
 
-    title: Mapped[str]
+    title: Mapped[str] = mapped_column(info=ANNOUNCED)
     summary: Mapped[str] = mapped_column(Text, default="")
-    carrier_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
-    call_title: Mapped[str]
-    closes_on: Mapped[date]
+    carrier_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=ANNOUNCED)
+    call_title: Mapped[str] = mapped_column(info=ANNOUNCED)
+    closes_on: Mapped[date] = mapped_column(info=ANNOUNCED)
     budget: Mapped[Decimal | None] = mapped_column(Cents, default=None)
     asked: Mapped[Decimal | None] = mapped_column(Cents, default=None)
     received_on: Mapped[date]

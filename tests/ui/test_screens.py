@@ -16,11 +16,13 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.cards import CardsDialog
 from secretariat.ui.members.import_wizard import open_import
 from secretariat.ui.pages import TABS
+from secretariat.ui.projects.words import Ask
 from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog
 from secretariat.ui.theme import Theme
 from tests.ui.forms import close_dialogs, pledges, press
 from tests.ui.interview import open_statutes
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.ui.project_ways import objectives, project
 from tests.ui.screens import sitting
 from tests.ui.windows import preview_shown, settle
 
@@ -194,9 +196,24 @@ def pledges_and_press(window: MainWindow) -> Iterator[None]:
     close_dialogs(window)
 
 
-@pytest.mark.parametrize(
-    "part", [tabs, pledges_and_press, meeting, statutes, sitting, editors, settings, convocations, papers, help_pages]
-)
+def projects_and_objectives(window: MainWindow) -> Iterator[None]:
+    for begins, ask in (("Traçabilité", Ask.NEWS), ("Réemploi", Ask.MARKS), ("Données", Ask.EDIT)):
+        page = project(window, begins)
+        yield
+        page.ask(ask)
+        yield
+    page.edit_rules()
+    yield
+    shown = objectives(window)
+    yield
+    shown.new_record()
+    yield
+
+
+@pytest.mark.parametrize("part", [
+    tabs, pledges_and_press, projects_and_objectives, meeting, statutes, sitting, editors, settings, convocations,
+    papers, help_pages,
+])  # fmt: skip
 def test_every_screen_is_whole(
     looked: MainWindow, opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:

@@ -22,11 +22,11 @@ from secretariat.projects.reads.ties import tied_people
 from secretariat.projects.records import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
 from secretariat.projects.rows import ProjectRow
 from secretariat.projects.rules import Stage, Stop
+from secretariat.projects.rules.grid import Grid
 from secretariat.projects.service.base import ProjectStep, follow_file, in_hand, refuse_decided, row_of
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
 
-_ATTESTED = ("title", "carrier_id", "call_title", "closes_on")
 _UNJUDGED = (Stage.REVIEW, Stage.READY, Stage.SCHEDULED)
 
 
@@ -49,7 +49,12 @@ class FileActions(Actions):
         """Change the grid and the delays; projects that have marks keep the grid that these were given on."""
         with self._store.write(N_("Rules of the label changed")) as unit:
             known = reads.rules_record(unit.session)
-            unit.save(LabelRules, known.id if known else None, command, grid=command.grid.to_json())
+            floors = (command.labelled_from, command.reserves_from, command.adjourned_from)
+            grid = Grid(
+                criteria=tuple((squeeze(name), weight) for name, weight in command.criteria if weight),
+                floors=tuple(int((each or 0) * 100) for each in floors),
+            )
+            unit.save(LabelRules, known.id if known else None, command, grid=grid.to_json())
 
     def save_project(self, command: SaveProject) -> int:
         """Add a project, received today unless told, or change one; its id. What an attestation says stays."""
@@ -64,7 +69,7 @@ class FileActions(Actions):
                     N_("Attestation {number} says this: it no longer changes. For another call, present the project"
                        " again."), number=before.label.number,
                 )  # fmt: skip
-                wrong = {name: said for name in _ATTESTED if getattr(before, name) != getattr(command, name)}
+                wrong = {key: said for key in Project.announced() if getattr(before, key) != getattr(command, key)}
                 if set(map(fold, before.partners)) != set(map(fold, command.partners)):
                     wrong["partners"] = said
                 if wrong:

@@ -54,6 +54,7 @@ class BesidePage(Page):
         self.side.add(top, line(), (table, 1), line(), foot)
         self.side.setFixedWidth(_NARROW_WIDTH)
         self.setLayout(row(self.side, line(vertical=True), (self.right, 1), spacing=0))
+        self.right.lower()  # a table there comes before the list: it is what is printed and exported
 
     @property
     def is_editing(self) -> bool:

@@ -27,7 +27,6 @@ from secretariat.ui.meetings.beside import BesidePage, Heading, below
 from secretariat.ui.meetings.decision_columns import state_look
 from secretariat.ui.objectives.forms import edit_action, edit_objective
 from secretariat.ui.printing import preview_print
-from secretariat.ui.shown_list import ShownList
 from secretariat.ui.widgets.basics import button, icon_button, label, line, row, stacked
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.chips import ChipBar
@@ -157,9 +156,6 @@ class ObjectivesPage(BesidePage):
             self.edit_objective(objective)
         elif (action := self.table.current_row()) is not None:
             self.edit_action(action)
-
-    def shown_list(self) -> ShownList:
-        return ShownList(title=_("Actions of the objectives"), columns=self.model.columns, rows=self.table.shown_rows())
 
     def resting_place(self) -> QWidget:
         return self.add if self._stack.currentIndex() else self.table

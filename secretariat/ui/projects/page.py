@@ -32,7 +32,6 @@ from secretariat.ui.projects import words
 from secretariat.ui.projects.forms import Forms
 from secretariat.ui.projects.sheet import Loaded, ProjectView
 from secretariat.ui.projects.words import Ask
-from secretariat.ui.shown_list import ShownList
 from secretariat.ui.widgets.basics import button, icon_button, row, stacked
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.panels import EmptyState, Panel, centred
@@ -104,9 +103,6 @@ class ProjectsPage(BesidePage):
     def edit_rules(self) -> None:
         """The grid and the delays."""
         self._live.when_shown(lambda: self._forms().rules())
-
-    def shown_list(self) -> ShownList:
-        return ShownList(title=_("Labelled projects"), columns=words.written_columns(), rows=self.table.shown_rows())
 
     def resting_place(self) -> QWidget:
         return self.table if self.view.project is None else self.view.main

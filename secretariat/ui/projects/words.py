@@ -142,13 +142,13 @@ def steps_of(project: ProjectRow, today: date) -> list[Step]:
 
 def list_column() -> Column:
     """The one column of the list at the left."""
-    return Column(key="title", title=lambda: _("Project"), kind="two_lines", width=160, stretch=1, is_sortable=False,
+    return Column(key="title", title=lambda: _("Project"), kind="two_lines", width=160, stretch=1,
                   second=lambda row: f"{phrases.state_text(row)} · {row.carrier}",
-                  tip=lambda row: f"{row.title}\n{row.carrier}")  # fmt: skip
+                  tip=lambda row: f"{row.title}\n{row.carrier}", written=_written())  # fmt: skip
 
 
-def written_columns() -> tuple[Column, ...]:
-    """What an export and a print of the list hold; never the marks, which stay with the committee."""
+def _written() -> tuple[Column, ...]:
+    """What an export of the list holds; never the marks, which stay with the committee."""
     return (
         Column(key="title", title=lambda: _("Project"), width=220),
         Column(key="carrier", title=lambda: _("Carrier"), width=160),
