@@ -29,6 +29,7 @@ class PersonRow:
     name: str
     sort_key: str
     email: str = ""
+    has_left_email: bool = False  # it is that of a post that he left: it tells who he is, and reaches somebody else
     number: str = ""
     organisation: str = ""
     party_ids: frozenset[int] = frozenset()

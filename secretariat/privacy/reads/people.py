@@ -54,6 +54,7 @@ class _Known:
     name: str
     sort_key: str
     emails: list[str] = field(default_factory=list)
+    left_emails: set[str] = field(default_factory=set)
     number: str = ""
     organisation: str = ""
     party_ids: set[int] = field(default_factory=set)
@@ -155,12 +156,17 @@ class _People:
             else:
                 known.still(N_("Member"), N_("{name} is still a member or a candidate: record the departure first."))
         contacts = select(Contact.person_id, Contact.organisation_id, Contact.email, Contact.since, Contact.until)
-        for known, row in self._of(contacts.order_by(Contact.id)):
+        posts = list(self._of(contacts.order_by(Contact.id)))
+        held = {(known.id, row.email.casefold()) for known, row in posts if (row.until or date.max) >= self._today}
+        for known, row in posts:
             firm, name = periods.get(row.organisation_id), self._firms[row.organisation_id]
             known.emails += filter(None, [row.email.casefold()])
             known.organisation = known.organisation if known.is_still else name
             if row.until is not None and row.until < self._today:
                 known.was(Tie.CONTACT, row.until)
+                is_own = known.number and known.emails[:1] == [row.email.casefold()]  # a member's, who lent it
+                if not is_own and (known.id, row.email.casefold()) not in held:
+                    known.left_emails.add(row.email.casefold())
             elif firm is None or firm.state is State.PROSPECT:
                 known.was(Tie.PROSPECT, max(filter(None, (row.since, firm and firm.state_since)), default=None))
             elif firm.state in ENDED:
@@ -307,8 +313,10 @@ def _row(known: _Known, years: dict[Tie, int]) -> PersonRow:
     tie = None if known.is_still else max(ends, key=ends.__getitem__)
     until, reprieve = ends[tie] if tie else None, known.reprieve
     is_reprieved = until is not None and reprieve is not None and reprieve.until > until
+    email = min(known.emails, key=known.left_emails.__contains__, default="")
     return PersonRow(
-        id=known.id, name=known.name, sort_key=known.sort_key, email=next(iter(known.emails), ""), number=known.number,
+        id=known.id, name=known.name, sort_key=known.sort_key, email=email, number=known.number,
+        has_left_email=email in known.left_emails,
         organisation=known.organisation, party_ids=frozenset(known.party_ids),
         registration_ids=frozenset(known.registration_ids), is_still=known.is_still, tie=tie,
         since=known.ties[tie] if tie else None, until=reprieve.until if is_reprieved and reprieve else until,

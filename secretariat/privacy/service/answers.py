@@ -81,9 +81,13 @@ def write_answer(session: Session, person_id: int, target: Path, today: date, ac
 
 
 def reader_for(session: Session, person: PersonRow) -> Reader:
-    """Somebody who is no member: at the address from which he asked, else at his own, else at the one of his work."""
+    """Somebody who is no member: at the address from which he asked, else at his own, else at the one of his work.
+
+    Never at a post that he left: others read that mailbox now.
+    """
     asked = select(DataRequest.email).where(DataRequest.party_id == person.id, DataRequest.answered_on.is_(None))
-    email = next(filter(None, session.scalars(asked.order_by(DataRequest.id.desc()))), person.email)
+    own = "" if person.has_left_email else person.email
+    email = next(filter(None, session.scalars(asked.order_by(DataRequest.id.desc()))), own)
     if person.id < 0:
         return unknown_reader(person.id, person.name, email)
     home = country_of(association_sheet(session).address)
