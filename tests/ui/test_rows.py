@@ -9,6 +9,7 @@ from decimal import Decimal
 import pytest
 from PySide6.QtCore import QItemSelectionModel, QPoint, Qt
 from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
@@ -292,3 +293,14 @@ def test_the_arrows_go_on_when_the_column_of_the_cursor_was_hidden(view: RowsVie
     view.layout_of_columns.set_shown(view.rows_model().columns[view.currentIndex().column()].key, False)
     qtbot.keyClick(view, Qt.Key.Key_Down)
     assert view.selected_rows() == (view.rows_model().row_at(1),)
+
+
+@pytest.mark.parametrize("held", [Qt.KeyboardModifier.ControlModifier, Qt.KeyboardModifier.ShiftModifier])
+def test_a_row_chosen_by_the_program_is_alone_whatever_key_is_still_held(
+    view: RowsView, held: Qt.KeyboardModifier
+) -> None:
+    view.select_id(1)
+    QTest.keyPress(view.windowHandle(), Qt.Key.Key_F9, held)
+    found = [(view.select_id(4), [each.id for each in view.selected_rows()]) for _again in range(2)]
+    QTest.keyRelease(view.windowHandle(), Qt.Key.Key_F9, held)
+    assert found == [(True, [4])] * 2

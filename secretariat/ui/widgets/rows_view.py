@@ -279,6 +279,9 @@ class RowsView(QTableView):
         self, index: QModelIndex | QPersistentModelIndex, event: QEvent | None = None
     ) -> QItemSelectionModel.SelectionFlag:
         command = super().selectionCommand(index, event)
+        if event is None and self.selectionMode() is QAbstractItemView.SelectionMode.ExtendedSelection:
+            # Chosen by the program: Qt would obey the Ctrl of the shortcut that is still held.
+            command = QItemSelectionModel.SelectionFlag.ClearAndSelect | QItemSelectionModel.SelectionFlag.Rows
         is_plain = not isinstance(event, QInputEvent) or not event.modifiers() & ~_KEYPAD
         return QItemSelectionModel.SelectionFlag.NoUpdate if self._keeps_ticks and is_plain else command
 
