@@ -49,7 +49,7 @@ def labels(words: type[W]) -> dict[W, str]:
 
 def _(message: str, **values: object) -> str:
     """The message in the user's language, with its named values filled in."""
-    text = _catalogue().gettext(message)
+    text = message and _catalogue().gettext(message)  # the translation of nothing is the catalogue's header
     return _filled(text, values) if values else text
 
 

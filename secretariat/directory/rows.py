@@ -124,6 +124,8 @@ class HistoryLine:
     actor: str
     label: str
     details: tuple[str, ...]
+    is_creation: bool = False
+    is_merge: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -115,8 +115,9 @@ class Separation:
     @property
     def parts(self) -> tuple[tuple[str, tuple[Consequence, ...]], ...]:
         """Those of the two that hold something, each under its title."""
+        number = self.merge.number and _("No. {number}", number=self.merge.number)  # the two often bear one name
         both = (
-            (_("Goes back to {name}", name=self.merge.name), self.returns),
+            (_("Goes back to {name}", name=" · ".join(filter(None, (self.merge.name, number)))), self.returns),
             (_("Done since: stays with {name}", name=self.merge.kept), self.stays),
         )
         return tuple(part for part in both if part[1])

@@ -24,6 +24,7 @@ from secretariat.members.commands import AddContact, AddMember, NewContact
 from secretariat.members.reads.reaching import Mailboxes
 from secretariat.members.rules import PartyKind, Role, State
 from secretariat.notes.records import Task
+from secretariat.privacy.service import answers
 from tests.helpers.remembered import remembered
 from tests.helpers.tables import assert_undoable
 from tests.services.meetings_sample import COMPANIES, assembly, convoke, note_left, prepare
@@ -186,3 +187,20 @@ def test_a_second_change_before_one_that_lies_ahead_does_not_give_him_two_firms(
     move(app, he)
     with pytest.raises(CannotMove, match="Atelier Brume"):
         move(app, he, organisation_id=he.members["Doyenne"], since=date(2027, 6, 5), successor_id=None)
+
+
+@pytest.mark.parametrize("email", [NEW_MAIL, ""])
+def test_his_personal_data_never_go_to_the_firm_that_he_left(app: Application, email: str) -> None:
+    he = marc(app)
+    move(app, he, since=app.today, email=email)
+    with app.store.read() as unit:
+        (person,) = answers.chosen(unit.session, [he.person], app.today)
+        assert answers.reader_for(unit.session, person).email == email
+
+
+def test_his_leaving_has_a_line_of_its_own_in_the_journal_and_so_has_the_making_of_the_record(app: Application) -> None:
+    he = marc(app)
+    move(app, he, since=app.today)
+    titles = [each.title for each in app.directory.record(he.members["Abeille"]).journal]
+    assert "Marc Fontanel quitte Abeille Data pour Atelier Brume" in titles
+    assert titles.count("Fiche créée") == 1

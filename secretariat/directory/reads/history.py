@@ -23,6 +23,7 @@ from secretariat.members.records import (
     Party,
     PartyAddress,
     PartyDomain,
+    PartyMerge,
 )
 from secretariat.members.rules import AddressKind
 from secretariat.members.rules.extra import extra_text, extra_title
@@ -33,6 +34,7 @@ from secretariat.store.journal import journal_change, journal_entry, unpack
 from secretariat.store.types import Word
 
 _HISTORY = 200
+_MERGES, _MAKING = PartyMerge.__tablename__, ("insert", "block")
 _HIDDEN_VALUES = frozenset({"iban", "notes"})
 _COLUMNS = {column.name: column for kind in (Membership, Party) for column in kind.__table__.columns}
 _OWNED = {kind.__tablename__: kind for kind in (PartyAddress, PartyDomain, Headcount)}
@@ -66,7 +68,11 @@ def history_of(session: Session, party_id: int) -> tuple[HistoryLine, ...]:
     entry_ids = list(session.scalars(lately))
     if not entry_ids:
         return ()
-    details = _details(session, entry_ids, party_id)
+    makers = select(change.entry_id, change.table_name).where(or_(touching[0], change.table_name == _MERGES))
+    made = session.execute(makers.where(change.entry_id.in_(entry_ids), change.operation.in_(_MAKING))).all()
+    merges = {id_ for id_, table in made if table == _MERGES}
+    made_by = min((id_ for id_, table in made if table != _MERGES), default=None)
+    details = _details(session, entry_ids, party_id, merges)
     query = select(journal_entry).where(entry.id.in_(entry_ids)).order_by(entry.id.desc())
     return tuple(
         HistoryLine(
@@ -75,6 +81,8 @@ def history_of(session: Session, party_id: int) -> tuple[HistoryLine, ...]:
             actor=row.actor,
             label=_(row.message, **json.loads(row.message_values)),
             details=tuple(details.get(row.id, ())),
+            is_creation=row.id == made_by,
+            is_merge=row.id in merges,
         )
         for row in session.execute(query)
     )
@@ -99,7 +107,8 @@ def changes_of(session: Session, entry_ids: list[int]) -> dict[int, list[str]]:
     return found
 
 
-def _details(session: Session, entry_ids: list[int], party_id: int) -> dict[int, list[str]]:
+def _details(session: Session, entry_ids: list[int], party_id: int, merges: set[int]) -> dict[int, list[str]]:
+    """Rows that only went from one record to another, as ``merges`` make them, changed nothing that has a name."""
     change = journal_change.c
     mine = select(Membership.id).where(Membership.party_id == party_id)
     query = (
@@ -123,6 +132,8 @@ def _details(session: Session, entry_ids: list[int], party_id: int) -> dict[int,
     details: dict[int, list[str]] = {}
     for entry_id, table, row_id, before, after in session.execute(query).all():
         old, new = unpack(before) or {}, unpack(after) or {}
+        if table in _OWNED and (entry_id in merges or (old and new and "party_id" in new)):
+            continue
         lines = names.owned(_OWNED[table], row_id, old, new) if table in _OWNED else names.fields(old, new)
         for line in lines:
             details.setdefault(entry_id, []).append(line)

@@ -36,6 +36,7 @@ from secretariat.members.records import Party, PartyMerge
 from secretariat.notes import reads as notes
 from secretariat.notes.rows import FileRow, NoteRow
 from secretariat.notes.rules import LOOKS, NoteKind
+from secretariat.store.journal import made_at
 
 _DETAIL = 240  # letters: no line is wider
 
@@ -55,7 +56,7 @@ def journal_of(
         *_attended(sheet, on, zone),
         *_mandates(session, party_id),
         *_decisions(session, sheet, on),
-        *_merges(session, party_id),
+        *_merges(session, party_id, zone),
         *_changes(sheet, zone),
     )
     past = (line for line in lines if line.on is None or line.on <= on)
@@ -212,21 +213,30 @@ def _decisions(session: Session, sheet: MemberSheet, on: date) -> Iterator[Journ
             )  # fmt: skip
 
 
-def _merges(session: Session, party_id: int) -> Iterator[JournalLine]:
+def _merges(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[JournalLine]:
     query = select(PartyMerge, Party.name).join(Party, Party.id == PartyMerge.absorbed_id)
-    for each, name in session.execute(query.where(PartyMerge.kept_id == party_id, PartyMerge.within_id.is_(None))):
+    query = query.where(PartyMerge.kept_id == party_id, PartyMerge.within_id.is_(None))
+    for each, name in session.execute(query).all():
+        at = made_at(session, PartyMerge.__tablename__, [each.id]).get(each.id)
         yield JournalLine(f"merge:{each.id}", None, "link", "neutral", _("Merged with “{name}”", name=name),
-                          _("Separate…"), each.merged_on, place=Separating(each.id))  # fmt: skip
+                          _("Separate…"), each.merged_on, at and _when(at, zone)[1],
+                          place=Separating(each.id))  # fmt: skip
 
 
 def _changes(sheet: MemberSheet, zone: ZoneInfo) -> Iterator[JournalLine]:
-    """One line a day for what was changed in the record."""
-    for day, group in groupby(sheet.history, key=lambda each: _when(each.at, zone)[0]):
+    """One line a day for the fields that were changed; the making of the record and other acts have their own."""
+    for each in sheet.history:
+        if each.is_creation or not (each.details or each.is_merge):
+            title, origin = (_("Record created"), each.label) if each.is_creation else (each.label, "")
+            yield JournalLine(f"act:{each.entry_id}", None, "edit", "neutral", title,
+                              _joined(origin, _first_name(each.actor)), *_when(each.at, zone),
+                              text="\n".join(each.details or (each.label,)))  # fmt: skip
+    changed = (each for each in sheet.history if each.details and not each.is_creation)
+    for day, group in groupby(changed, key=lambda each: _when(each.at, zone)[0]):
         entries = list(group)
-        said = [line for each in entries[::-1] for line in each.details or (each.label,)]
+        said = [line for each in entries[::-1] for line in each.details]
         authors = ", ".join(dict.fromkeys(_first_name(each.actor) for each in entries if each.actor))
-        is_plain = len(entries) == 1 and not entries[0].details
         yield JournalLine(
             f"changes:{day}", None, "edit", "neutral", entries[0].label if len(entries) == 1 else _("Record changed"),
-            _joined(*(() if is_plain else said), authors)[:_DETAIL], *_when(entries[0].at, zone), text="\n".join(said),
+            _joined(*said, authors)[:_DETAIL], *_when(entries[0].at, zone), text="\n".join(said),
         )  # fmt: skip
