@@ -272,3 +272,20 @@ def test_twins_are_proposed_until_somebody_says_that_they_are_two(app: Applicati
     assert not app.members.similar("Tramontane IA", siret=SIRET, except_id=both.new)
     app.lives.tell_apart(last, both.old)
     app.members.delete_members([last])
+
+
+def test_a_name_typed_again_with_its_legal_form_is_a_twin(app: Application) -> None:
+    twins(app)
+    for name in ("Tartempion Robotique", "TARTEMPION ROBOTIQUE S.A.S.", "SARL", "SAS"):
+        app.members.add_member(AddMember(name=name, category_id=COMPANIES))
+    assert [each.name for each in app.members.twins()] == ["Tartempion Robotique", "Tramontane I.A."]
+
+
+def test_the_journal_tells_a_merge_once_and_none_of_the_rows_that_it_moved(app: Application) -> None:
+    both = twins(app)
+    merge(app, both.old, both.new)
+    record = app.directory.record(both.old)
+    (line,) = (each for each in record.journal if each.title.startswith("Fusion avec"))
+    assert line.hour is not None
+    assert not [each for each in record.sheet.history[0].details if each.startswith(("Effectif", "Domaines"))]
+    assert app.lives.separation(app.lives.merges()[0].id).parts[0][0].endswith(app.lives.merges()[0].number)
