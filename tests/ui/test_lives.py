@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton
 
 from secretariat.directory.places import Separating, Twins
@@ -13,6 +14,7 @@ from secretariat.directory.rows import MemberRow
 from secretariat.members.commands import AddMember
 from secretariat.members.rules import PartyKind
 from secretariat.ui.members.contact import open_contact
+from secretariat.ui.members.firms import open_change
 from secretariat.ui.members.merging import open_merge
 from secretariat.ui.members.page import MembersPage
 from tests.ui.hands import Hands
@@ -109,3 +111,14 @@ def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(page: Me
     hands.wait(200)
     assert page.filtering.in_force() == ""
     assert not any(row.has_left for row in page.view.shown_rows())
+
+
+@pytest.mark.parametrize("key", ["Return", "Tab"])
+def test_the_only_firm_that_is_offered_is_taken(page: MembersPage, hands: Hands, key: str) -> None:
+    left, joined = firms(page)[0], max(firms(page)[1:], key=lambda each: len(each.name))
+    open_change(page, page.app.members.member(left.id).contacts[0].id)
+    hands.wait(300)
+    hands.type(joined.name[:-2])
+    hands.press(key)
+    assert front(hands).form.value("organisation_id") == joined.id
+    front(hands).reject()

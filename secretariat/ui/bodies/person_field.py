@@ -23,7 +23,7 @@ class PersonField(QLineEdit):
     def set_choices(self, choices: Sequence[PersonChoice]) -> None:
         """The persons that may be chosen."""
         self._choices = {_shown(choice): choice for choice in choices}
-        self.setCompleter(completion(list(self._choices), self))
+        self.setCompleter(completion(list(self._choices), self, is_closed=True))
 
     def value(self) -> PersonChoice | None:
         meant = self._meant()

@@ -133,7 +133,7 @@ class MemberField(QLineEdit):
         # Thousands of names are prepared only for who comes here.
         if not self._has_completer:
             self._has_completer = True
-            self.setCompleter(completion(sorted(self._names.values(), key=fold), self))
+            self.setCompleter(completion(sorted(self._names.values(), key=fold), self, is_closed=True))
         super().focusInEvent(event)
 
 

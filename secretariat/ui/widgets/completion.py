@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QApplication, QCompleter, QWidget
 from secretariat.base.text import bare
 
 _KEY = Qt.ItemDataRole.UserRole
+_LEAVING = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab)
 
 
 class _Words(QStringListModel):
@@ -28,6 +29,8 @@ class _Words(QStringListModel):
 class _Completer(QCompleter):
     """Closes its list for the keys that are the form's, as Ctrl+Entrée."""
 
+    is_closed = False
+
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         # Asking for the list makes it: not while its field is being taken apart.
         if not isinstance(event, QKeyEvent) or (popup := self.popup()) is None or watched is not popup:
@@ -36,6 +39,9 @@ class _Completer(QCompleter):
         if event.type() == QEvent.Type.KeyPress and has_control and event.key() != Qt.Key.Key_Control:
             popup.hide()
             return QApplication.sendEvent(self.widget(), event)
+        is_leaving = event.type() == QEvent.Type.KeyPress and event.key() in _LEAVING
+        if self.is_closed and is_leaving and self.completionCount() == 1:
+            popup.setCurrentIndex(self.completionModel().index(0, 0))
         return super().eventFilter(watched, event)
 
 
@@ -49,14 +55,18 @@ class _NameCompleter(_Completer):
         return str(index.data())
 
 
-def completion(words: QStringListModel | Sequence[str], parent: QWidget, name: str = "") -> QCompleter:
+def completion(
+    words: QStringListModel | Sequence[str], parent: QWidget, name: str = "", *, is_closed: bool = False
+) -> QCompleter:
     """A completer that finds any part of the words, however people write them; its list looks like those of the fields
-    that open. Who gives a model chooses by himself what it offers."""
+    that open. Who gives a model chooses by himself what it offers. Where nothing else may be typed, the list
+    ``is_closed``: Entrée and Tab take the only one that is offered."""
     if isinstance(words, QStringListModel):
-        completer: QCompleter = _Completer(words, parent)
+        completer = _Completer(words, parent)
     else:
         completer = _NameCompleter(_Words(list(words), parent), parent)
         completer.setCompletionRole(_KEY)
+    completer.is_closed = is_closed
     completer.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)
     completer.setFilterMode(Qt.MatchFlag.MatchContains)
     popup = completer.popup()
