@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.association.rules.codes import card_code
 from secretariat.base.clock import FixedClock
-from secretariat.directory.places import WritingToGuests
+from secretariat.directory.places import OneEvent, WritingToGuests
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.events.rules import EventKind, RegistrationState
 from secretariat.members.records import Category, Contact, Membership, Party
@@ -301,3 +301,21 @@ def test_a_name_that_is_typed_over_the_people_is_not_taken_for_the_chosen_one(
     hands.type("oza")
     hands.press("Return")
     assert [row.name for row in app.events.registrations(event_id) if row.state == "present"] == ["Zoé Ozanne"]
+
+
+def test_a_signed_sheet_is_gone_down_with_the_space_bar_in_its_own_order(
+    qtbot: QtBot, look: Theme, hands: Hands, app: Application
+) -> None:
+    past = app.events.create_event(
+        CreateEvent(title="Tôt", starts_on=DAY, starts=time(6), ends_on=DAY, ends=time(7))
+    )
+    for name in ("Alice Zeller", "Bruno Martin", "Zoé Aubert"):
+        app.events.register(Register(event_id=past, name=name))
+    page = show(qtbot, look, app).page
+    page.go_to(OneEvent(past))
+    hands.wait(300)
+    hands.click(page.panel.door.field)
+    hands.press("Down", "Space", "Down", "Space")
+    assert [(each.name, each.state is RegistrationState.PRESENT) for each in page.panel.door.model.shown_rows()] == [
+        ("Zoé Aubert", True), ("Bruno Martin", False), ("Alice Zeller", True)
+    ]  # fmt: skip

@@ -9,12 +9,11 @@ from secretariat.association.printing import letterhead
 from secretariat.association.rows import AssociationSheet
 from secretariat.base.formats import day_month, long_date, money, time_range, time_text
 from secretariat.base.i18n import _, pgettext
-from secretariat.base.text import fold
 from secretariat.documents.attendance_sheet import MOST_COLUMNS, AttendanceRow, AttendanceSheet
 from secretariat.events.rows import EventRow, EventSheet, RegistrationRow
+from secretariat.events.rows.order import family_first
 from secretariat.events.rules import TAKES_A_PLACE
 from secretariat.events.rules.half_days import Hours, day_count
-from secretariat.members.rules.names import split_full_name
 
 # For those who come without having registered.
 SPARE_LINES = 6
@@ -57,15 +56,6 @@ def _row(at: int, row: RegistrationRow, price: str, *, has_room: bool) -> Attend
     arrival = time_text(row.arrived_at.time()) if row.arrived_at is not None and has_room else ""
     detail = " · ".join(filter(None, (row.organisation_name, price)))
     return AttendanceRow(number=str(at), name=row.name, detail=detail, note=arrival)
-
-
-def family_first(row: RegistrationRow) -> tuple[str, str]:
-    """The key that puts people in the order of their family names."""
-    is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
-    if row.sort_key or is_organisation:
-        return row.sort_key or fold(row.name), row.search_key
-    name = split_full_name(row.name)
-    return fold(f"{name.last_name} {name.first_name}"), row.search_key
 
 
 def _columns_to_sign(event: EventRow, half_days: Sequence[Hours]) -> tuple[str, ...]:

@@ -6,6 +6,7 @@ from typing import Any
 
 from secretariat.base.i18n import _, pgettext
 from secretariat.events.rows import RegistrationRow
+from secretariat.events.rows.order import family_first
 from secretariat.events.rules import RegistrationState
 from secretariat.ui.events import words
 from secretariat.ui.events.entries import AgendaEntry
@@ -142,6 +143,7 @@ def people_columns(is_over: Any, second: Any) -> tuple[Column, ...]:
     )
 
 
+_NOT_ON_THE_SHEET = (RegistrationState.WAITING, RegistrationState.EXCUSED, RegistrationState.CANCELLED)
 _ORDER = {
     RegistrationState.PRESENT: 0,
     RegistrationState.REGISTERED: 1,
@@ -153,12 +155,17 @@ _ORDER = {
 }
 
 
-def people_in_order(rows: tuple[RegistrationRow, ...]) -> list[RegistrationRow]:
+def people_in_order(rows: tuple[RegistrationRow, ...], *, is_over: bool = False) -> list[RegistrationRow]:
     """Those present, the last one first; then expected, waiting in order, excused, absent; who withdrew is left
-    out, unless money is still to be given back."""
+    out, unless money is still to be given back.
+
+    Once it ``is_over`` they stand as on the sheet that they signed, and nobody moves for being ticked.
+    """
 
     def place(row: RegistrationRow) -> tuple[int, float, str]:
         order = _ORDER[row.state]
+        if is_over:
+            return order * (row.state in _NOT_ON_THE_SHEET), 0.0, "\0".join(family_first(row))
         if row.arrived_at is not None:
             return order, -row.arrived_at.timestamp(), row.search_key
         if row.state is RegistrationState.WAITING:

@@ -78,7 +78,7 @@ class Door(QWidget):
         self._offers.guest_named.connect(self._add_guest)
         self.phones.returned.connect(self.field.setFocus)
         self.phones.scanned.connect(self.desk.identify)
-        self.desk.done.connect(self.field.setFocus)
+        self.desk.done.connect(self._await_next)
         self.desk.refused.connect(self._keep_typed)
         self.desk.identified.connect(self._identified)
         self.people.activated_row.connect(self._toggle)
@@ -106,7 +106,7 @@ class Door(QWidget):
         self.phones.set_event(sheet.row)
         ways = QBoxLayout.Direction
         self._heading.setDirection(ways.LeftToRight if self.phones.isHidden() else ways.TopToBottom)
-        self.model.replace(people_in_order(sheet.registrations))
+        self.model.replace(people_in_order(sheet.registrations, is_over=self._is_over()))
         self._show_people()
 
     def _show_people(self) -> None:
@@ -132,6 +132,8 @@ class Door(QWidget):
         since = sheet.check_in_since
         if self.is_door and since is not None and sheet.row.status is EventStatus.RUNNING:
             return _("running since {time}", time=formats.time_text(since.time()))
+        if self._is_over() and sheet.registrations:
+            return _("↓ then Space: who signed")
         free = sheet.row.free_count
         if free is None or self.is_door:
             return ""
@@ -287,6 +289,11 @@ class Door(QWidget):
         )  # fmt: skip
         menu.popup(place)
 
+    def _await_next(self) -> None:
+        """The next one is scanned or typed; but who goes down a signed sheet stays in the list."""
+        if not (self._is_over() and self.people.hasFocus()):
+            self.field.setFocus()
+
     def _go_to_people(self) -> None:
         if self.model.shown_count():
             self.people.setFocus()
@@ -303,6 +310,10 @@ class Door(QWidget):
         if watched is self.people and typed.strip() and typed.isprintable() and self.field.isEnabled():
             self.field.setFocus()
             self.field.setText(typed)
+            return True
+        if watched is self.people and typed == " " and self._is_over() and (chosen := self.people.current_row()):
+            self._toggle(chosen)
+            self.people.step(1)
             return True
         if watched is self.people and kind in (QEvent.Type.FocusIn, QEvent.Type.KeyPress):
             self._back.start()

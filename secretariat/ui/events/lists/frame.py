@@ -96,7 +96,7 @@ class ListFrame(SheetDialog):
             parts += [event.place, ngettext("{count} line read in “{file}”", "{count} lines read in “{file}”", count,
                                             file=file.name)]  # fmt: skip
         else:
-            taken = ngettext("{count} person registered", "{count} people registered", event.counts.taken)
+            taken = ngettext("{count} person registered", "{count} people registered", event.counts.registered)
             places = ngettext("{count} place", "{count} places", event.capacity) if event.capacity else ""
             parts += ["" if prices.member or prices.guest else _("free of charge"), taken, places]
         parts.append(_("registrations closed") if event.state is EventState.CLOSED else "")

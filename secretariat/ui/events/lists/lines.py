@@ -123,7 +123,7 @@ class PlacesCard(Card):
         else:
             then = _("no place left")
         self.said.setText(_("{count} of {total}, {then}", count=count, total=capacity, then=then))
-        before = ngettext("{count} registered already", "{count} registered already", plan.taken)
+        before = ngettext("{count} place already taken", "{count} places already taken", plan.taken)
         parts = [
             BarPart(value=plan.taken, token="ok_fill", text=before),
             BarPart(value=plan.added, token="accent", text=ngettext("{count} added", "{count} added", plan.added)),
