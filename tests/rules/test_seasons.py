@@ -195,3 +195,10 @@ def test_no_day_and_no_room_is_another_than_asked_without_a_word(past: list[tupl
         assert (line.room is not None) == (Trouble.OTHER_ROOM in troubles(line))
         assert bool(in_short(line)) == bool(line.remarks)
         assert in_full(line)
+
+
+@pytest.mark.parametrize("colon", [" : ", "\u00a0: "])
+def test_a_theme_begins_after_the_colon(colon: str) -> None:
+    visit = held(TODAY, f"Visite d’entreprise{colon}Écoconception", kind_name="Visite")
+    habit = habits([visit])[visit.key]
+    assert (habit.theme(visit.title), habit.title("")) == ("Écoconception", "Visite d’entreprise")

@@ -145,7 +145,10 @@ def _series(group: Sequence[Occasion]) -> Iterator[tuple[str, Habit]]:
 
 
 def _alone(occasion: Occasion, group: Sequence[Occasion]) -> Habit:
-    """The most words that it shares with two others; else the name of its kind, where it begins with that."""
+    """The most words that it shares with two others; else the name of its kind, where it begins with that.
+
+    A colon tells where the theme begins.
+    """
     shared = sorted((_common([occasion.title, each.title]) for each in group), key=len, reverse=True)
     if len(shared) >= SERIES:
         beginning = shared[SERIES - 1]
@@ -153,6 +156,9 @@ def _alone(occasion: Occasion, group: Sequence[Occasion]) -> Habit:
         words = occasion.title.split(" ")
         starts = (" ".join(words[:count]) for count in range(1, len(words)))
         beginning = next((each for each in starts if bare(each) == bare(occasion.kind_name)), "")
+    before, colon, theme = occasion.title.partition(": ")
+    if beginning and theme and len(beginning) <= len(before):
+        beginning = before + colon.strip()
     return Habit(beginning=beginning, has_theme=bool(beginning) and beginning != occasion.title)
 
 
