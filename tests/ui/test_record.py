@@ -202,3 +202,14 @@ def test_a_long_journal_comes_by_pages_and_a_new_line_moves_nothing(qtbot: Any, 
     place = view.visualRect(view.currentIndex())
     view.set_lines([replace(lines[0], key="new"), *lines], today, is_same=True)
     assert (view.current_line().key, view.visualRect(view.currentIndex())) == ("450", place)
+
+
+def test_the_record_of_the_next_caller_is_shown_from_its_top(
+    opened: MainWindow, page: MembersPage, hands: Hands
+) -> None:
+    bar = page.inspector.panel.scroller.verticalScrollBar()
+    bar.setValue(bar.maximum())
+    assert bar.value()
+    opened.go_to(NotingCall(page.view.shown_rows()[5].id, None))
+    hands.wait(300)
+    assert bar.value() == 0

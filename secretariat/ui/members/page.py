@@ -230,7 +230,9 @@ class MembersPage(Page):
         return ticked if len(ticked) > 1 else self.view.shown_rows()
 
     def show_record(self, record_id: int) -> None:
-        """Go to a member, over the filters if need be."""
+        """Go to a member, over the filters if need be; what is to be known first is at the top of the record."""
+        if self.view.current_row() and self.view.current_row().id != record_id:
+            self.inspector.panel.scroller.verticalScrollBar().setValue(0)
         if not self._is_loaded:
             self._wanted_id = record_id
             return
