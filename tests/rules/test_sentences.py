@@ -43,6 +43,7 @@ def test_what_is_no_day_to_come_or_the_day_of_something_else_is_not_guessed(said
     ("Absent, à rappeler demain matin", [("Rappeler Julien le matin", 2)]),
     ("Jeudi, rappeler Céline", [("Rappeler Céline", 3)]),
     ("Rappeler, jeudi", [("Rappeler Julien", 3)]),
+    ("Rappelle-moi vendredi", [("Rappeler Julien", 4)]),
     ("je le rappelle vendredi, il est en congé", [("Rappeler Julien", 4)]),
     ("Demande à être rappelé le 12", [("Rappeler Julien", 12)]),
     ("Lui envoyer le plan du 25 juin avant vendredi", [("Envoyer le plan du 25 juin à Julien", 4)]),

@@ -30,6 +30,7 @@ _MUST = (
 _ORDERS = (
     re.compile(rf"\W*{_MUST}\b{_WHOM}{_VERB}"),
     re.compile(rf"\W*(?:je |j'|on |.*\bqu'on ){_WHOM}(?P<verb>{'|'.join(_SPOKEN)})(?:rai|ra)?\b(?! qu)"),
+    re.compile(r"\W*(?P<whom>)(?P<verb>rappelle)[- ]moi\W*$"),
     re.compile(r".*\b(?:a|souhaite|veut|voudrait|aimerait) etre (?P<whom>)(?P<verb>rappele|recontacte)e?s?\b"),
 )
 # « veut un stand rappeler jeudi », typed with one hand; but not « va nous rappeler ».
