@@ -84,7 +84,7 @@ class Overlay(QObject):
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() == QEvent.Type.Hide and watched is not self._host:
             for bar in [bar for bar, stands in self._stands.items() if stands is watched]:
-                self._bring(bar, self._host)  # the dialog is going away, and would take it along
+                self._bring(bar, self._below(watched) if bar is self.notice else self._host)  # it would go along
         elif event.type() == QEvent.Type.ShowToParent and watched is self.jobs:
             dialog = self._dialog()
             if dialog is None or not dialog.findChildren(JobBar):  # those that work long have a bar of their own
@@ -105,6 +105,12 @@ class Overlay(QObject):
         """The dialog that stands before the window."""
         front = QApplication.activeModalWidget()
         return front if front is not None and _stands_before(front, self._host.window()) else None
+
+    def _below(self, leaving: QObject) -> QWidget:
+        """What people look at once a dialog is gone: the dialog that it was opened from, or the page."""
+        parent = leaving.parent()
+        below = parent.window() if isinstance(parent, QWidget) else self._host.window()
+        return below if below is not self._host.window() and below.isVisible() else self._host
 
     def _bring(self, bar: QWidget, host: QWidget) -> None:
         left = self._stands[bar]
