@@ -62,8 +62,9 @@ class Quoting(QObject):
         said = [" ".join(tokens(each.text())) for each in blocks]
         heading, sentence = (" ".join(tokens(each)) for each in (self._quoted.heading, self._quoted.sentence))
         first = said.index(heading) if heading and heading in said else 0
-        # The page numbers a list by itself.
-        for sought in filter(None, (sentence, sentence.lstrip("0123456789 "))):
+        # The page numbers a list by itself, and each cell of a table's line is a block.
+        cell = " ".join(tokens(max(self._quoted.sentence.split(" · "), key=len)))
+        for sought in filter(None, (sentence, sentence.lstrip("0123456789 "), cell)):
             for at in (*range(first, len(said)), *range(first)):
                 if sought in said[at]:
                     return blocks[at]
