@@ -189,7 +189,7 @@ def _contacts(random: Random, index: int, host: str, count: int, is_metropole: b
                 last_name=last,
                 email=f"{local}@{host}",
                 phone=_phone(random, is_metropole) if random.random() < 0.5 else "",
-                function=functions[given[0]] or random.choice(words.FUNCTIONS),
+                function=functions[given[0]] or _agreed(random.choice(words.FUNCTIONS), civility),
                 roles=given,
             )
         )
@@ -217,3 +217,9 @@ def _luhn(digits: str) -> str:
         value = int(digit) * (2 if place % 2 == 0 else 1)
         total += value - 9 if value > 9 else value
     return str(-total % 10)
+
+
+def _agreed(function: str, civility: str) -> str:
+    """« Gérante » for her, « Gérant » for him."""
+    forms = {word: pair[civility == "Mme"] for pair in words.HIS_AND_HERS for word in pair}
+    return " ".join(forms.get(word, word) for word in function.split(" "))

@@ -236,6 +236,13 @@ FUNCTIONS = (
     "Responsable du développement",
     "Directeur des systèmes d’information",
 )
+HIS_AND_HERS = (
+    ("Gérant", "Gérante"),
+    ("Directeur", "Directrice"),
+    ("général", "générale"),
+    ("Président", "Présidente"),
+    ("Associé", "Associée"),
+)
 STREETS = (
     "rue des Tisserands",
     "avenue de l’Estuaire",

@@ -116,7 +116,8 @@ class LetterText(QTextBrowser):
                 self._line(cursor, f"{name}\t<b>{value}</b>", gap=0, indent=_LABEL)
             self._line(cursor, "", gap=0)
         elif isinstance(part, Link):
-            self._line(cursor, f"<b>{part.words}</b> : {part.address}")
+            self._line(cursor, part.words, gap=0)
+            self._line(cursor, part.address)
         elif isinstance(part, News):
             self._news(cursor, part)
         elif isinstance(part, Image):

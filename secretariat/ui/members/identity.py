@@ -8,13 +8,15 @@ from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.directory.rows import MemberSheet
-from secretariat.members.rules import STATE_LABELS
+from secretariat.members.rules import STATE_LABELS, State
 from secretariat.ui.draw import PillSpec
 from secretariat.ui.members import words
 from secretariat.ui.widgets.basics import Avatar, column, label, row
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.lines import PillFlow
 from secretariat.ui.widgets.panels import Panel
+
+_NOT_YET = (State.PROSPECT, State.CANDIDATE)
 
 
 class Identity(Panel):
@@ -50,7 +52,7 @@ class Identity(Panel):
         self._avatar.set_name(detail.name)
         self.name.setText(detail.name)
         self._short_name.setText(detail.name)
-        since = membership.joined_on if membership is not None else None
+        since = membership.joined_on if membership is not None and membership.state not in _NOT_YET else None
         parts = (
             _("No. {number}", number=membership.number) if membership is not None and membership.number else "",
             detail.legal_form or detail.short_name,

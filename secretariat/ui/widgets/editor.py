@@ -69,6 +69,7 @@ class Problems(QFrame):
             if at:
                 self._row.addWidget(label("·", "small", tone="bad"))
             self._row.addWidget(button(text, "link", compact=True, on=self._link(key)))
+        self._row.addStretch()
 
     def show_sentence(self, text: str) -> None:
         """Say why the whole was refused."""
