@@ -161,7 +161,8 @@ def edit_in_bodies(which: str) -> Open:
         found: list[Any] = []
 
         def edit(view: Any) -> None:
-            found.append(getattr(view._loaded, which)[0])
+            rows = getattr(view._loaded, which)
+            found.append((rows.entries if which == "hours" else rows)[0])
             {"bodies": view._open_body, "mandates": view._open_mandate, "hours": view._open_hours}[which](found[0])
 
         in_bodies(window, edit)
@@ -382,6 +383,8 @@ ELSEWHERE = {
     "members/firms.py": "read again while it is open: refused when the contact is no longer the same",
     "privacy/request_form.py": "one line of the register, refused when it is no longer the same",
     "sitting/proxies.py": "steps, nothing typed",
+    **{f"subsidies/{name}.py": "refused when a colleague changed it since: services/test_subsidies.py"
+       for name in ("answers", "expense", "forms")},
 }
 
 
