@@ -20,6 +20,7 @@ from tests.ui.windows import settle
 pytestmark = pytest.mark.leaves_home
 
 
+@pytest.mark.usefixtures("keyboard_kept")
 def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: MainWindow, hands: Hands) -> None:
     app = opened.context.opened
     known = next(each for each in app.projects.projects() if each.title.startswith("Réemploi"))
@@ -35,12 +36,11 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: Mai
     def typed(*texts: str) -> None:
         assert page.editor is not None
         for key, text in zip(page.editor.form.fields, texts, strict=False):
-            page.editor.form.focus(key)
-            hands.type(text)
+            hands.type(text, into=page.editor.form.fields[key].control)
             if QApplication.activePopupWidget() is not None:
                 hands.press("Down", "Return")
         hands.press("Ctrl+Return")
-        assert not page.is_editing, page.editor.form.wrong_keys()
+        assert not page.is_editing, page.editor.form.typed()
 
     def go_on(words: str) -> None:
         assert (page.view.main.text(), page.view.main.hasFocus()) == (words, True)

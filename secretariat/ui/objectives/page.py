@@ -52,6 +52,13 @@ class _Line:
     objective: ObjectiveRow | None = None
 
 
+_COUNTED = (
+    Column(key="title", title=lambda: _("Objective")),
+    Column(key="count", title=lambda: _("Actions of the objectives"), text=lambda row: str(len(row.actions))),
+    Column(key="late", title=lambda: _("Late"), text=lambda row: str(sum(each.is_late for each in row.actions))),
+)
+
+
 def _second(action: ActionRow) -> str:
     return " ".join(action.standing.split()) or action.objective
 
@@ -85,7 +92,8 @@ class ObjectivesPage(BesidePage):
         self._wanted: int | None = None
         self._wanted_action: int | None = None
         aim = Column(key="title", title=lambda: _("Objective"), kind="two_lines", width=160, stretch=1,
-                     second=lambda row: phrases.tally_text(row.actions), tip=lambda row: row.title)  # fmt: skip
+                     second=lambda row: phrases.tally_text(row.actions), tip=lambda row: row.title,
+                     written=_COUNTED)  # fmt: skip
         self.aims = RowsView(RowsModel((aim,)), row_height=48, name=_("Objectives"))
         self.add_aim = icon_button("plus", _("New objective"), on=lambda: self.edit_objective(None), kind="secondary")
         top = Panel("surface", margins=(16, 12, 12, 12), spacing=0)
