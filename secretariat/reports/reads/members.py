@@ -43,7 +43,7 @@ def count_members(ground: Ground, span: Span) -> Iterator[Count]:
     yield from _movements(ground, span)
     standing = standings(ground.session, span.last_on)
     yield counted("up_to_date", (line for id_, line in lines.items() if standing[id_].is_up_to_date))
-    areas = {code: [] for code in ground.territory} | grouped(members, ground.area)
+    areas: dict[str, list[int]] = {code: [] for code in ground.territory} | grouped(members, ground.area)
     covered = {area: ids for area, ids in areas.items() if ids and area not in (OUTSIDE, UNKNOWN)}
     yield counted("areas", largest_first(Line(area_name(area), amount=len(ids)) for area, ids in covered.items()))
     for area, ids in areas.items():

@@ -27,7 +27,7 @@ from secretariat.reports.reads.figures import count
 from secretariat.reports.reads.participations import span_of
 from secretariat.reports.records import ReportFigure, ReportText, ReportVersion
 from secretariat.reports.rows import Assembly, Figure, Line, Report, ReportSheet, Sentence
-from secretariat.reports.rules import Card
+from secretariat.reports.rules import SAID, Card
 
 HEARS_REPORTS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
 _YEARS_OFFERED = 6
@@ -71,7 +71,7 @@ def counted_report(
     figures, lines = count(ground, span, _earlier(span, year - compared_year))
     persons = {f"firm:{id_}" for id_ in ground.parties if ground.is_person(id_)}
     report = _report(session, year, span, compared_year, figures, version, persons & lines.keys())
-    sentences = {card: Sentence(proposed(report, card)) for card in Card if card is not Card.HEAD and report.of(card)}
+    sentences = {card: Sentence(proposed(report, card)) for card in Card if card in SAID and report.of(card)}
     if version is not None and version.frozen_at is None:
         sentences |= _sentences(session, version)
     return replace(report, sentences=sentences), lines
@@ -158,7 +158,7 @@ def coming_assembly(session: Session, today: date) -> Assembly | None:
     """The next one that hears a report."""
     query = select(Meeting).where(Meeting.kind.in_(HEARS_REPORTS), Meeting.state.not_in(ENDINGS))
     meeting = session.scalar(query.where(Meeting.held_on >= today).order_by(Meeting.held_on, Meeting.id).limit(1))
-    return meeting and assembly_of(session, meeting)
+    return None if meeting is None else assembly_of(session, meeting)
 
 
 def assembly_of(session: Session, meeting: Meeting) -> Assembly:
@@ -193,12 +193,12 @@ def _report(
     version: ReportVersion | None, persons: set[str],
 ) -> Report:  # fmt: skip
     association = association_row(session)
-    kept = ("number", "names_firms", "counts_managers", "approved_on", "meeting_id", "assembly_on")
+    kept = {each.name for each in fields(Report) if hasattr(version, each.name)} - {"year", "compared_year"}
     return Report(
         year=year, label=year_label(span.first_on), span=span, is_whole=span == Span.of_months(span.first_on, 12),
         compared_year=compared_year, compared_label=year_label(span.first_on.replace(year=compared_year)),
         currency=association.currency, has_provinces=association.territory is Territory.CALEDONIE, figures=figures,
-        persons=frozenset(persons), **{name: getattr(version, name) for name in kept if version is not None},
+        persons=frozenset(persons), **{name: getattr(version, name) for name in kept},
     )  # fmt: skip
 
 

@@ -50,6 +50,8 @@ class Card(Labelled):
     FUNDERS = "funders", N_("Subsidies received by funder")
 
 
+SAID = frozenset(Card) - {Card.HEAD}
+"""The cards that have a sentence."""
 FACTS = frozenset({Card.MEMBERS, Card.AUDIENCE, Card.NETWORK, Card.BODIES, Card.MONEY})
 """Their figures are of several units: no bar compares them."""
 SHARED_OUT = frozenset({Card.PLACES, Card.SIZES, Card.CATEGORIES})

@@ -36,7 +36,7 @@ def figures_today(session: Session, now: datetime) -> dict[str, int]:
 def frozen_figures(session: Session, year: int) -> dict[str, int] | None:
     """Those of the frozen report of a year, if it has one."""
     report = _standing(session, year)
-    return report and {key: report.value(key) for key in HEADLINES}
+    return None if report is None else {key: report.value(key) for key in HEADLINES}
 
 
 def frozen_paper(session: Session, year: int) -> tuple[str, bytes] | None:

@@ -101,7 +101,7 @@ class BehindPanel(Panel):
         close = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
         self._stack = QStackedWidget()
         self._stack.addWidget(centred(EmptyState("list", _("Nothing was counted here"))))
-        self.go = button("", icon="right", on=lambda: self._follow(self.table and self.table.row_in_hand()))
+        self.go = button("", icon="right", on=lambda: self._follow(self.table.row_in_hand() if self.table else None))
         self.export = button(_("Export"), icon="download", on=self._export)
         self._words = column(self.title, self.subtitle, self.today, self.definition, spacing=3, margins=(16, 0, 16, 8))
         self.add(row(self._over, None, close, margins=(16, 4, 8, 0)), self._words, line(), (self._stack, 1), line(),

@@ -12,7 +12,7 @@ from secretariat.base.i18n import _, ngettext
 from secretariat.directory.places import Events, WritingToMembers
 from secretariat.reports import phrases
 from secretariat.reports.rows import Figure, Report, ReportSheet
-from secretariat.reports.rules import FACTS, Card, Unit
+from secretariat.reports.rules import FACTS, SAID, Card, Unit
 from secretariat.reports.rules.indicators import INDICATORS
 from secretariat.ui.context import UiContext
 from secretariat.ui.reports.lines import Drawn, FactLines, FigureLines, StackLines, YearsLegend
@@ -145,7 +145,7 @@ class Cards(QWidget):
         self._nothing = centred(self.empty, "card")
         self._nothing.setParent(self)
         self._nothing.hide()
-        self.cards = {card: self._card(card) for card in Card if card is not Card.HEAD}
+        self.cards = {card: self._card(card) for card in Card if card in SAID}
         self._shown: list[QWidget] = [self.cards[card] for card in _FIRST]
         self._lay_out()
 

@@ -61,7 +61,7 @@ class ReportPage(Page):
             pressed.clicked.connect(lambda _checked=False, pressed=pressed, call=call: press(pressed, call))
         head.compared.activated.connect(self._compare)
         self.cards.opened.connect(self.open)
-        self.cards.reached.connect(lambda key: self.key and self.open(key))
+        self.cards.reached.connect(lambda key: self.open(key) if self.key else None)
 
     @cached_property
     def panel(self) -> BehindPanel:
@@ -220,7 +220,7 @@ class ReportPage(Page):
 
     def _act(self, call: Callable[[], object], then_latest_of: int | None = None) -> None:
         act(self.context, lambda _progress: call(), owner=self,
-            on_done=lambda _done: then_latest_of and self.choose(then_latest_of))  # fmt: skip
+            on_done=lambda _done: self.choose(then_latest_of) if then_latest_of else None)  # fmt: skip
 
     def _may_freeze(self, report: Report, verb: str) -> bool:
         """A year that runs is frozen on purpose only."""
