@@ -74,7 +74,7 @@ def own_domain(email: str) -> str:
 def links_of(facts: Iterable[tuple[int, Tie, object, str]]) -> tuple[Link, ...]:
     """Of facts (party, tie, what is compared, how it is shown), those that several share; an empty one is none."""
     found: dict[tuple[Tie, object], set[int]] = defaultdict(set)
-    words = {}
+    words: dict[tuple[Tie, object], str] = {}
     for party_id, tie, key, shown in facts:
         if key:
             found[tie, key].add(party_id)

@@ -61,7 +61,7 @@ def _minutes(length: timedelta) -> int:
 
 def _meetings(session: Session, year: int, mandates: dict[tuple[int, int], list[Mandate]]) -> Iterator[Occasion]:
     kept = {each.absorbed_id: each.kept_id for each in session.scalars(select(PartyMerge))}
-    came = defaultdict(list)
+    came: dict[Meeting, list[int]] = defaultdict(list)
     for meeting, person_id in session.execute(
         select(Meeting, Attendance.party_id).join(Attendance, Attendance.meeting_id == Meeting.id).where(
             Meeting.held_on.between(date(year, 1, 1), date(year, 12, 31)), Meeting.kind.not_in(ASSEMBLIES),
@@ -69,6 +69,7 @@ def _meetings(session: Session, year: int, mandates: dict[tuple[int, int], list[
             Attendance.presence.in_((Presence.PRESENT, Presence.REMOTE)),
         ).order_by(Attendance.id)
     ):  # fmt: skip
+        assert person_id is not None
         while person_id in kept:
             person_id = kept[person_id]
         came[meeting].append(person_id)
@@ -95,6 +96,8 @@ def _events(
                Registration.state == RegistrationState.PRESENT, Registration.person_id.is_not(None))
         .order_by(Registration.id)
     ):  # fmt: skip
+        assert event.body_id is not None
+        assert person_id is not None
         held = _held(mandates[event.body_id, person_id], event.starts_at.astimezone(zone).date())
         if kind is not BodyKind.CLUB or any(each.function is Function.LEADER for each in held):
             came[event][person_id] = organisation_id
