@@ -27,7 +27,6 @@ from secretariat.ui.meetings.beside import BesidePage, Heading, below
 from secretariat.ui.meetings.decision_columns import state_look
 from secretariat.ui.objectives.forms import edit_action, edit_objective
 from secretariat.ui.printing import preview_print
-from secretariat.ui.shown_list import ShownList
 from secretariat.ui.widgets.basics import button, icon_button, label, line, row, stacked
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.chips import ChipBar
@@ -51,6 +50,13 @@ class _Line:
     title: str
     actions: tuple[ActionRow, ...]
     objective: ObjectiveRow | None = None
+
+
+_COUNTED = (
+    Column(key="title", title=lambda: _("Objective")),
+    Column(key="count", title=lambda: _("Actions of the objectives"), text=lambda row: str(len(row.actions))),
+    Column(key="late", title=lambda: _("Late"), text=lambda row: str(sum(each.is_late for each in row.actions))),
+)
 
 
 def _second(action: ActionRow) -> str:
@@ -86,7 +92,8 @@ class ObjectivesPage(BesidePage):
         self._wanted: int | None = None
         self._wanted_action: int | None = None
         aim = Column(key="title", title=lambda: _("Objective"), kind="two_lines", width=160, stretch=1,
-                     second=lambda row: phrases.tally_text(row.actions), tip=lambda row: row.title)  # fmt: skip
+                     second=lambda row: phrases.tally_text(row.actions), tip=lambda row: row.title,
+                     written=_COUNTED)  # fmt: skip
         self.aims = RowsView(RowsModel((aim,)), row_height=48, name=_("Objectives"))
         self.add_aim = icon_button("plus", _("New objective"), on=lambda: self.edit_objective(None), kind="secondary")
         top = Panel("surface", margins=(16, 12, 12, 12), spacing=0)
@@ -157,9 +164,6 @@ class ObjectivesPage(BesidePage):
             self.edit_objective(objective)
         elif (action := self.table.current_row()) is not None:
             self.edit_action(action)
-
-    def shown_list(self) -> ShownList:
-        return ShownList(title=_("Actions of the objectives"), columns=self.model.columns, rows=self.table.shown_rows())
 
     def resting_place(self) -> QWidget:
         return self.add if self._stack.currentIndex() else self.table
