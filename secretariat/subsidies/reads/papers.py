@@ -117,7 +117,8 @@ class _Finding:
         for kind in (MeetingDocument, Annex):
             query = select(kind.title, kind.file_name, kind.digest, Meeting.held_on).join(Meeting)
             query = query.where(kind.digest.is_not(None), *conditions).order_by(Meeting.held_on.desc(), kind.id)
-            yield from ((title, (name, digest), day) for title, name, digest, day in self._session.execute(query))
+            for title, name, digest, day in self._session.execute(query):
+                yield title, (name, digest or ""), day
 
     def _of_assembly(self, paper: Paper, title: str, **more: Any) -> PaperRow:
         if (vote := self._vote) is None:

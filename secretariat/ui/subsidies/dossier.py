@@ -64,7 +64,8 @@ class DossierDialog(SheetDialog):
     def __init__(self, page: Page, dossier: Dossier, sent: Callable[[], object], paper: Paper = Paper.FORM) -> None:
         subsidy, context = dossier.sheet.row, page.context
         due = next((each.due_on for each in subsidy.deadlines if each.kind is dossier.step), None)
-        about = (subsidy.title, phrases.second_line(subsidy), due and _("to send by {day}", day=long_date(due)))
+        until = _("to send by {day}", day=long_date(due)) if due else ""
+        about = (subsidy.title, phrases.second_line(subsidy), until)
         super().__init__(page, _("Prepare the dossier"), " · ".join(filter(None, about)), size=QSize(1224, 720))
         self._page, self._context, self._sent, self.dossier, self.paper = page, context, sent, dossier, paper
         self._can_write = not context.opened.store.is_read_only
@@ -164,8 +165,8 @@ class DossierDialog(SheetDialog):
         cautions = (each.text for each in phrases.cautions(dossier.sheet))
         self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
         pieces = [piece for each in dossier.wanted for piece in self._of(each.paper)]
-        pages = ngettext("{count} page", "{count} pages", sum(each.pages for each in pieces))
-        self.weight.setText(f"{pages}, {file_size(sum(len(each.content) for each in pieces))}" if pieces else "")
+        length = ngettext("{count} page", "{count} pages", sum(each.pages for each in pieces))
+        self.weight.setText(f"{length}, {file_size(sum(len(each.content) for each in pieces))}" if pieces else "")
         self.complete.setEnabled(self._can_write and dossier.sheet.row.standing is not Standing.SETTLED)
 
     def _row(self) -> PaperRow:
