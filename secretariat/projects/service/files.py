@@ -235,9 +235,9 @@ def _keep_partners(unit: WriteUnit, project: Project, names: tuple[str, ...]) ->
     for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))) if typed else ():
         bearers[fold(name)].append(party_id)
     for key, name in typed.items():
-        party_id = bearers[key][0] if len(bearers[key]) == 1 else None
-        if party_id != project.carrier_id:
-            unit.add(ProjectPartner(project_id=project.id, party_id=party_id, name="" if party_id else name))
+        bearer = bearers[key][0] if len(bearers[key]) == 1 else None
+        if bearer != project.carrier_id:
+            unit.add(ProjectPartner(project_id=project.id, party_id=bearer, name="" if bearer else name))
             is_changed = True
     if is_changed:
         unit.touch(project)

@@ -121,6 +121,11 @@ class BesidePage(Page):
             (self._list if is_choosing else self.resting_place()).setFocus()
 
 
+def naming(key: str, known: Any) -> dict[str, Any]:
+    """What a request says of the row that it changes: its id under ``key``, and its version; nothing for a new one."""
+    return {} if known is None else {key: known.id, "version": known.version}
+
+
 def below(menu: QMenu, at: QWidget) -> None:
     """Open a menu under its button."""
     menu.popup(at.mapToGlobal(QPoint(0, at.height() + 4)))

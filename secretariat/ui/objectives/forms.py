@@ -14,7 +14,7 @@ from secretariat.bodies.rows import PersonChoice
 from secretariat.meetings.decisions.rules import HORIZON_LABELS, STATE_LABELS, DecisionState, Horizon
 from secretariat.objectives.commands import SaveAction, SaveObjective
 from secretariat.objectives.rows import ActionRow, ObjectiveRow, Plan, VoteChoice
-from secretariat.ui.meetings.beside import BesidePage
+from secretariat.ui.meetings.beside import BesidePage, naming
 from secretariat.ui.meetings.decision_editors import ResponsibleField
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.fields import ComboField, EnumField
@@ -47,8 +47,8 @@ def edit_objective(page: BesidePage, plan: Plan, known: ObjectiveRow | None, the
     def make(typed: dict[str, Any]) -> SaveObjective:
         vote = votes.get(typed.pop("vote"))
         return SaveObjective(
-            **typed, meeting_id=vote and vote.meeting_id, resolution_id=vote and vote.resolution_id,
-            objective_id=known and known.id, version=known and known.version,
+            **typed, **naming("objective_id", known), meeting_id=vote.meeting_id if vote else None,
+            resolution_id=vote.resolution_id if vote else None,
         )  # fmt: skip
 
     choice.currentIndexChanged.connect(follow)
@@ -87,8 +87,7 @@ def edit_action(
         if known is not None and known.person_id is None and who.text() == known.responsible:
             person = None  # a free name stays one, whoever bears it
         return SaveAction(
-            **typed, person_id=person and person.person_id, responsible=who.text(), action_id=known and known.id,
-            version=known and known.version,
+            **typed, **naming("action_id", known), person_id=person and person.person_id, responsible=who.text(),
         )  # fmt: skip
 
     page.edit(

@@ -102,7 +102,7 @@ class ObjectivesPage(BesidePage):
         self._live = Live(self, context, lambda app: app.objectives.plan(), self._show)
         self.aims.current_changed.connect(self._chosen)
         self.aims.activated_row.connect(lambda _row: self.resting_place().setFocus())
-        self.aims.edit_asked.connect(lambda found: found.objective and self.edit_objective(found.objective))
+        self.aims.edit_asked.connect(lambda found: self.edit_objective(found.objective) if found.objective else None)
         self.aims.remove_asked.connect(lambda _rows: self._remove_objective())
         self.aims.menu_asked.connect(lambda place, _rows: self.menu().popup(place))
         self.chips.chosen.connect(lambda _key: self._show_actions())
@@ -210,7 +210,8 @@ class ObjectivesPage(BesidePage):
         self.details.setVisible(bool(self.details.text()))
         parts = {ALL: every, OPEN: [each for each in every if each.is_open],
                  LATE: [each for each in every if each.is_late]}  # fmt: skip
-        states = [None if each.is_late else each.state for each in every if each.state is not DecisionState.DROPPED]
+        kept = [each for each in every if each.state is not DecisionState.DROPPED]
+        states = [None if each.is_late else each.state for each in kept]
         tokens = ((DecisionState.DONE, "ok_fill"), (DecisionState.IN_PROGRESS, "info_fill"), (None, "bad_fill"))
         self.bar.set_parts([BarPart(value=states.count(state), token=token) for state, token in tokens],
                            total=len(states) or 1, sentence=tally)  # fmt: skip
@@ -235,15 +236,20 @@ class ObjectivesPage(BesidePage):
 
     def edit_objective(self, objective: ObjectiveRow | None) -> None:
         """Type a new one, or change this one."""
-        self._live.when_shown(lambda: self._plan and edit_objective(self, self._plan, objective, self._show_objective))
+
+        def open_it() -> None:
+            assert self._plan is not None
+            edit_objective(self, self._plan, objective, self._show_objective)
+
+        self._live.when_shown(open_it)
 
     def edit_action(self, action: ActionRow | None, state: DecisionState | None = None) -> None:
         """Type a new one of the objective that is shown, or change this one."""
 
         def open_it() -> None:
             assert self._plan is not None
-            objective = self._objective()
-            form = partial(edit_action, self, self._plan, action, objective and objective.id, self._show_action)
+            objective_id = objective.id if (objective := self._objective()) else None
+            form = partial(edit_action, self, self._plan, action, objective_id, self._show_action)
             self.do(self.app.bodies.person_choices, partial(form, state=state))
 
         self._live.when_shown(open_it)

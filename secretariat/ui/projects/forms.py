@@ -34,7 +34,7 @@ from secretariat.projects.rules import Advance, Opinion, Stop, counted_back
 from secretariat.projects.rules.grid import MOST_CRITERIA, TOP
 from secretariat.ui.bodies.person_field import PersonField
 from secretariat.ui.dues.payer import PayerEdit, payer_words
-from secretariat.ui.meetings.beside import BesidePage
+from secretariat.ui.meetings.beside import BesidePage, naming
 from secretariat.ui.projects.sheet import Loaded
 from secretariat.ui.widgets.basics import label
 from secretariat.ui.widgets.completion import completion
@@ -120,7 +120,7 @@ class Forms:
             values |= {"received_on": loaded.today, "call_title": "", "closes_on": None}
         self._page.edit(
             form, values,
-            lambda typed: SaveProject(**typed, project_id=known and known.id, version=known and known.version),
+            lambda typed: SaveProject(**typed, **naming("project_id", known)),
             self._service.save_project, title=_("Edit the file") if known else _("New project"), then=then,
             draft=f"project:{known.id}" if known else f"project:new:{project.id if project else ''}",
         )  # fmt: skip
@@ -236,8 +236,7 @@ class Forms:
         }  # fmt: skip
         self._page.edit(
             form, values,
-            lambda typed: SaveFollowUp(project_id=project.id, follow_up_id=known and known.id,
-                                       version=known and known.version, **typed),
+            lambda typed: SaveFollowUp(project_id=project.id, **naming("follow_up_id", known), **typed),
             self._service.save_follow_up, title=_("News of the project"), subtitle=project.title,
             draft=f"project-news:{known.id}" if known else f"project-news:new:{project.id}",
         )  # fmt: skip

@@ -73,7 +73,7 @@ class ProjectsPage(BesidePage):
         self.table.activated_row.connect(lambda _row: self.view.main.setFocus())
         self.table.edit_asked.connect(lambda _row: self.edit_record())
         self.table.remove_asked.connect(lambda _rows: self._remove())
-        self.table.menu_asked.connect(lambda place, rows: rows and self.menu().popup(place))
+        self.table.menu_asked.connect(lambda place, rows: self.menu().popup(place) if rows else None)
         self.view.asked.connect(lambda name, about: self.ask(Ask[name], about))
         self.view.news_removed.connect(self._remove_news)
         self.view.more.clicked.connect(lambda: below(self.menu(), self.view.more))
