@@ -128,8 +128,8 @@ def _asked(session: Session, edition_id: int) -> dict[int | str, date]:
     about = (Mailing.kind == ASKING, Mailing.about_table == Edition.__tablename__, Mailing.about_id == edition_id)
     query = select(Message.party_id, Message.address, func.max(Message.sent_on)).join(Mailing)
     query = query.where(*about, Message.state.in_(REACHED)).group_by(Message.party_id, Message.address)
-    found = sorted((row for row in session.execute(query) if row[2]), key=lambda row: row[2])
-    return {party_id or address.casefold(): day for party_id, address, day in found}
+    found = [(party_id or address.casefold(), day) for party_id, address, day in session.execute(query) if day]
+    return dict(sorted(found, key=lambda each: each[1]))
 
 
 def of_party(session: Session, party_id: int, on: date) -> tuple[tuple[PledgeRow, SignatoryLine], ...]:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QMenu
 
 from secretariat.directory.agenda import TodayLine
 from secretariat.directory.places import Members, NewRelease, OneMember, PageBefore, Pledges
@@ -15,7 +17,7 @@ from secretariat.ui.pledges.page import PledgesPage
 from secretariat.ui.widgets.form import write
 from tests.ui.forms import members, open_form, pledges, press
 from tests.ui.hands import Hands
-from tests.ui.windows import settle
+from tests.ui.windows import preview_shown, settle
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
 
@@ -76,6 +78,31 @@ def test_after_a_new_version_all_are_asked_by_the_desk_which_leads_back(opened: 
     assert [each.name for each in desk.text.addressees] == to_ask(page)  # type: ignore[attr-defined]
     opened.go_to(PageBefore())
     assert (opened.current_page(), opened.header.tab("members").isChecked()) == (page, True)
+
+
+def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
+    opened: MainWindow, hands: Hands, home: Path
+) -> None:
+    def choose(menu: QMenu, words: str) -> None:
+        next(each for each in menu.actions() if each.text().startswith(words)).trigger()
+        settle(opened)
+
+    page = pledges(opened)
+    assert page.sheet is not None
+    acts, who, site = page.actions_, page.sheet.published[0], home / "site.html"
+    for menu, words in ((acts.publish_menu(), "Liste"), (acts.text_menu(), "Version 1"),
+                        (acts.line_menu(who), "Imprimer")):
+        choose(menu, words)
+        preview_shown().reject()
+    opened.context.ask_save = opened.context.ask_open = lambda *_asked: site
+    choose(acts.publish_menu(), "Pour le site")
+    assert site.read_text(encoding="utf-8").count("<li>") == len(page.sheet.published)
+    choose(acts.line_menu(who), "Joindre la preuve")
+    opened.activateWindow()
+    choose(acts.line_menu(page.sheet.published[0]), "Noter un retrait")
+    hands.press("Ctrl+Return")
+    (line,) = (each for each in page.sheet.lines if each.id == who.id)
+    assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
 
 
 def test_the_list_of_members_and_a_record_lead_to_the_pledges(opened: MainWindow, hands: Hands) -> None:

@@ -49,7 +49,7 @@ class PressService(Actions):
             if command.heard_on is not None and command.heard_on > today:
                 raise Invalid({"heard_on": Refusal(_TO_COME)})
             try:
-                phone = command.phone and check_phone(command.phone, association_sheet(unit.session).territory)
+                phone = command.phone and check_phone(command.phone, association_sheet(unit.session).territory.value)
             except Refusal as refusal:
                 raise Invalid({"phone": refusal}) from refusal
             kept = None if command.id is None else unit.get(PressContact, command.id)

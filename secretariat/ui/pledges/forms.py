@@ -131,9 +131,9 @@ def signature_form(
                 form.fields["has_consented"].setVisible(person.isChecked())
 
     def make(typed: Mapping[str, Any]) -> SaveSignature:
-        told = {"name": who.name, "is_person": is_person} if who else {}
+        told: dict[str, Any] = {"name": who.name, "is_person": is_person} if who else {}
         told |= {**typed, **({"signer": "", "is_signer_public": False} if person.isChecked() else {})}
-        return SaveSignature(id=kept and kept.id, version=kept and kept.version, pledge_id=pledge.id,
+        return SaveSignature(id=kept.id if kept else None, version=kept.version if kept else None, pledge_id=pledge.id,
                              party_id=kept.party_id if kept else None if who is None or is_stranger else who.id, **told)
 
     made = SideForm(

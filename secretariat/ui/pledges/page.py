@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any
 
+from PySide6.QtCore import QModelIndex
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
@@ -111,20 +112,19 @@ class PledgesPage(Page):
         self.bulk.clear_asked.connect(self._untick)
         table.current_changed.connect(lambda _row: self._follow_current())
         self.split.follow(table, lambda: self.split.form() is None)
-        table.clicked.connect(lambda index: index.column() and self.split.form() is None and self.split.show_record())
+        table.clicked.connect(self._look)
         table.activated_row.connect(lambda _row: self.edit_record())
         table.edit_asked.connect(lambda _row: self.edit_record())
         table.menu_asked.connect(lambda place, rows: acts.line_menu(rows[0]).popup(place))
         table.notes = lambda _rows: self._notes()
-        self.list.search.left_down.connect(lambda: table.current_row() or table.step(1))
+        self.list.search.left_down.connect(lambda: None if table.current_row() else table.step(1))
         self.list.shown_changed.connect(self._say_list)
         card.ask.clicked.connect(lambda: self.context.go_to(AskingSignatures(self.pledge.id)))
         card.publish.clicked.connect(lambda: drop(acts.publish_menu(), card.publish))
         card.more.clicked.connect(lambda: drop(acts.text_menu(), card.more))
         card.approaches.clicked.connect(lambda: self.note_approach())
         self.side.go.clicked.connect(lambda: self.edit_record())
-        self.side.more.clicked.connect(lambda: (who := table.current_row())
-                                       and drop(acts.line_menu(who), self.side.more))
+        self.side.more.clicked.connect(self._show_more)
         self.side.file_asked.connect(acts.open_file)
         self.side.previous_asked.connect(partial(table.step, -1))
         self.side.next_asked.connect(partial(table.step, 1))
@@ -141,7 +141,7 @@ class PledgesPage(Page):
     def _read(self, app: Application) -> _Found:
         texts = app.pledges.pledges()
         chosen = next((each for each in texts if each.id == self._wanted), texts[0] if texts else None)
-        return texts, chosen and app.pledges.sheet(chosen.id), app.pledges.lobbying()
+        return texts, app.pledges.sheet(chosen.id) if chosen else None, app.pledges.lobbying()
 
     def _choose(self, pledge_id: int) -> None:
         self._wanted = pledge_id
@@ -203,6 +203,19 @@ class PledgesPage(Page):
         if is_ticked and self.list.search.text() and self.list.model.shown_count() == 1:
             self.list.search.take_focus()  # the next name is typed over this one
 
+    def _look(self, index: QModelIndex) -> None:
+        """A click beside the box shows the line, unless something is being typed."""
+        if index.column() and self.split.form() is None:
+            self.split.show_record()
+
+    def _show_more(self) -> None:
+        if (who := self.list.table.current_row()) is not None:
+            drop(self.actions_.line_menu(who), self.side.more)
+
+    def _begin_again(self) -> None:
+        self._untick()
+        self.list.search.clear()
+
     def _untick(self) -> None:
         self.ticks = set()
         self.list.table.viewport().update()
@@ -260,7 +273,7 @@ class PledgesPage(Page):
             self.context.notify(_("All of them have signed this version already."), kind="refused")
             return
         form = forms.together_form(self.context, self.pledge, lines, self._usual)
-        self._open(form, self.context.opened.pledges.sign_together, lambda: (self._untick(), self.list.search.clear()))
+        self._open(form, self.context.opened.pledges.sign_together, self._begin_again)
 
     def withdraw(self, who: SignatoryLine) -> None:
         """Type the day on which he took his signature back."""

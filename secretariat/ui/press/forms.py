@@ -50,8 +50,8 @@ def open_release(page: Page, row: ReleaseRow | None, start: ReleaseStart, then: 
              help=_("It tells the news: “120 first aiders trained in a year”."))
     form.add("lead", _("Opening lines"), _lines(76), required=True,
              help=_("Who, what, where, when, why: it may be printed alone."))
-    figures = button(_("Insert today’s figures"), "link", compact=True, tip=start.figures,
-                     on=lambda: (text.insertPlainText(start.figures), text.setFocus()))  # fmt: skip
+    figures = button(_("Insert today’s figures"), "link", compact=True, tip=start.figures, on=text.setFocus)
+    figures.clicked.connect(lambda: text.insertPlainText(start.figures))
     form.add("text", _("Text"), text).add_link(figures)
     form.add("quote", _("Words quoted"), _lines(58))
     form.add("quoted", _("Said by"), QLineEdit(), 7)

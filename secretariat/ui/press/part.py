@@ -33,15 +33,14 @@ class PressPart(ListWithSide):
         table.setSelectionMode(table.SelectionMode.SingleSelection)
         table.notes = lambda shown: rows.notes(count(shown))
         self.follow(table, lambda: self.form() is None)
-        table.current_changed.connect(lambda _row: (table.hasFocus() and self.leave_form(), self._say()))
-        table.clicked.connect(lambda _index: self.form() is None and self.show_record())
+        table.current_changed.connect(lambda _row: self._follow_current())
+        table.clicked.connect(lambda _index: None if self.form() else self.show_record())
         table.activated_row.connect(edit)
         table.edit_asked.connect(edit)
         table.remove_asked.connect(lambda chosen: remove(chosen[0]))
         table.menu_asked.connect(lambda place, chosen: menu_of(self, offer(chosen[0])).popup(place))
         rows.shown_changed.connect(self._say)
-        sheet.more.clicked.connect(lambda: (row := table.current_row())
-                                   and drop(menu_of(self, offer(row)[2:]), sheet.more))
+        sheet.more.clicked.connect(self._show_more)
         sheet.previous_asked.connect(partial(table.step, -1))
         sheet.next_asked.connect(partial(table.step, 1))
         sheet.closed.connect(self._close)
@@ -65,6 +64,16 @@ class PressPart(ListWithSide):
         self.wanted = None if self.list.table.select_id(row_id) else row_id
         if self.wanted is None and not self.is_narrow:
             self.show_panel(WIDTH)
+
+    def _follow_current(self) -> None:
+        """Who goes to another row leaves the form, whose draft is kept."""
+        if self.list.table.hasFocus():
+            self.leave_form()
+        self._say()
+
+    def _show_more(self) -> None:
+        if (row := self.list.table.current_row()) is not None:
+            drop(menu_of(self, self._offer(row)[2:]), self.sheet.more)
 
     def _say(self) -> None:
         table, shown = self.list.table, self.list.model.shown_rows()
