@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
@@ -25,6 +25,8 @@ from secretariat.members.records import CompetenceDomain, Consent, Membership, P
 from secretariat.members.rules import PartyKind, Purpose
 from secretariat.reports.reads.participations import members_on, participations, span_of, stays
 from secretariat.reports.rows.member_year import MembersYear, MemberYear, OpenEvent, Visit
+
+_IN_THE_POST = timedelta(days=3)
 
 
 def members_year(session: Session, year: int, now: datetime, party_ids: Collection[int] | None = None) -> MembersYear:
@@ -100,7 +102,7 @@ def _coming(session: Session, now: datetime, zone: ZoneInfo) -> tuple[OpenEvent,
     query = (
         select(Event, Body.is_by_admission, taken.scalar_subquery())
         .outerjoin(Body, Body.id == Event.body_id)
-        .where(Event.starts_at > now, Event.state == EventState.OPEN)
+        .where(Event.starts_at > now + _IN_THE_POST, Event.state == EventState.OPEN)
         .order_by(Event.starts_at, Event.id)
     )
     return tuple(
