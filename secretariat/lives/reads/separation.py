@@ -114,8 +114,8 @@ def _obstacle(session: Session, merges: Sequence[Image]) -> CannotSeparate | Non
             said = N_("“{name}” was itself merged with another record since: first separate those.")
             return CannotSeparate(said, name=name)
     kept_ids = [each.after["kept_id"] for each in merges]
-    if name := anonymous(session, kept_ids):
-        return CannotSeparate(N_("“{name}” was made anonymous: these records stay one."), name=name)
+    if called := anonymous(session, kept_ids):
+        return CannotSeparate(N_("“{name}” was made anonymous: these records stay one."), name=called)
     # A later merge wrote over what this one would put back, and would bring that back in its turn.
     is_later = PartyMerge.kept_id.in_(kept_ids) & (PartyMerge.id > max(each.first_id for each in merges))
     if later := session.scalars(select(PartyMerge).where(is_later).order_by(PartyMerge.id.desc())).first():

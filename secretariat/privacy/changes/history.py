@@ -112,7 +112,7 @@ class _History:
         whose = self._whose.get(entry_id, set())
         if len(whose) != 1:
             return dict(now["message_values"])
-        values, erased = self._swept(was, *whose), self._erased[entry_id]
+        values, erased = self._swept(was, next(iter(whose))), self._erased[entry_id]
         for name, value in was.items():
             quoted = value.strip("… ") if isinstance(value, str) and values[name] == value else ""
             if len(quoted) >= _QUOTED and any(quoted in each for each in erased):

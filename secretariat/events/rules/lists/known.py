@@ -108,7 +108,8 @@ class Directory:
 
     def firm(self, name: str) -> Firm | None:
         """The one organisation of this name, else the one that bore it; None when two do."""
-        return _only(self._firms.get(key := firm_key(name)) or self._once.get(key, ())) if name else None
+        key = firm_key(name) if name else ""
+        return _only(self._firms.get(key) or self._once.get(key, []))
 
     def firm_at(self, email: str) -> Firm | None:
         """The one organisation whose address this is, or whose name its domain spells."""
