@@ -16,7 +16,7 @@ from secretariat.base.formats import file_size, long_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.subsidies import phrases
 from secretariat.subsidies.printing.packing import dossier_name
-from secretariat.subsidies.rows import Dossier, PaperRow, Piece
+from secretariat.subsidies.rows.papers import Dossier, PaperRow, Piece
 from secretariat.subsidies.rules import Standing
 from secretariat.subsidies.rules.papers import Paper, Readiness
 from secretariat.ui.act import act
@@ -196,7 +196,7 @@ class DossierDialog(SheetDialog):
     def _turn(self, by: int) -> None:
         """From the last page of a file to the first of the next."""
         count = sum(bool(each.shown) for each in self._of(self.paper))
-        if 1 <= self.preview.page() + by <= self.preview.page_count():
+        if 1 <= self.preview.page + by <= self.preview.page_count:
             self.preview.turn(by)
         elif 0 <= self._at + by < count:
             self.choose(self.paper, self._at + by, from_end=by < 0)

@@ -7,15 +7,16 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QPoint
-from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
 from secretariat.base.formats import date_text, short_date
 from secretariat.base.i18n import _
 from secretariat.directory.places import OneMember
 from secretariat.subsidies import phrases
-from secretariat.subsidies.rows import CostRow, Dossier, GrantLine, Overview, StepRow, SubsidyRow
+from secretariat.subsidies.rows import CostRow, GrantLine, Overview, StepRow, SubsidyRow
+from secretariat.subsidies.rows.papers import Dossier
 from secretariat.subsidies.rules import PAID, Standing, StepKind
 from secretariat.subsidies.rules.papers import Paper
 from secretariat.ui import theme
@@ -24,19 +25,17 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.notes.drops import DropVeil
 from secretariat.ui.page import Page
-from secretariat.ui.shown_list import ShownList
 from secretariat.ui.subsidies import cards, forms
 from secretariat.ui.subsidies.answers import open_answers, open_story
 from secretariat.ui.subsidies.costs import CostsCard
 from secretariat.ui.subsidies.expense import open_expense
 from secretariat.ui.subsidies.files import FilesDialog, ask_what, below
-from secretariat.ui.subsidies.list import WIDTH, SubsidyList, written_columns
+from secretariat.ui.subsidies.list import WIDTH, SubsidyList
 from secretariat.ui.widgets.basics import Pill, boxed, button, column, icon_button, line, row, shortcut_hint, stacked
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import EmptyState, Panel, ScrollColumn, centred
 from secretariat.ui.widgets.plain import PlainMenu
-from secretariat.ui.widgets.recording import records
 from secretariat.ui.widgets.steps import StepsRail
 
 _NARROW, _SIDE = 1240, 320
@@ -73,6 +72,9 @@ class SubsidiesView(Page):
         self.steps.chosen.connect(self.open_step)
         self.costs.edit_asked.connect(self.edit_expense)
         self.papers.chosen.connect(self._see_to)
+        for keys in ("Ctrl+Return", "Ctrl+Enter"):
+            QShortcut(QKeySequence(keys), self, self.open_dossier,
+                      context=Qt.ShortcutContext.WidgetWithChildrenShortcut).setAutoRepeat(False)  # fmt: skip
         DropVeil(self.detail, lambda: self.row.title if self.row and self._can_write else "", self._take_files)
         self.live = Live(self, context, lambda app: app.subsidies.overview(), self._show_overview)
         self.one = Live(self, context)
@@ -242,15 +244,6 @@ class SubsidiesView(Page):
 
     def areas(self) -> list[QWidget]:
         return [each for each in (self.list.table, self.steps, self.costs, self.papers) if each.isVisible()]
-
-    def shown_list(self) -> ShownList | None:
-        return ShownList(title=_("Subsidies"), columns=written_columns(), rows=self.list.table.shown_rows())
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        if records(event):
-            self.open_dossier()
-        else:
-            super().keyPressEvent(event)
 
     def new_record(self) -> None:
         if self.overview is not None and self._can_write:
