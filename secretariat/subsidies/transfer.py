@@ -15,8 +15,8 @@ from secretariat.subsidies.rules import Nature
 
 # The first that fits a header wins: « Montant prévu » is a budget, « Libellé du compte » a label.
 _HEADERS = {
-    "planned": "prevu prevision previsionnel budget planned", "label": "libelle intitule depense poste label expense",
-    "account": "compte account", "year": "annee exercice year", "paid": "paye realise montant solde paid amount",
+    "prevu prevision previsionnel budget planned": "planned", "libelle intitule depense poste label expense": "label",
+    "compte account": "account", "annee exercice year": "year", "paye realise montant solde paid amount": "paid",
 }  # fmt: skip
 _MOST_LINES, _LONGEST_LABEL = 1000, 200
 
@@ -33,7 +33,7 @@ class ListedExpense(NamedTuple):
 
 def listed_expenses(headers: Sequence[str], rows: Sequence[Sequence[Any]], subsidy: SubsidyRow) -> list[ListedExpense]:
     """Totals, and accounts that are no charges, are left out. Raises ``Refusal``, with the label at fault."""
-    keys = [next((key for key, known in _HEADERS.items() if set(words(each)) & set(known.split())), "")
+    keys = [next((key for known, key in _HEADERS.items() if set(words(each)) & set(known.split())), "")
             for each in headers]
     told = [key for key in keys if key]
     if "label" not in told or not {"paid", "planned"} & set(told) or len(set(told)) < len(told):

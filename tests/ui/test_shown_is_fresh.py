@@ -93,6 +93,7 @@ def _today(app: Application) -> date:
 
 # No action above concerns them.
 UNTOUCHED = {
+    "subsidy",  # test_subsidies.py
     "projects", "objectives",  # test_projects_page.py
     "press releases", "press contacts", "press coverage",  # test_pledges_and_press.py
     "scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours", "club",

@@ -124,7 +124,7 @@ class Writer:
             self._facts(_("Human means"), (_("Number of members"), formats.number(self._member_count)),
                         *self._answers("volunteers", "staff", "full_time")),
             self._facts(_("The action"), (_("Title"), row.title),
-                        *self._answers("aims", "description", "public", "territory", "means", "indicators")),
+                        *self._answers(*(each.key for each in QUESTIONS[StepKind.REQUEST] if not each.is_lasting))),
             Part(title=_("Charges of the action"), columns=(Column(title=_("Expense"), width=3), _right(_("Forecast"))),
                  rows=[*lines, (_("Total"), self._sum(sheet.planned))]),
             self._products(sheet.planned),

@@ -114,8 +114,8 @@ class SubsidiesService(DossierActions, ExpenseActions):
                 _need_granted(row)
             check_amounts(unit, command, "volunteering")
             subsidy = self._date(unit, row, StepKind.CONVENTION, command)
-            for name in ("reference", "cap_percent", "gap_percent", "volunteering"):
-                setattr(subsidy, name, getattr(command, name))
+            subsidy.reference, subsidy.volunteering = command.reference, command.volunteering
+            subsidy.cap_percent, subsidy.gap_percent = command.cap_percent, command.gap_percent
 
     def _date(
         self, unit: WriteUnit, row: SubsidyRow, kind: StepKind, command: DateStep | RecordDecision | RecordConvention

@@ -88,7 +88,7 @@ def open_expense(page: Page, sheet: SubsidySheet, actions: Sequence[str], cost: 
         return SaveExpense(
             subsidy_id=row.id, id=cost.id if cost else None, version=cost.version if cost else None,
             year=values.get("year", row.year_from), shares=tuple(shares),
-            **{key: values[key] for key in ("label", "nature", "paid", "planned")},
+            label=values["label"], nature=values["nature"], paid=values["paid"], planned=values["planned"],
         )  # fmt: skip
 
     form.changed.connect(add_up)

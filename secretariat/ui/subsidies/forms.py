@@ -109,7 +109,7 @@ def open_step(page: Page, row: SubsidyRow, kind: StepKind, *, is_sent: bool = Fa
         form.add("cap_percent", _("Ceiling, in % of the cost"), CountEdit(PERCENT), 4)
         form.add("volunteering", _("Volunteering admitted"), MoneyEdit(currency=row.currency), 4)
         form.add("gap_percent", _("Gap to explain, in %"), CountEdit(PERCENT), 4, required=True)
-        values |= {key: getattr(row, key) for key in ("reference", "cap_percent", "volunteering", "gap_percent")}
+        values |= {key: getattr(row, key) for key in form.fields.keys() - values.keys()}
     else:
         make, send, named["kind"] = DateStep, service.date_step, kind
         law = _("By law, {day}", day=date_text(report_due(row.closed_on))) if kind is StepKind.REPORT else ""
