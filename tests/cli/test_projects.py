@@ -23,11 +23,11 @@ def test_projects_are_listed_shown_and_printed(run: Run, demo: Path, tmp_path: P
     assert len(shown["opinions"][0]["recused"]) == 1
     assert projects("issue", shown["opinions"][0]["meeting"]).code == 1
     assert projects("attestation", port["id"], target).code == 0
-    assert port["number"] in pages_of(target.read_bytes())
+    assert port["number"] in " ".join(pages_of(target.read_bytes()).split())
     assert projects("attestation", rows["Place de marché du bâtiment"]["id"], target).code == 1
     assert projects("grid", port["id"], target).code == 0
     assert "projects" in projects("show", 999).err
     assert json.loads(projects("dates", "2027-06-15", "--json").out)["committee_on"] == "2027-06-04"
     assert {each["horizon"] for each in json.loads(projects("actions", "--json").out)} == {"short", "medium", "long"}
     assert projects("actions", target).code == 0
-    assert "Annuaire des compétences" in pages_of(target.read_bytes())
+    assert "Annuaire des compétences" in " ".join(pages_of(target.read_bytes()).split())
