@@ -12,6 +12,7 @@ from secretariat.directory.places import (
     BankLines,
     Bodies,
     Convening,
+    DataRequests,
     Decisions,
     Dues,
     Events,
@@ -41,6 +42,7 @@ from secretariat.meetings.voting.rules.words import ElectionKind
 from secretariat.meetings.voting.rules.words import Way as Voted
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.privacy.dialog import PrivacyDialog
 from secretariat.ui.settings.dialog import SettingsDialog, open_settings
 from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.statutes.dialog import StatutesDialog
@@ -49,6 +51,7 @@ from tests.ui.windows import settle
 
 Way = Callable[[MainWindow], object]
 SECTIONS = ("statutes", "categories", "history", "backups")
+PRIVACY = {f"privacy {key}": key for key in ("people", "requests", "lapsed", "years")}
 
 
 def an_app(window: MainWindow) -> Application:
@@ -95,6 +98,14 @@ def _report(window: MainWindow) -> None:
     window.current_page().open("events")  # type: ignore[attr-defined]
 
 
+def _privacy(window: MainWindow) -> PrivacyDialog:
+    return next(each for each in window.findChildren(PrivacyDialog) if each.isVisible())
+
+
+def _in_privacy(key: str) -> Way:
+    return lambda window: (window.go_to(DataRequests()), _privacy(window).choose(key))
+
+
 def _at(step: MeetingStep) -> Way:
     return lambda window: window.go_to(OneMeeting(assembly(an_app(window)), step))
 
@@ -134,6 +145,7 @@ SCREENS: dict[str, Way] = {
     "record": _record,
     "report": _report,
     **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
+    **{name: _in_privacy(key) for name, key in PRIVACY.items()},
     "your statutes": lambda window: window.go_to(YourStatutes()),
 }  # fmt: skip
 
@@ -144,9 +156,32 @@ def show(window: MainWindow, name: str) -> QWidget:
     settle(window)
     if name in SECTIONS:
         return next(each for each in window.findChildren(SettingsDialog) if each.isVisible()).section(name)
+    if name in PRIVACY:
+        return _privacy(window).section(PRIVACY[name])
     if name == "your statutes":
         return next(each for each in window.findChildren(StatutesDialog) if each.isVisible())
     return window.current_page()
+
+
+def personal_data(window: MainWindow) -> Iterator[None]:
+    """Each section, then all that is held on somebody."""
+    window.go_to(DataRequests())
+    dialog = _privacy(window)
+    for key in PRIVACY.values():
+        dialog.choose(key)
+        yield
+    dialog.show_person(an_app(window).privacy.people()[0].id)
+    yield
+    dialog.reject()
+
+
+def search(window: MainWindow) -> Iterator[None]:
+    """Ctrl+K with nothing, a word, a number and what is nowhere; not among the others: it is asked, not kept fresh."""
+    for text in ("", "conseil", "05 36", "xyzzy"):
+        window.find_everywhere(text)
+        yield
+        assert window.search_sheet is not None
+        window.search_sheet.leave()
 
 
 def sitting(window: MainWindow) -> Iterator[None]:

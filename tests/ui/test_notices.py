@@ -171,3 +171,15 @@ def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow,
     hands.wait(300)
     assert opened.overlay.notice.geometry().bottom() > desk.foot.y() - 16  # type: ignore[attr-defined]
     assert covered(opened) == []
+
+
+def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWindow, hands: Hands) -> None:
+    section = show(opened, "privacy requests")
+    section.new_request()  # type: ignore[attr-defined]
+    hands.wait(300)
+    hands.type("Xavier Ailleurs")
+    hands.press("Ctrl+Return")
+    hands.wait(300)
+    notice, dialog = opened.overlay.notice, section.window()
+    assert (notice.isVisible(), notice.window()) == (True, dialog)
+    dialog.close()

@@ -174,8 +174,9 @@ def test_my_tasks_are_typed_and_ticked_on_the_first_page(opened: MainWindow, han
     app = opened.context.opened
     app.notes.save_task(SaveTask(text="Pour Léa", due_on=app.today, assignee="Léa Roy"))
     app.notes.save_task(SaveTask(text="En retard", due_on=app.today - timedelta(days=1)))
-    opened.go_to(NewTask("Poster demain"))
+    opened.go_to(NewTask("Poster"))
     hands.wait()
+    hands.type(" demain")  # after what the search handed over, not in its place
     hands.press("Ctrl+Return")
     opened.go_to(Home())
     card = opened.current_page().tasks  # type: ignore[attr-defined]

@@ -21,7 +21,7 @@ from secretariat.ui.theme import Theme
 from tests.ui.forms import close_dialogs, pledges, press
 from tests.ui.interview import open_statutes
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
-from tests.ui.screens import sitting
+from tests.ui.screens import personal_data, search, sitting
 from tests.ui.windows import preview_shown, settle
 
 pytestmark = pytest.mark.leaves_home
@@ -40,7 +40,8 @@ def walk(window: MainWindow, *, may_scroll: bool = False) -> None:
     """Look at what stands over everything else: words whole, controls named, nothing to scroll sideways."""
     settle(window)
     dialogs = [each for each in QApplication.topLevelWidgets() if isinstance(each, QDialog) and each.isVisible()]
-    shown: QWidget = dialogs[-1] if dialogs else window
+    sheet = window.search_sheet
+    shown: QWidget = dialogs[-1] if dialogs else sheet if sheet is not None and sheet.isVisible() else window
     assert_no_cut_text(shown, allow_elided=True)
     assert_accessible(shown)
     assert_within_reach(shown)
@@ -195,7 +196,9 @@ def pledges_and_press(window: MainWindow) -> Iterator[None]:
 
 
 @pytest.mark.parametrize(
-    "part", [tabs, pledges_and_press, meeting, statutes, sitting, editors, settings, convocations, papers, help_pages]
+    "part",
+    [tabs, pledges_and_press, meeting, statutes, sitting, editors, settings, convocations, papers, help_pages,
+     personal_data, search],
 )
 def test_every_screen_is_whole(
     looked: MainWindow, opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]

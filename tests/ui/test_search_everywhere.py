@@ -101,6 +101,19 @@ def test_whatever_the_search_names_is_there(opened: MainWindow) -> None:
         settle(opened)
 
 
+def test_a_line_of_a_table_of_the_minutes_is_opened_at_its_place(opened: MainWindow, hands: Hands) -> None:
+    app = an_app(opened)
+    meeting = next(each for each in app.meetings.meetings() if each.minutes_state == "none")
+    table = "## Achats\n\n| N° | Quoi |\n|---|---|\n| 1 | Acheter un vidéoprojecteur |\n"
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting.id, chaired_by="", secretary="", body=table))
+    hands.press("Ctrl+K")
+    hands.type("videoproj")
+    ask(opened)
+    hands.press("Return")
+    text = opened.page("meetings").minutes.text  # type: ignore[attr-defined]
+    assert [each.cursor.selectedText() for each in text.extraSelections()] == ["vidéoprojecteur"]
+
+
 def test_a_sentence_of_the_minutes_is_read_copied_and_opened_at_its_place(opened: MainWindow, hands: Hands) -> None:
     """WINDOW-02: « qu’avions-nous décidé ? » is the usual reason to search."""
     app = an_app(opened)

@@ -84,6 +84,8 @@ class EventPanel(SidePanel):
 
     def set_sheet(self, sheet: EventSheet) -> None:
         """Show an event."""
+        if self.sheet is not None and self.sheet.row.id != sheet.row.id:
+            self.scroller.verticalScrollBar().setValue(0)  # its title is at the top
         self.sheet = sheet
         event = sheet.row
         self._kind.set_state(words.kind_word(event), words.GROUP_TONES[event.group])

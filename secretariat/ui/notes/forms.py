@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from PySide6.QtCore import QSize, Signal
+from PySide6.QtCore import QSize, QTimer, Signal
 from PySide6.QtGui import QTextCursor
 from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit
 
@@ -80,7 +80,7 @@ def open_task(
         return SaveTask(id=task.id if task else None, version=task.version if task else None, party_id=party_id,
                         text=said.text, due_on=said.due_on, assignee=values["assignee"])  # fmt: skip
 
-    form.add("text", _("What there is to do"), QLineEdit(), required=True, check=understood,
+    form.add("text", _("What there is to do"), words := QLineEdit(), required=True, check=understood,
              missing=_("Type what there is to do."))
     form.add("due_on", _("By when"), day, 5)
     form.add("assignee", _("For whom"), ColleagueField(colleagues), 7, check=stranger)
@@ -98,6 +98,8 @@ def open_task(
     dialog.begin({"text": task.text, "due_on": task.due_on, "assignee": task.assignee} if task
                  else {"text": text, "assignee": app.store.actor})  # fmt: skip
     form.focus("text")
+    if text:  # a caller's number is gone on from: the first key would erase it
+        QTimer.singleShot(0, words, lambda: words.end(False))
     if text:
         form.validate("text")
     return dialog

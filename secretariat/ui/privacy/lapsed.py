@@ -12,7 +12,7 @@ from secretariat.base.i18n import _, ngettext
 from secretariat.privacy.rows import PersonRow
 from secretariat.ui.context import UiContext
 from secretariat.ui.privacy.erasing import open_erasure
-from secretariat.ui.privacy.section import PERSON_COLUMNS, DataSection
+from secretariat.ui.privacy.section import PERSON_COLUMNS, DataSection, take_what_is_left
 from secretariat.ui.widgets.basics import button, label
 from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.columns import tick_column
@@ -38,7 +38,7 @@ class LapsedSection(DataSection):
         self.head.addWidget(self.which)
         self.model = RowsModel((tick_column(self._is_ticked), *PERSON_COLUMNS))
         self.view = TickedRowsView(self.model, self._is_ticked, row_height=46, lead=12, name=_("List of the year"))
-        self.view.setMinimumHeight(110)
+        take_what_is_left(self.view)
         self.view.activated_row.connect(lambda row: self.dialog.show_person(row.id))
         self.view.ticked.connect(self._tick)
         self.empty = label("", "small", wrap=True)

@@ -19,7 +19,7 @@ from secretariat.ui.printing import preview_print
 from secretariat.ui.privacy.erasing import open_erasure
 from secretariat.ui.privacy.held import HeldSheet
 from secretariat.ui.privacy.request_form import open_request
-from secretariat.ui.privacy.section import PERSON_COLUMNS, DataSection
+from secretariat.ui.privacy.section import PERSON_COLUMNS, DataSection, take_what_is_left
 from secretariat.ui.widgets.basics import button, fill, label
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.rows_model import RowsModel
@@ -40,7 +40,7 @@ class PeopleSection(DataSection):
         )  # fmt: skip
         self.model = RowsModel(PERSON_COLUMNS, search=lambda row: row.search_key)
         self.view = RowsView(self.model, row_height=46, lead=12, name=_("People"))
-        self.view.setMinimumHeight(110)
+        take_what_is_left(self.view)
         self.view.activated_row.connect(lambda row: self.open_person(row.id))
         self.search = SearchField(_("Name or e-mail"))
         self.search.setMinimumWidth(theme.current().px(240))

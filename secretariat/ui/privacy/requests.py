@@ -13,7 +13,7 @@ from secretariat.privacy.phrases import request_state
 from secretariat.privacy.rows import PersonRow, RequestRow
 from secretariat.ui.context import UiContext
 from secretariat.ui.privacy.request_form import open_request
-from secretariat.ui.privacy.section import DataSection
+from secretariat.ui.privacy.section import DataSection, take_what_is_left
 from secretariat.ui.widgets.basics import button, label
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.rows_model import RowsModel
@@ -36,7 +36,7 @@ class RequestsSection(DataSection):
         self._people: tuple[PersonRow, ...] | None = None
         self.model = RowsModel(self._columns())
         self.view = RowsView(self.model, row_height=46, lead=12, name=_("Requests received"))
-        self.view.setMinimumHeight(110)
+        take_what_is_left(self.view)
         self.view.activated_row.connect(lambda _row: self._show_person())
         self.view.edit_asked.connect(lambda _row: self._edit())
         self.empty = label(_("No request was noted yet."), "small")

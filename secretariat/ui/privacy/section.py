@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from secretariat.base import formats
 from secretariat.base.i18n import _
@@ -23,6 +23,12 @@ PERSON_COLUMNS = (
     Column(key="until", title=lambda: _("Kept until"), value=lambda row: row.until, width=150, min_width=130,
            text=lambda row: formats.short_date(row.until) if row.until else ""),
 )  # fmt: skip
+
+
+def take_what_is_left(view: QWidget) -> None:
+    """A list scrolls by itself: in a low window it gets less, rather than push the title out."""
+    view.setMinimumHeight(110)
+    view.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
 
 
 class DataSection(Section):

@@ -26,7 +26,7 @@ class YearsSection(FormSection):
               "by itself: those whose time is over come on the list of the year."),
         )  # fmt: skip
         for tie, years in YEARS.items():
-            self.form.add(tie.value, _(tie.label), CountEdit(N_("Type a number of years."), figures=2), 4,
+            self.form.add(tie.value, _(tie.label), CountEdit(N_("Type a number of years."), figures=2), 6,
                           required=True, help=_("Usually {count}", count=years))  # fmt: skip
         self.form.section(_("What the law has you keep"))
         said = _(
