@@ -54,6 +54,7 @@ class BesidePage(Page):
         self.side.add(top, line(), (table, 1), line(), foot)
         self.side.setFixedWidth(_NARROW_WIDTH)
         self.setLayout(row(self.side, line(vertical=True), (self.right, 1), spacing=0))
+        self.right.lower()  # a table there comes before the list: it is what is printed and exported
 
     @property
     def is_editing(self) -> bool:
@@ -118,6 +119,11 @@ class BesidePage(Page):
             is_choosing = self._list.hasFocus()
             self.right.setCurrentIndex(0)
             (self._list if is_choosing else self.resting_place()).setFocus()
+
+
+def naming(key: str, known: Any) -> dict[str, Any]:
+    """What a request says of the row that it changes: its id under ``key``, and its version; nothing for a new one."""
+    return {} if known is None else {key: known.id, "version": known.version}
 
 
 def below(menu: QMenu, at: QWidget) -> None:

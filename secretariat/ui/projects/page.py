@@ -32,7 +32,6 @@ from secretariat.ui.projects import words
 from secretariat.ui.projects.forms import Forms
 from secretariat.ui.projects.sheet import Loaded, ProjectView
 from secretariat.ui.projects.words import Ask
-from secretariat.ui.shown_list import ShownList
 from secretariat.ui.widgets.basics import button, icon_button, row, stacked
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.panels import EmptyState, Panel, centred
@@ -74,7 +73,7 @@ class ProjectsPage(BesidePage):
         self.table.activated_row.connect(lambda _row: self.view.main.setFocus())
         self.table.edit_asked.connect(lambda _row: self.edit_record())
         self.table.remove_asked.connect(lambda _rows: self._remove())
-        self.table.menu_asked.connect(lambda place, rows: rows and self.menu().popup(place))
+        self.table.menu_asked.connect(lambda place, rows: self.menu().popup(place) if rows else None)
         self.view.asked.connect(lambda name, about: self.ask(Ask[name], about))
         self.view.news_removed.connect(self._remove_news)
         self.view.more.clicked.connect(lambda: below(self.menu(), self.view.more))
@@ -104,9 +103,6 @@ class ProjectsPage(BesidePage):
     def edit_rules(self) -> None:
         """The grid and the delays."""
         self._live.when_shown(lambda: self._forms().rules())
-
-    def shown_list(self) -> ShownList:
-        return ShownList(title=_("Labelled projects"), columns=words.written_columns(), rows=self.table.shown_rows())
 
     def resting_place(self) -> QWidget:
         return self.table if self.view.project is None else self.view.main
