@@ -95,6 +95,7 @@ def _today(app: Application) -> date:
 UNTOUCHED = {
     "projects", "objectives",  # test_projects_page.py
     "press releases", "press contacts", "press coverage",  # test_pledges_and_press.py
+    "privacy people", "privacy requests", "privacy lapsed", "privacy years",
     "scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours", "club",
 }  # fmt: skip
 
