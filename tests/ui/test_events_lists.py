@@ -10,14 +10,16 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QMimeData, QPointF, Qt, QUrl
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QGuiApplication
-from PySide6.QtWidgets import QApplication, QDialog, QWidget
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.progress import Progress
 from secretariat.directory.places import OneEvent, WritingToGuests
+from secretariat.events.commands import Register
 from secretariat.events.commands.tickets import TakeList
+from secretariat.events.rules import RegistrationState
 from secretariat.store.store import Store
 from secretariat.ui.events.lists.dialog import ListDialog
 from secretariat.ui.events.participants import for_caterer, participants
@@ -173,3 +175,17 @@ def test_exported_people_come_back_and_the_caterer_reads_no_address(app: Applica
         lane.submit(write_list_of, app, tmp_path / "a.pdf", for_caterer(sheet)).result()
     said = " ".join(pages_of((tmp_path / "a.pdf").read_bytes()).split())
     assert ("8 personnes attendues" in said, "Déjeuner : Oui × 1" in said, "@" in said) == (True, True, False)
+
+
+def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, hands: Hands) -> None:
+    door = screen.page.panel.door
+    door.desk.add(Register(event_id=door.desk.sheet.row.id, name="Xavier Ailleurs"), is_here=False)
+    hands.wait()
+    door.desk.mark(next(row for row in door.model.rows if row.name == "Xavier Ailleurs"), RegistrationState.EXCUSED)
+    hands.wait()
+    door.take("Nadia Nasri\nPaul Martin")
+    hands.wait()
+    dialog, counts = standing(), door.desk.sheet.row.counts
+    said = " ".join(each.text() for each in dialog.findChildren(QLabel)).replace("\u00a0", " ")
+    dialog.reject()
+    assert (counts.excused, f" {counts.registered} inscrit" in said) == (1, True)
