@@ -17,9 +17,6 @@ from secretariat.meetings.statutes.rules import Answer, Question
 from secretariat.meetings.statutes.rules.blanks import ASKERS
 from secretariat.meetings.statutes.rules.sentences import BLANK_PROXY, CONVENER
 
-ALWAYS = ("notice", "voters", "quorum", "proxies", "majority")
-"""The effects that are shown whatever the question."""
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Case:
@@ -40,12 +37,12 @@ def effects(case: Case) -> dict[str, Effect]:
     extra, second = case.extraordinary, case.ordinary if case.ordinary.quorum else case.extraordinary
     found = (
         _convener(case),
-        _notice(case),
-        _voters(case),
-        _quorum("quorum", _("Quorum"), case.roll, case.ordinary),
+        _always(_notice(case)),
+        _always(_voters(case)),
+        _always(_quorum("quorum", _("Quorum"), case.roll, case.ordinary)),
         _second(case, second),
-        _proxies(case.ordinary),
-        _majority("majority", _("A decision is taken"), case.ordinary),
+        _always(_proxies(case.ordinary)),
+        _always(_majority("majority", _("A decision is taken"), case.ordinary)),
         _secrecy(case.ordinary),
         _advance(case.ordinary),
         _quorum("extraordinary", _("Quorum of the extraordinary assembly"), case.extraordinary_roll, extra),
@@ -54,6 +51,11 @@ def effects(case: Case) -> dict[str, Effect]:
         _vacancy(case.board),
     )
     return {each.key: each for each in found}
+
+
+def _always(effect: Effect) -> Effect:
+    """Shown whatever the question."""
+    return replace(effect, is_shown_always=True)
 
 
 def _effect(key: str, title: str, value: str, detail: str, rules: Statutes, *names: str) -> Effect:

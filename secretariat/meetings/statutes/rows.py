@@ -71,6 +71,7 @@ class Effect:
     question: str
     is_law: bool
     share: float | None = None
+    is_shown_always: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

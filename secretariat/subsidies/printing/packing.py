@@ -60,7 +60,7 @@ def as_zip(dossier: Dossier, pieces: Sequence[Piece]) -> tuple[bytes, list[str]]
     made, left = BytesIO(), left_to_supply(dossier)
     with ZipFile(made, "w", ZIP_DEFLATED) as archive:
         if left:
-            text = "\r\n".join((f"{_('Still to supply')} · {dossier.sheet.row.title}", "", *left, ""))
+            text = "\r\n".join((" · ".join((_("Still to supply"), dossier.sheet.row.title)), "", *left, ""))
             archive.writestr(_("00-to-supply.txt"), text.encode("utf-8-sig"))
         for name, piece in named_pieces(dossier, pieces).items():
             archive.writestr(name, piece.content)

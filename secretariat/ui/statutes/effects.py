@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QFrame, QWidget
 from secretariat.association.rules import MeetingKind
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _
-from secretariat.meetings.statutes.phrases import ALWAYS
 from secretariat.meetings.statutes.rows import Effect, Outcome
 from secretariat.meetings.statutes.rules import Answer, Question
 from secretariat.meetings.statutes.rules.questions import QUESTION_OF
@@ -35,7 +34,7 @@ class EffectsPanel(Panel):
     def show_effects(self, outcome: Outcome, lit: str) -> None:
         """The usual figures and the one that is ``lit``, in the order of the questions."""
         card = _card(_("What it gives"), for_assembly(outcome))
-        shown = [each for key, each in outcome.after.items() if key in ALWAYS or key == lit]
+        shown = [each for key, each in outcome.after.items() if each.is_shown_always or key == lit]
         for at, effect in enumerate(shown):
             card.add(*([line()] if at and lit not in (effect.key, shown[at - 1].key) else []), _effect(effect, lit))
         self._show(card)
