@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QItemSelection, QItemSelectionModel
 
@@ -17,6 +18,15 @@ class RowsPlace:
     def __init__(self, view: RowsView) -> None:
         self._view = view
         self._kept: tuple[set[object], object, int] | None = None
+        self.is_moving = False
+
+    def move(self, answer: Callable[[Any], None], event: object) -> None:
+        """A key or a click: a page may choose the new row again before the selection is drawn out to it."""
+        self.is_moving = True
+        try:
+            answer(event)
+        finally:
+            self.is_moving = False
 
     def keep(self) -> None:
         """Before the rows change."""

@@ -51,8 +51,6 @@ class RowsView(QTableView):
     selection_count = Signal(int)
     columns_changed = Signal()
 
-    _is_moving = False
-
     def __init__(self, model: RowsModel, *, row_height: int = 36, lead: int = 16, name: str = "",
                  keeps_ticks: bool = False, several: bool = False, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -275,21 +273,13 @@ class RowsView(QTableView):
             self._go(0 if key == Qt.Key.Key_Home else self.rows_model().rowCount() - 1, event)
         else:
             self.layout_of_columns.leave_hidden()
-            self._move(super().keyPressEvent, event)
-
-    def _move(self, answer: Callable[[Any], None], event: QInputEvent) -> None:
-        """A page may choose the new row again before Qt has drawn the selection out to it."""
-        self._is_moving = True
-        try:
-            answer(event)
-        finally:
-            self._is_moving = False
+            self._place.move(super().keyPressEvent, event)
 
     def selectionCommand(
         self, index: QModelIndex | QPersistentModelIndex, event: QEvent | None = None
     ) -> QItemSelectionModel.SelectionFlag:
         command = super().selectionCommand(index, event)
-        if event is None and not self._is_moving and self.selectionMode() is self.SelectionMode.ExtendedSelection:
+        if event is None and self.selectionMode() is self.SelectionMode.ExtendedSelection and not self._place.is_moving:
             # Chosen by the program: Qt would obey the Ctrl of the shortcut that is still held.
             command = QItemSelectionModel.SelectionFlag.ClearAndSelect | QItemSelectionModel.SelectionFlag.Rows
         is_plain = not isinstance(event, QInputEvent) or not event.modifiers() & ~_KEYPAD
@@ -320,7 +310,7 @@ class RowsView(QTableView):
             if model.columns[index.column()].kind == "tick" and not event.modifiers():
                 self._toggle(index.row())
                 return
-        self._move(super().mousePressEvent, event)
+        self._place.move(super().mousePressEvent, event)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         self._painter.hover(self.rowAt(event.position().toPoint().y()))
