@@ -219,7 +219,7 @@ def _merges(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[Journal
     for each, name in session.execute(query).all():
         at = made_at(session, PartyMerge.__tablename__, [each.id]).get(each.id)
         yield JournalLine(f"merge:{each.id}", None, "link", "neutral", _("Merged with “{name}”", name=name),
-                          _("Separate…"), each.merged_on, at and _when(at, zone)[1],
+                          _("Separate…"), each.merged_on, _when(at, zone)[1] if at else None,
                           place=Separating(each.id))  # fmt: skip
 
 

@@ -231,7 +231,7 @@ class MembersPage(Page):
 
     def show_record(self, record_id: int) -> None:
         """Go to a member, over the filters if need be; what is to be known first is at the top of the record."""
-        if self.view.current_row() and self.view.current_row().id != record_id:
+        if (shown := self.view.current_row()) is not None and shown.id != record_id:
             self.inspector.panel.scroller.verticalScrollBar().setValue(0)
         if not self._is_loaded:
             self._wanted_id = record_id
