@@ -50,6 +50,7 @@ class RowsView(QTableView):
     menu_asked = Signal(QPoint, object)
     selection_count = Signal(int)
     columns_changed = Signal()
+    _is_choosing = False
 
     def __init__(self, model: RowsModel, *, row_height: int = 36, lead: int = 16, name: str = "",
                  keeps_ticks: bool = False, several: bool = False, parent: QWidget | None = None) -> None:
@@ -275,12 +276,16 @@ class RowsView(QTableView):
             self.layout_of_columns.leave_hidden()
             super().keyPressEvent(event)
 
+    def selectRow(self, row: int) -> None:
+        self._is_choosing = True  # by the program: Qt would obey the Ctrl of a shortcut that is still held
+        super().selectRow(row)
+        self._is_choosing = False
+
     def selectionCommand(
         self, index: QModelIndex | QPersistentModelIndex, event: QEvent | None = None
     ) -> QItemSelectionModel.SelectionFlag:
         command = super().selectionCommand(index, event)
-        if event is None and self.selectionMode() is QAbstractItemView.SelectionMode.ExtendedSelection:
-            # Chosen by the program: Qt would obey the Ctrl of the shortcut that is still held.
+        if self._is_choosing and self.selectionMode() is QAbstractItemView.SelectionMode.ExtendedSelection:
             command = QItemSelectionModel.SelectionFlag.ClearAndSelect | QItemSelectionModel.SelectionFlag.Rows
         is_plain = not isinstance(event, QInputEvent) or not event.modifiers() & ~_KEYPAD
         return QItemSelectionModel.SelectionFlag.NoUpdate if self._keeps_ticks and is_plain else command
