@@ -19,12 +19,31 @@ from secretariat.documents.styles import BORDER, INK_SOFT, MARGIN, MM, RIGHT, TE
 from secretariat.documents.symbols import draw_door, draw_pen, draw_video
 
 CARD_GAP = 5.35
-_CARD_TOP = 30.0
 _NEXT_TOP = 26.0
 _BOTTOM = 275.0
 _ACCESS_CODE = "{access_code}"
 _LINK_SIZE = 9.5
 _LINK_PITCH = 4.8
+
+
+class _Air(NamedTuple):
+    """Heights in millimetres, and the size of the text in points."""
+
+    title: float
+    cards: float
+    least: float
+    name: float
+    first_line: float
+    card_pitch: float
+    link: float
+    gap: float
+    heading: float
+    size: float
+    pitch: float
+
+
+_USUAL = _Air(24.0, 30.0, 31.0, 8.2, 16.2, 4.75, 6.0, 5.6, 6.4, 9.6, 4.8)
+_TIGHT = _Air(20.5, 23.5, 0.0, 6.2, 11.8, 3.9, 4.6, 0.4, 5.0, 8.6, 3.9)
 
 
 class Way(Enum):
@@ -79,21 +98,27 @@ class _Step(NamedTuple):
 
 
 class ParticipationPages:
-    """Draws how to take part for each member; all that is common is drawn once."""
+    """Draws how to take part for each member; all that is common is drawn once.
 
-    def __init__(self, paper: Paper, head: Letterhead, participation: Participation, title: str) -> None:
+    It is set closer where that makes it end above ``room`` millimetres, and so saves each letter a sheet.
+    """
+
+    def __init__(self, paper: Paper, head: Letterhead, participation: Participation, title: str, room: float) -> None:
         self._paper = paper
         self._head = head
         self._what = participation
         self._title = title
         self._steps_of: dict[bool, tuple[_Step, ...]] = {}
         self._link = break_lines(participation.video_link, _LINK_SIZE, TEXT_WIDTH) if participation.video_link else ()
-        self._cards_bottom = _CARD_TOP + self._card_height
-        if self._link:
-            self._cards_bottom += len(self._link) * _LINK_PITCH + 2.6
-        self._candidacy = self._candidacy_pages()
-        self.page_count = len(self._candidacy)
-        self.first_page_bottom = self._cards_bottom + height_of(self._candidacy[0])
+        for self._air in (_USUAL, _TIGHT, _USUAL):
+            self._cards_bottom = self._air.cards + self._card_height
+            if self._link:
+                self._cards_bottom += len(self._link) * _LINK_PITCH + self._air.link - 3.4
+            self._candidacy = self._candidacy_pages()
+            self.page_count = len(self._candidacy)
+            self.fits = self.page_count == 1 and self._cards_bottom + height_of(self._candidacy[0]) <= room
+            if self.fits:
+                break
         self._following = [self._candidacy_part(rank) for rank in range(1, self.page_count)]
 
     def draw_first(self, ink: Ink, access_code: str) -> None:
@@ -115,7 +140,7 @@ class ParticipationPages:
             ink.tag(PARAGRAPH)
 
     def _link_baseline(self, rank: int) -> float:
-        return _CARD_TOP + self._card_height + 6.0 + rank * _LINK_PITCH
+        return self._air.cards + self._card_height + self._air.link + rank * _LINK_PITCH
 
     def draw_following(self, ink: Ink, rank: int) -> None:
         """Draw the page of that rank, from 1, of a long call for candidates."""
@@ -151,19 +176,20 @@ class ParticipationPages:
     @property
     def _card_height(self) -> float:
         most = max((len(lines) for lines in self._card_lines(True)), default=0)
-        return max(31.0, 16.75 + most * 4.75)
+        return max(self._air.least, self._air.first_line + 0.55 + most * self._air.card_pitch)
 
     def _candidacy_pages(self) -> list[list[Strip]]:
         """The strips on voting in advance and on candidacies, by page of information; the first may have none."""
-        what, strips = self._what, list[Strip]()
+        what, air, strips = self._what, self._air, list[Strip]()
         for title, texts in ((what.advance_title, what.advance_text), (what.candidacy_title, what.candidacy_text)):
             if texts:
-                strips.append(gap(2.4 if strips else 5.6))
-                strips += paragraph(title, size=11.0, pitch=6.4, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)
-            for rank, text in enumerate(texts):
+                strips.append(gap(min(2.4, air.gap * 2) if strips else air.gap))
+                strips += paragraph(title, size=air.size + 1.4, pitch=air.heading, face=Face.BOLD,
+                                    keeps_with_next=True, mark=CHAPTER)  # fmt: skip
+            for rank, text in enumerate([" ".join(texts)] if air is _TIGHT and texts else texts):
                 if rank:
                     strips.append(gap(1.4))
-                strips += paragraph(text, size=9.6, pitch=4.8)
+                strips += paragraph(text, size=air.size, pitch=air.pitch)
         if not strips:
             return [[]]
         block = Block(tuple(strips))
@@ -178,24 +204,24 @@ class ParticipationPages:
 
     def _draw(self, has_code: bool) -> tuple[_Step, ...]:
         """The upper part in reading order: shared parts, and between them the lines of each member's own code."""
-        ink, what = self._paper.ink(), self._what
+        ink, what, air = self._paper.ink(), self._what, self._air
         if self._head.is_demonstration:
             draw_demonstration_tag(ink, x=RIGHT, y=11.0, size=8.5, align="right")
         ink.tag(CHAPTER)
-        ink.text(MARGIN, 24.0, _("How to take part"), face=Face.BOLD, size=14.0)
+        ink.text(MARGIN, air.title, _("How to take part"), face=Face.BOLD, size=14.0)
         label = fit_line(what.meeting_label, Face.REGULAR, (9.5, 9.0, 8.0), 105.0)
         ink.tag(PARAGRAPH)
-        ink.line(RIGHT, 24.0, label.lines[0], size=label.size, scale=label.scale, fill=INK_SOFT, align="right")
+        ink.line(RIGHT, air.title, label.lines[0], size=label.size, scale=label.scale, fill=INK_SOFT, align="right")
         steps: list[_Step] = []
         for rank, (way, lines) in enumerate(zip(what.ways, self._card_lines(has_code), strict=True)):
             left = MARGIN + rank * (self._card_width + CARD_GAP)
-            ink.box(left, _CARD_TOP, self._card_width, self._card_height, radius=2.0, stroke=BORDER)
-            _SYMBOLS[way.way](ink, left + 4.4, _CARD_TOP + 4.2, self._head.accent)
+            ink.box(left, air.cards, self._card_width, self._card_height, radius=2.0, stroke=BORDER)
+            _SYMBOLS[way.way](ink, left + 4.4, air.cards + air.name - 4.0, self._head.accent)
             title = fit_line(way.title, Face.BOLD, (11.0, 10.0, 9.0), self._card_width - 15)
             ink.tag(PART)
-            ink.line(left + 12.0, _CARD_TOP + 8.2, title.lines[0], size=title.size, scale=title.scale)
+            ink.line(left + 12.0, air.cards + air.name, title.lines[0], size=title.size, scale=title.scale)
             for row, (text, line, begins) in enumerate(lines):
-                baseline = _CARD_TOP + 16.2 + row * 4.75
+                baseline = air.cards + air.first_line + row * air.card_pitch
                 if text:
                     steps.append(_Step(part=self._paper.part(ink)))
                     steps.append(_Step(x=left + 4.0, baseline=baseline, text=text))

@@ -41,10 +41,9 @@ class ProxyPages:
         self._paper = paper
         self._what = participation
         self._coupons: dict[float, Part] = {}
-        self._participation = ParticipationPages(paper, head, participation, title)
-        count, bottom = self._participation.page_count, self._participation.first_page_bottom
-        self._coupon_shares_page = count == 1 and bottom <= CUT_Y - 4.0
-        self.page_count = count + (0 if self._coupon_shares_page else 1)
+        self._participation = ParticipationPages(paper, head, participation, title, CUT_Y - 4.0)
+        self._coupon_shares_page = self._participation.fits
+        self.page_count = self._participation.page_count + (0 if self._coupon_shares_page else 1)
         ink = paper.ink()
         draw_running_head(ink, head, title)
         self._running_head = paper.part(ink)

@@ -255,3 +255,17 @@ def test_two_papers_can_be_written_at_once() -> None:
     expected = _pdf(people)
     with ThreadPoolExecutor(2) as pool:
         assert set(pool.map(lambda _rank: _pdf(people), range(6))) == {expected}
+
+
+def test_an_online_vote_and_two_elections_leave_the_pouvoir_on_the_second_page() -> None:
+    room = replace(PARTICIPATION.ways[0], lines=("Amphi Cassin", "2, allée des Tilleuls, Niort", "À 18 h 30"))
+    full = replace(
+        PARTICIPATION, ways=(room, *PARTICIPATION.ways[1:]), video_link="https://visio.example/ag",
+        advance_title="Vote avant la séance", advance_text=("Les statuts vous permettent de voter en ligne. " * 4,),
+        candidacy_text=("Les candidatures sont reçues au siège. " * 5, "Élection au conseil : 5 sièges à pourvoir.",
+                        "Élection du vérificateur aux comptes : 1 siège à pourvoir."),
+    )  # fmt: skip
+    data = _pdf(given=convocation(participation=full))
+    _letter, returned = texts(data)
+    assert "vérificateur" in returned
+    assert "Pouvoir" in returned
