@@ -119,7 +119,7 @@ def test_the_minutes_name_the_pouvoirs_used_online_and_those_that_come_late(held
     held.give(2, 1)
     held.give(5, 4)
     held.take(file_of(FIRST, "1;Pour"))
-    assert held.app.voting.voted_ahead(held.meeting) == {held.members[1], held.members[2]}
+    assert held.app.voting.voted_ahead(held.meeting).keys() == {held.members[1], held.members[2]}
     held.sit(3)
     held.clock.instant = EVENING.replace(hour=19)
     held.app.sitting.check_in(CheckIn(meeting_id=held.meeting, party_id=held.members[4]))
@@ -149,3 +149,15 @@ def test_the_convocation_names_each_election_with_who_stands_and_the_online_vote
     ]
     assert "voter en ligne (art. 9)." in " ".join(advance_text(draft.meeting.statutes)[0].split())
     assert not advance_text(replace(draft.meeting.statutes, electronic_vote_allowed=False))
+
+
+def test_beside_a_written_call_only_several_elections_get_a_line_and_no_name(held: Online) -> None:
+    def said() -> list[str]:
+        draft = held.app.meetings.convocation_draft(held.meeting)
+        called = replace(draft, meeting=replace(draft.meeting, candidacy_text="Écrivez au siège."))
+        return [" ".join(each.split()) for each in candidacy_text(called)]
+
+    held.election("Lucie Vannier", "Hugo Pelletan")
+    assert said() == ["Écrivez au siège."]
+    held.election(title="Comité d’éthique", seats=1)
+    assert said()[1:] == ["Élection du conseil : 2 sièges à pourvoir.", "Comité d’éthique : 1 siège à pourvoir."]

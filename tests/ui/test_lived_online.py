@@ -139,8 +139,12 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(office: Offic
     (election,) = office.app.voting.elections(office.meeting)
     online = {each.name: election.round_rows[0].votes[each.id] for each in election.candidates}
     assert online == {MORIN: 5, AUBERT: 11, HADDAD: 7, LENOIR: 9}
-    assert "Les cases comptent déjà 13 bulletins déposés en ligne" in words(office.sitting.centre)
-    count_boxes(hands, 15, 1, 0, 6, 13, 8, 10)
+    shown = words(office.sitting.centre)
+    assert "Ne tapez que la salle : 13 bulletins déposés à l’avance s’y ajoutent" in shown
+    assert "Serait" not in shown
+    assert not office.sitting.election.main.isEnabled()
+    assert not any(each.text() for each in office.sitting.election.candidates.boxes)
+    count_boxes(hands, 2, 0, 0, 1, 2, 1, 1)
     assert strip_of(office.sitting)[0] == "Les décomptes concordent"
     hands.press("Return", "Return")
     assert strip_of(office.sitting)[2] == "Proclamer les élus"

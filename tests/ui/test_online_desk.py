@@ -11,7 +11,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QLabel, QWidget
+from PySide6.QtWidgets import QLabel, QTableView, QWidget
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
@@ -26,6 +26,7 @@ from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
 from secretariat.store.store import Store
 from secretariat.ui.jobs import JobRunner
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.online.asking import AskBar
 from secretariat.ui.online.desk import OnlineDesk
 from secretariat.ui.theme import Theme
 from tests.helpers.tables import tables_of
@@ -270,3 +271,18 @@ def test_the_chair_decides_on_votes_cast_on_a_text_that_changed(held: Held, tmp_
     strip.drop.click()
     held.settle()
     assert (strip.isVisible(), kept(held)) == (False, [])
+
+
+def test_at_150_percent_long_addresses_give_way_and_questions_come_by_rows(held: Held, tmp_path: Path) -> None:
+    held.page.resize(910, 485)
+    lines = ["Horodateur,Adresse e-mail,Résolution 1,Résolution 2,Résolution 3"]
+    lines += [f"2026/05/19 9:03:11,secretariat.gen{at}@une-agglomeration.example,x{at},Pour,Pour" for at in range(6)]
+    (tmp_path / "votes.csv").write_text("\n".join(lines), encoding="utf-8")
+    desk = drop(held.page, held.settle, tmp_path / "votes.csv")
+    (table,) = (each for each in desk.findChildren(QTableView) if each.isVisible())
+    assert table.horizontalScrollBar().maximum() == 0
+    desk.reject()
+    desk = drop(held.page, held.settle, FILES / "belenios-emargement.txt", FILES / "belenios-resultat.json")
+    (asked,) = desk.findChildren(AskBar)
+    assert len(asked.combos) == 3
+    desk.reject()

@@ -10,6 +10,7 @@ from secretariat.association.rules import TieBreak
 from secretariat.meetings.rules import Part, Reason
 from secretariat.meetings.sitting.rules import QuorumNow
 from secretariat.meetings.voting.rules.deciding import Scales
+from secretariat.meetings.voting.rules.elections import RoundCount
 from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures, WayFigures
 from secretariat.meetings.voting.rules.majority import MajorityRule, Tally
 from secretariat.meetings.voting.rules.questions import Question, Stage
@@ -158,8 +159,12 @@ class RoundRow:
     voted_count: int
     voted_votes: int
     figures: RoundFigures | None
-    online_ballots: int = 0
-    """How many of the ballots were cast online or by post: the counts include them."""
+    online: RoundCount
+    """What was cast online or by post: the counts include it."""
+
+    @property
+    def online_ballots(self) -> int:
+        return self.online.ballot_count
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QGridLayout
 
 from secretariat.base.i18n import _, pgettext
 from secretariat.meetings.voting.rules.online.words import Ask
+from secretariat.ui import theme
 from secretariat.ui.sitting.finder import Finder
 from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.widgets.basics import KeyCap, button, clear, column, label, row, show_added, spaced
@@ -19,6 +20,7 @@ from secretariat.ui.widgets.panels import Panel
 from secretariat.ui.widgets.tabbing import set_tab_order
 
 _ACROSS, _AT_ONCE = 3, 6
+_LOW = 560  # a window that has room for one row of lists
 _MANY = 3  # lines that wait: more are set aside together
 
 
@@ -54,6 +56,7 @@ class LineBar(Panel):
         self.detail.setText(detail)
         self.yes.setText(verb)
         self.yes.setVisible(bool(verb))
+        self.other.setText(_("Somebody else…") if verb or not is_waiting else _("Say who…"))
         self.key.setVisible(bool(verb) and is_waiting)
         self.aside.setVisible(is_waiting)
         self.all_aside.setVisible(waiting > _MANY)
@@ -97,9 +100,10 @@ class AskBar(Panel):
     def ask(self, asks: Sequence[Ask], text: str) -> None:
         """Show the first few; what was chosen stays as long as they are the same."""
         self.text.setText(text)
-        if asks[:_AT_ONCE] == self._asks:
+        shown = asks[: _ACROSS if self.window().height() < theme.current().px(_LOW) else _AT_ONCE]
+        if shown == self._asks:
             return
-        self._asks, self.combos = asks[:_AT_ONCE], {}
+        self._asks, self.combos = shown, {}
         clear(self._grid)
         for at, each in enumerate(self._asks):
             combo = self.combos[each.key] = ComboField([(None, _("To be chosen")), *each.options])

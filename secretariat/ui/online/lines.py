@@ -27,6 +27,7 @@ from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 from secretariat.ui.widgets.tabbing import set_tab_order
 
+_WHO = 140
 _WIDEST = 260
 _PADDING, _SIGN, _ARROW = 16, 38, 36
 _SAMPLE = 500  # lines that are measured
@@ -138,7 +139,7 @@ class LinesTable(Card):
 
     def _column(self, file: VoteFile, at: int, meaning: str, lines: Sequence[Line]) -> Column:
         made = partial(Column, key=str(at), title=lambda: header_of(file, at), is_sortable=False)
-        least = min(_widths([self.combos[at].currentText()], _ARROW)[0], 170)  # its list is read whole
+        least = own = min(_widths([self.combos[at].currentText()], _ARROW)[0], 170)  # its list is read whole
         if _is_answer(meaning):
 
             def said(part: int, each: Line) -> str:
@@ -153,6 +154,7 @@ class LinesTable(Card):
             return words.hour_text(each, each.cells[at], with_day=with_day) if meaning == Role.TIME else each.cells[at]
 
         width, least = _widths(map(cell, lines), _PADDING, least)
+        least = min(least, max(_WHO, own))  # the voter stands beside it: an address gives way to the answers
         return made(kind="muted", width=width, min_width=least, stretch=int(meaning != Role.TIME), text=cell)
 
     def _lay_out(self, *_changed: object) -> None:

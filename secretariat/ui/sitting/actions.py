@@ -50,7 +50,7 @@ class SittingActions(VoteActions):
                            votes=words.in_hand(live.moment, answer.party_id, givers))  # fmt: skip
                 entailed = words.arrival_entails(before, live.moment, answer.party_id)
                 detail = f"{detail}. {entailed}" if entailed else detail
-                ahead = words.voted_already(live, answer.party_id)
+                ahead = words.voted_already(live, answer.party_id, page.points)
                 page.presence.door.say("warn" if ahead else "ok", answer.person or answer.name,
                                        clauses((detail, ahead)), undoes=page.heard)  # fmt: skip
 

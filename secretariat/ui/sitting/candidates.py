@@ -68,7 +68,7 @@ class CandidatesCard(Card):
         self.order: list[int] = []
         self._shape: tuple[object, ...] = ()
         self._drawn: list[QWidget] = []
-        self._is_compact = self._is_through = self.is_sorted = False
+        self._is_compact = self.is_sorted = False
         self._rows = column(spacing=0)
         self.add(self._rows)
 
@@ -118,10 +118,9 @@ class CandidatesCard(Card):
         is_over = last is not None and last.figures is not None
         seated = {each.id for each in election.candidates if keeps_seat(each)} | set(outcome.elected if outcome else ())
         yes, no = ({id_: field.number for id_, field in each.items()} for each in (self.fields, self.noes))
-        # Boxes that came full from a file are sorted only once the room was added to the last one.
-        is_typed = any(each.isModified() for each in self.boxes[-1:])
-        self._is_through |= last is None or not last.online_ballots or is_typed
-        is_full = is_full and self._is_through
+        if last is not None and not is_over:  # the boxes hold the room alone
+            yes = {id_: votes + last.online.votes.get(id_, 0) for id_, votes in yes.items()}
+            no = {id_: votes + last.online.against.get(id_, 0) for id_, votes in no.items()}
         if no and (is_over or (is_full and outcome is not None)):
             self._arrange(sorted(self.lines, key=lambda id_: (id_ not in seated, yes[id_] <= no[id_], -yes[id_])))
         is_sorted = bool(no) and set(self.order[: len(seated)]) == seated and (is_over or is_full)
@@ -171,7 +170,7 @@ class CandidatesCard(Card):
         result = _sized(label(_("Result"), "small"), _RESULT + _LEAVE + 8)
         first = label(_("Lists") if is_list else _("Candidates"), "small")
         self._rows.addWidget(boxed(row((first, 1), *heads, *self._drawn, result, margins=(20, 2, 8, 6))))
-        self.lines, self._is_through = {}, False
+        self.lines = {}
         for each in shown:
             names = ", ".join(other.name for other in election.standing if other.list_name == each.list_name)
             said = (each.list_name, names) if is_list else (each.name, each.organisation)

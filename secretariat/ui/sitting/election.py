@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Any
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
@@ -35,10 +34,12 @@ from secretariat.ui.sitting.election_words import (
     mandates_text,
     online_text,
     seats_text,
+    undated,
     vacant_text,
 )
 from secretariat.ui.sitting.reading import Preview
 from secretariat.ui.sitting.resolution import ballot_link, flowing, import_link, way_tag
+from secretariat.ui.sitting.round_boxes import PAPERS, fill_boxes, with_online
 from secretariat.ui.sitting.seat import StripSeat
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.sitting.voters import VotersCard
@@ -61,7 +62,7 @@ class ElectionView(QWidget):
     print_asked = Signal()
     candidates_asked = Signal()
     import_asked = Signal()
-    lot_asked = Signal(int)
+    lot_asked = Signal(int, object)  # with those whose day of birth would decide
     end_asked = Signal(int)
     withdraw_asked = Signal(int)
     next_asked = Signal()
@@ -157,7 +158,7 @@ class ElectionView(QWidget):
         for field in (self.ballots, self.blank, self.null, *self.candidates.boxes):
             field.setReadOnly(round_ is None)
         self._totals.setVisible(shown is not None)
-        self._votes = sum(each.votes for each in voters)  # with those who voted and left
+        self._votes = sum(each.votes for each in voters)  # with those who voted and left, or in advance
         self.voters.show_voters(
             voters,
             VoteMethod.SECRET,
@@ -167,24 +168,10 @@ class ElectionView(QWidget):
         self._refresh()
 
     def _show_counts(self, shown: RoundRow) -> None:
-        """Each box follows the file, unless it holds what was typed and is not there yet."""
-        is_open, kept = shown.state is RoundState.OPEN, made_from(RecordRound, shown, round_id=shown.id)
-        typed, numbers = self._command(shown).numbers(), kept.numbers()
-        before = self._before.numbers() if self._before is not None and is_open else typed
-        papers = {"ballot_count": self.ballots, "blank_count": self.blank, "null_count": self.null}
+        papers = dict(zip(PAPERS, (self.ballots, self.blank, self.null), strict=True))
         noes = {-id_: field for id_, field in self.candidates.noes.items()}
-        fields: dict[Any, CountField] = {**papers, **self._fields, **noes}
-        for key, field in fields.items():
-            if typed.get(key) != before.get(key):
-                continue
-            own = numbers.get(key)
-            if field in self._fields.values():
-                field.setText("" if own is None else str(own))
-            elif not is_open:
-                field.setText(str(own or 0) if key in papers or -key in shown.votes else "")
-            elif self._before is None or field.number != (own or 0):  # a box that was given a zero keeps it
-                field.setText(str(own or ""))
-        self.go_on_from(kept)
+        fill_boxes({**papers, **self._fields, **noes}, shown, self._command(shown))
+        self.go_on_from(made_from(RecordRound, shown, round_id=shown.id))
 
     def follow(self, live: LiveSitting) -> None:
         """Somebody came or left."""
@@ -234,7 +221,8 @@ class ElectionView(QWidget):
             field.setText(text)
             self._typed(text)
 
-        put(str(max(left, 0) if line else self._votes))
+        online = self._open_round.online_ballots if self._open_round is not None else 0
+        put(str(max(left if line else self._votes - online, 0)))
         return lambda: put(before)
 
     def keep_now(self) -> None:
@@ -289,7 +277,7 @@ class ElectionView(QWidget):
         self._keep.start()
 
     def _command(self, round_: RoundRow) -> RecordRound:
-        return RecordRound(
+        room = RecordRound(
             round_id=round_.id,
             ballot_count=self.ballots.number,
             blank_count=self.blank.number,
@@ -298,6 +286,7 @@ class ElectionView(QWidget):
             against={id_: field.number for id_, field in self.candidates.noes.items() if field.number},
             before=self._before,
         )
+        return with_online(room, round_, {id_ for id_, field in self._fields.items() if field.isEnabled()})
 
     def go_on_from(self, recorded: RecordRound) -> None:
         """What is typed from now on is typed over this."""
@@ -310,8 +299,8 @@ class ElectionView(QWidget):
 
     def _draw(self) -> None:
         round_ = self._open_round
-        if round_ is not None:
-            self.lot_asked.emit(round_.id)
+        if round_ is not None and self._election is not None:
+            self.lot_asked.emit(round_.id, undated(self._election, self._preview))
 
     def _end(self) -> None:
         if self._election is not None:
@@ -327,18 +316,22 @@ class ElectionView(QWidget):
         if election is None or live is None:
             return
         round_, expressed = self._open_round, self._expressed
-        self.candidates.show_result(election, self._preview, expressed)
+        present, online = max(live.moment.votes, self._votes), round_.online_ballots if round_ is not None else 0
+        is_waited = bool(online) and present > online and not self.ballots.text()  # the room: no partial result
+        self.candidates.show_result(election, None if is_waited else self._preview, expressed)
+        whole = self._command(round_) if round_ is not None else None
+        expressed += round_.online.expressed if round_ is not None and not is_waited else 0
         decided = round_explanation(election.round_rows[-1], election) if election.round_rows else ()
         is_absolute = needs_absolute(
             election.kind, len(election.round_rows), election.rounds, live.sheet.statutes.first_round_is_absolute
         )
-        present, online = max(live.moment.votes, self._votes), round_.online_ballots if round_ is not None else 0
         counted = counted_text(election, max(expressed, 0), present - online, is_absolute=is_absolute)
         self.expressed.setText(" ".join(decided) or f"{counted} {online_text(round_)}".strip())
         have_left = round_ is not None and self.ballots.number > live.moment.votes  # while the tellers counted
         is_lost = not (live.moment.quorum.is_reached or election.is_closed or have_left)
-        outcome = self._preview.outcome if self._preview is not None else None
+        outcome = self._preview.outcome if self._preview is not None and not is_waited else None
         self.lot.setVisible(round_ is not None and outcome is not None and outcome.tie is not None)
+        self.lot.setText(_("Dates of birth…") if undated(election, self._preview) else _("Draw lots"))
         is_between = bool(election.round_rows) and round_ is None and not election.is_closed
         self.end.setVisible(is_between and not self._is_to_end)
         self.end.setText(_("Leave vacant") if self._is_approved else _("End the election"))
@@ -356,21 +349,23 @@ class ElectionView(QWidget):
         elif self._is_paused:
             is_enabled, tone, text = False, "warn", _("The sitting is suspended")
             detail, verb = _("Resume it to go on."), _("Close the round")
-        elif round_ is not None:
+        elif round_ is not None and whole is not None:
             verb = _("Close the round")
             is_enabled, tone, text, detail = judged(
-                self.ballots.number,
+                0 if is_waited else whole.ballot_count,
                 expressed,
-                [sum(field.number for field in each.fields) for each in self.candidates.lines.values()],
+                [whole.votes.get(id_, 0) + whole.against.get(id_, 0) for id_ in self.candidates.lines],
                 present=present,
                 marked=round_.voted_votes if round_.voted_votes > round_.online_ballots else 0,  # the room is listed
                 preview=self._preview,
                 is_approved=self._is_approved,
+                asks_age=bool(undated(election, self._preview)),
             )
             if self._is_approved and is_enabled:
-                if tone == "info" and outcome is not None and all(each.text() for each in self.candidates.boxes):
+                is_full = not self.ballots.number or all(each.text() for each in self.candidates.boxes)
+                if tone == "info" and outcome is not None and is_full:
                     tone, text, detail = seats_text(election, election.seats - outcome.vacant)
-                if not all(each.text() for each in self._fields.values() if each.isEnabled()):
+                if self.ballots.number and not all(each.text() for each in self._fields.values() if each.isEnabled()):
                     is_enabled, tone, text = False, "neutral", _("Round open")
                     detail = _("Type the yes and the no of each candidate; R gives the rest.")
                 verb = verb if outcome is not None and outcome.vacant else _("Proclaim the election")

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from secretariat.association.rules import TieBreak
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _, ngettext
 from secretariat.meetings.phrases import votes_text
-from secretariat.meetings.voting.rows import ElectionRow, RoundRow
+from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
 from secretariat.meetings.voting.rules.elections import keeps_seat
 from secretariat.meetings.voting.rules.words import ElectionKind
 from secretariat.members.rules import Gender
@@ -16,7 +17,7 @@ from secretariat.ui.sitting.reading import Preview
 
 def judged(
     ballots: int, expressed: int, votes: Sequence[int], *, present: int, marked: int, preview: Preview | None,
-    is_approved: bool = False,
+    is_approved: bool = False, asks_age: bool = False,
 ) -> tuple[bool, str, str, str]:  # fmt: skip
     """Whether an open round may be closed with its counts, the tone, what is said and its detail.
 
@@ -34,6 +35,8 @@ def judged(
         return False, "warn", _("A candidate has more votes than were cast: count again."), ""
     if preview is not None and preview.obstacle:
         return False, "warn", preview.obstacle, ""
+    if asks_age:
+        return False, "warn", _("As many votes for the last seat: the eldest is elected."), _("Ask who that is.")
     if preview is not None and preview.outcome is not None and preview.outcome.tie is not None:
         return False, "warn", _("As many votes for the last seat: draw lots."), ""
     if marked and ballots > marked:
@@ -49,6 +52,13 @@ def judged(
     return True, "info", _("The counts agree"), detail if missing else ""
 
 
+def undated(election: ElectionRow, preview: Preview | None) -> tuple[CandidateRow, ...]:
+    """Those who have as many votes, where the statutes prefer the eldest and a day of birth is not known."""
+    tie = preview.outcome.tie if preview is not None and preview.outcome is not None else None
+    level = tuple(each for each in election.candidates if tie is not None and each.id in tie.contender_ids)
+    return level if election.tie_break is TieBreak.OLDEST and any(each.born_on is None for each in level) else ()
+
+
 def counted_text(election: ElectionRow, expressed: int, present: int, *, is_absolute: bool) -> str:
     """What a running round is decided by."""
     values = {"votes": votes_text(expressed), "present": votes_text(present)}
@@ -61,11 +71,11 @@ def counted_text(election: ElectionRow, expressed: int, present: int, *, is_abso
 
 
 def online_text(round_: RoundRow | None) -> str:
-    """That the boxes of an open round hold ballots before any is typed; else empty."""
+    """That an open round holds ballots before any is typed; else empty."""
     if round_ is None or not round_.online_ballots:
         return ""
-    return ngettext("The boxes hold {count} ballot cast online already: add those of the room.",
-                    "The boxes hold {count} ballots cast online already: add those of the room.", round_.online_ballots)
+    return ngettext("Type the room alone: {count} ballot cast in advance is added.",
+                    "Type the room alone: {count} ballots cast in advance are added.", round_.online_ballots)
 
 
 def seats_text(election: ElectionRow, filled: int) -> tuple[str, str, str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from secretariat.application import Application
 from secretariat.base.errors import Refusal
@@ -37,7 +37,7 @@ class Read:
     preview: Preview | None
     round_voters: tuple[VoterRow, ...] = ()
     in_office: tuple[MandateRow, ...] = ()  # until the opening
-    ahead: frozenset[int] = frozenset()
+    ahead: dict[int, set[str]] = field(default_factory=dict)
     doubt: Doubt | None = None  # the first one on the vote in the middle
 
 
@@ -59,7 +59,7 @@ def read_sitting(app: Application, meeting_id: int, wanted: str) -> Read:
     takes_files = bool(ways_in_advance(sheet.statutes)) and sheet.closed_at is None
     doubts = app.voting.doubts(meeting_id) if takes_files and point is not None else ()
     return Read(
-        ahead=app.voting.voted_ahead(meeting_id) if takes_files else frozenset(),
+        ahead=app.voting.voted_ahead(meeting_id) if takes_files else {},
         doubt=next((each for each in doubts if point is not None and each.poll == point.poll), None),
         association=app.association.sheet().name,
         sheet=sheet,

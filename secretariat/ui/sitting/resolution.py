@@ -55,6 +55,7 @@ class ResolutionCard(Card):
     parting_asked = Signal()
     recuse_asked = Signal()
     import_asked = Signal()
+    amend_asked = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(20, 14, 20, 14), spacing=8, parent=parent)
@@ -72,11 +73,12 @@ class ResolutionCard(Card):
         self.part = button(_("Vote one by one"), "link", icon="list", compact=True, on=self.parting_asked.emit)
         self.recuse = button(_("Does not take part…"), "link", compact=True, on=self.recuse_asked.emit)
         self.recuse.setToolTip(_("Somebody in a conflict of interests steps aside for this vote (D)"))
+        self.amend = button(_("Amend…"), "link", icon="edit", compact=True, on=self.amend_asked.emit)
         self.bring = import_link(self.import_asked.emit)
         self.whole = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle)
         pills = flowing(self.place, self.rule, self.way, self.method, self.late)
         head = row((pills, 1), *((each, Qt.AlignmentFlag.AlignTop) for each in (self.part, self.whole)), spacing=4)
-        self.links = (self.bring, self.recuse, self.ballot)  # they stand below the result
+        self.links = (self.amend, self.bring, self.recuse, self.ballot)  # they stand below the result
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
         self.recused = label("", "small", wrap=True)
@@ -111,6 +113,7 @@ class ResolutionCard(Card):
         self.takes_files = takes_files and not is_done
         self.bring.setVisible(self.takes_files)
         self.recuse.setVisible(not is_done)
+        self.amend.setVisible(resolution.state is ResolutionState.PENDING and whole is None)
         self.title.setText(resolution.title)
         text = resolution.text
         if stage.is_final:

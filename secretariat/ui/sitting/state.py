@@ -25,7 +25,7 @@ class LiveSitting:
         self._newest = max((row.at for row in sheet.movements), default=sheet.now)
         self.moment: Moment = sheet.moment(max(sheet.now, self._newest))
         self.part_quorum: QuorumNow | None = None
-        self.ahead: frozenset[int] = frozenset()  # whose votes wait in a file
+        self.ahead: dict[int, set[str]] = {}  # whose votes wait in a file, for which polls
 
     @property
     def is_open(self) -> bool:

@@ -149,15 +149,16 @@ class VoteView(QWidget):
             self.explanation.clear()
             self.explanation.setPlaceholderText(_("Why the counts and the votes present differ"))
             self._chosen_casting, self._is_skipping = None, False
-            self._box = counted_in(stage)[0]
         self.entry, self._next, self._moment, self._is_paused = fresh, following, moment, is_paused
         self.whole = whole
         self.people.show_list(whole, is_compact=self._is_compact)
         self.versions.show_versions(sheet.resolution, may_change=sheet.resolution.state in _NOT_DONE)
         self.card.show_resolution(sheet, count, whole, takes_files=bool(ways_in_advance(statutes)))
         self.voters.show_sheet(sheet)
+        first = self._box = self._box if is_same else counted_in(stage)[0]
         self._refresh()
         if had_focus and is_running and not is_same:  # its boxes are others
+            self._box = first  # one that went has handed the focus to its neighbour
             self.take_focus()
 
     def follow(self, moment: Moment, *, is_paused: bool) -> None:

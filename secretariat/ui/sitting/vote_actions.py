@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.base.i18n import _
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, RecordRound
-from secretariat.meetings.voting.rows import Doubt
+from secretariat.meetings.voting.rows import CandidateRow, Doubt
 from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.meetings.voting.rules.figures import Figures
 from secretariat.meetings.voting.rules.words import Choice, ElectionKind, VoteMethod
@@ -17,6 +17,7 @@ from secretariat.ui.online.opening import open_desk
 from secretariat.ui.sitting.election import ElectionView
 from secretariat.ui.sitting.election_words import vacant_text
 from secretariat.ui.sitting.entry import VoteEntry
+from secretariat.ui.sitting.floor import ask_amendment, ask_births
 from secretariat.ui.spelling import way_back
 
 if TYPE_CHECKING:
@@ -151,13 +152,26 @@ class VoteActions:
         view.counts_typed.connect(
             lambda typed: self._do(lambda: voting.record_round(typed), then=lambda _none: view.go_on_from(typed))
         )
-        view.lot_asked.connect(lambda id_: self._do(lambda: voting.draw_lot(id_)))
+        view.lot_asked.connect(self._break_tie)
         view.withdraw_asked.connect(
             lambda id_: self._do(lambda: voting.withdraw_candidate(id_), then=self._focus_again)
         )
         view.end_asked.connect(self._end_election)
         view.close_asked.connect(self._close_round)
         view.marked.connect(self._mark_round)
+
+    def _break_tie(self, round_id: int, undated: tuple[CandidateRow, ...]) -> None:
+        if undated and (live := self._page.live) is not None:
+            dialog = ask_births(self._context, self._page, round_id, undated, live.sheet.meeting.held_on)
+            dialog.accepted.connect(lambda: self._focus_again(None))
+        else:
+            self._do(lambda: self._app.voting.draw_lot(round_id))
+
+    def amend(self) -> None:
+        """Change the text in the middle before it is voted."""
+        if (entry := self._page.vote.entry) is not None:
+            dialog = ask_amendment(self._context, self._page, entry.sheet.resolution)
+            dialog.finished.connect(lambda _result: self._page.take_focus())
 
     def _end_election(self, election_id: int) -> None:
         """End an election, after a question when a further round might still fill seats."""

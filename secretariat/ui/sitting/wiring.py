@@ -62,6 +62,7 @@ def connect(page: SittingPage) -> None:
     vote.method_asked.connect(actions.set_method)
     vote.recuse_asked.connect(lambda _id: page.recusal.begin())
     vote.import_asked.connect(lambda _id: actions.take_online())
+    vote.card.amend_asked.connect(actions.amend)
     vote.named.connect(actions.name_vote)
     vote.marked.connect(actions.mark_vote)
     actions.connect_election(page.election)

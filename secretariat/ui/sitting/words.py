@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
 from secretariat.association.rules import MajorityBase
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _, ngettext, pgettext
@@ -19,6 +22,9 @@ from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.ui.draw import BarPart
 from secretariat.ui.sitting.people import PersonLine
 from secretariat.ui.sitting.state import LiveSitting
+
+if TYPE_CHECKING:
+    from secretariat.ui.sitting.agenda import Point
 
 MODE_ICONS = {Mode.ROOM: ("user", "ok"), Mode.REMOTE: ("video", "info")}
 
@@ -216,9 +222,14 @@ def arrival_entails(before: Moment, now: Moment, party_id: int) -> str:
     return ""
 
 
-def voted_already(live: LiveSitting, party_id: int) -> str:
+def voted_already(live: LiveSitting, party_id: int, points: Sequence[Point]) -> str:
     """That who arrives, or somebody whose pouvoir they bring, has votes waiting in a file; mostly nothing."""
     if party_id in live.ahead:
+        waiting = [each for each in points if each.poll and not each.is_done]
+        own = list(dict.fromkeys(str(each.number) for each in waiting if each.poll in live.ahead[party_id]))
+        if own and any(each.poll not in live.ahead[party_id] for each in waiting):
+            return ngettext("has voted on point {numbers} only", "has voted on points {numbers} only", len(own),
+                            numbers=enumeration(own))  # fmt: skip
         return _("has voted in advance, and does not vote again")
     names = [live.name(giver) for giver in live.moment.givers_of(party_id) if giver in live.ahead]
     return _("does not vote for {names}: voted in advance", names=enumeration(names)) if names else ""

@@ -43,10 +43,13 @@ def waiting_boxes(session: Session, meeting_id: int) -> dict[str, list[OnlineBox
     return found
 
 
-def voted_ahead(session: Session, meeting_id: int) -> frozenset[int]:
-    """Those whose votes wait in a file for a vote of the sitting: they cast no others in it."""
-    boxes = (box for own in waiting_boxes(session, meeting_id).values() for box in own)
-    return frozenset(party_id for box in boxes for party_id, _votes, _by in box.voters)
+def voted_ahead(session: Session, meeting_id: int) -> dict[int, set[str]]:
+    """By party, the keys of the polls for which its votes wait in a file: it casts no others in those."""
+    found: dict[int, set[str]] = {}
+    for poll, boxes in waiting_boxes(session, meeting_id).items():
+        for party_id, _votes, _by in (each for box in boxes for each in box.voters):
+            found.setdefault(party_id, set()).add(poll)
+    return found
 
 
 def doubts(session: Session, meeting_id: int) -> tuple[Doubt, ...]:

@@ -125,7 +125,7 @@ def round_rows(session: Session, election_id: int) -> tuple[RoundRow, ...]:
                 each,
                 votes={row.candidate_id: row.votes for row in counted},
                 against={row.candidate_id: row.against for row in counted if row.against},
-                online_ballots=online_count(session, each).ballot_count,
+                online=online_count(session, each),
                 voted_count=voted_count,
                 voted_votes=voted_votes,
                 figures=RoundFigures.from_json(each.figures) if each.figures else None,

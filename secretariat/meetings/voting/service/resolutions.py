@@ -107,8 +107,7 @@ class ResolutionActions(VotingPart):
                 others.append(resolution)
             if meeting.state is MeetingState.OPEN and command.resolution_id is not None:
                 # What is changed in the sitting is an amendment: the minutes tell both texts.
-                presented = resolution.presented_text or resolution.text
-                resolution.presented_text = "" if presented.split() == command.text.split() else presented
+                _keep_presented(resolution, command.text)
             resolution.title, resolution.text = title, command.text.strip()
             resolution.agenda_item_id = command.agenda_item_id
             resolution.explanation = command.explanation.strip()
@@ -122,6 +121,18 @@ class ResolutionActions(VotingPart):
                 change_method(unit, meeting, resolution, command.method)
             _number(others)
             return unit.add(resolution).id
+
+    def amend(self, resolution_id: int, text: str, proposed_by: str = "") -> None:
+        """Change, in the sitting, a text whose vote is not open yet; the one first presented is kept beside it."""
+        with self._store.write("") as unit:
+            meeting, resolution = self._resolution(unit, resolution_id, *_BEFORE)
+            unit.label(N_("Resolution “{title}” changed"), title=resolution.title)
+            if not text.strip():
+                raise WrongStep(N_("Write the text that was put to the vote."))
+            if meeting.state is MeetingState.OPEN:
+                _keep_presented(resolution, text)
+            resolution.text = text.strip()
+            resolution.amended_by = (squeeze(proposed_by) or resolution.amended_by) if resolution.presented_text else ""
 
     def set_method(self, resolution_id: int, method: VoteMethod, version: int | None = None) -> None:
         """Vote another way, before or while the vote is open: a secret ballot that somebody asks for, a roll call."""
@@ -324,6 +335,11 @@ def refuse_method(unit: WriteUnit, meeting: Meeting, resolution: Resolution, met
 def _refuse_once_voted(known: Sequence[Resolution]) -> None:
     if any(each.state not in _STILL for each in known):
         raise AlreadyVoted(_KEPT)
+
+
+def _keep_presented(resolution: Resolution, text: str) -> None:
+    presented = resolution.presented_text or resolution.text
+    resolution.presented_text = "" if presented.split() == text.split() else presented
 
 
 def _number(resolutions: Sequence[Resolution]) -> None:

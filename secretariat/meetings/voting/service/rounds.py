@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 from random import SystemRandom
 
 from secretariat.base.errors import Refusal
@@ -172,6 +172,20 @@ class RoundActions(VotingPart):
                 unit.get(Candidate, candidate_id).drawn_rank = rank
             unit.touch(round_)
             return tuple(drawn)
+
+    def tell_births(self, round_id: int, days: Mapping[int, date]) -> None:
+        """Keep the days of birth, by candidate, that tell apart those with as many votes in an open round."""
+        with self._store.write("") as unit:
+            meeting, election, round_ = self._open_round(unit, round_id)
+            unit.label(N_("Dates of birth noted in “{title}”"), title=election.title)
+            tie = self._outcome(unit, meeting, election, round_).tie
+            if tie is None or not set(days) <= set(tie.contender_ids):
+                raise WrongStep(N_("No lot is to be drawn: the votes and the days tell the candidates apart."))
+            if any(day >= meeting.held_on for day in days.values()):
+                raise WrongInstant(N_("A date of birth is not before the meeting: check its year."))
+            for candidate_id, day in days.items():
+                unit.get(Candidate, candidate_id).born_on = day
+            unit.touch(round_)
 
     def close_election(self, election_id: int, *, leaves_vacant: bool = False) -> tuple[int, ...]:
         """End an election and give their mandates to those elected, from the day of the meeting; the mandates' ids.

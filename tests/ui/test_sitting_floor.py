@@ -1,0 +1,113 @@
+"""What the floor brings in a sitting: an amendment, a tie that age breaks, somebody who voted on some points."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from PySide6.QtGui import QGuiApplication
+
+from secretariat.association.rules import TieBreak
+from secretariat.bodies.commands import SaveBody
+from secretariat.bodies.rules import BodyKind
+from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.meetings.voting.rules.questions import Question
+from secretariat.meetings.voting.rules.words import ElectionKind, Way
+from secretariat.meetings.voting.service.base import WrongInstant, WrongStep
+from secretariat.ui.meetings.minutes_dialog import FactDialog
+from secretariat.ui.sitting.officer_names import half_names
+from secretariat.ui.sitting.words import voted_already
+from tests.ui.signing import dialog
+from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
+from tests.ui.test_sitting_election import count, plain
+
+
+def submit(held: Held, **values: object) -> None:  # noqa: F811
+    asked = dialog(FactDialog)
+    asked.form.set_values(values)
+    asked.submit()
+    held.settle()
+
+
+def test_a_text_is_amended_without_leaving_the_sitting_until_its_vote_opens(held: Held) -> None:  # noqa: F811
+    open_sitting(held)
+    first, voting = held.app.voting.resolutions(held.meeting)[0], held.app.voting
+    voting.amend(first.id, "Le salon reçoit 10 000 €.")
+    held.settle()
+    held.page.vote.card.amend.click()
+    submit(held, text="Le salon reçoit 12 000 €.", amended_by="Mme Renard")
+    assert held.page.vote.card.text.text() == "Le salon reçoit 12 000 €."
+    (fact,) = (each for item in held.app.writing.page(held.meeting).facts.all_items for each in item.resolutions
+               if each.id == first.id)  # fmt: skip
+    assert (fact.presented_text, fact.amended_by) == (first.text or "Le salon reçoit 10 000 €.", "Mme Renard")
+    with pytest.raises(WrongStep):
+        voting.amend(first.id, " ")
+    voting.open_vote(first.id)
+    held.settle()
+    assert held.page.vote.card.amend.isHidden()
+    with pytest.raises(WrongStep):
+        voting.amend(first.id, "Rien.")
+
+
+def test_where_the_statutes_elect_the_eldest_a_tie_asks_for_ages_and_not_for_a_lot(held: Held) -> None:  # noqa: F811
+    voting, view = held.app.voting, held.page.election
+    body = held.app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU, seats=1))
+    election = voting.save_election(
+        SaveElection(meeting_id=held.meeting, body_id=body, seats=1, title="Bureau", kind=ElectionKind.SEVERAL,
+                     rounds=1, tie_break=TieBreak.OLDEST)
+    )  # fmt: skip
+    younger, elder = (voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
+                      for name in ("Basile", "Clémence"))  # fmt: skip
+    open_sitting(held)
+    held.page.choose_point(f"election:{election}")
+    round_ = voting.open_round(election)
+    held.settle()
+    with pytest.raises(WrongStep):
+        voting.tell_births(round_, {elder: date(1960, 1, 1)})
+    count(held, (16, 0, 0, 8, 8))
+    view.keep_now()
+    held.settle()
+    assert "le plus âgé est élu" in plain(view.strip.text.text())
+    with pytest.raises(WrongInstant):
+        voting.tell_births(round_, {elder: date(2960, 1, 1)})
+    view.lot.click()
+    submit(held, **{str(younger): date(1980, 5, 2), str(elder): date(1961, 3, 4)})
+    view.act()
+    held.settle()
+    assert [each.id for each in voting.election(election).candidates if each.elected_in] == [elder]
+    assert "âgé" in view.expressed.text()
+
+
+def test_the_door_says_on_which_points_somebody_has_voted(held: Held) -> None:  # noqa: F811
+    open_sitting(held)
+    live, votes = held.page.live, [each for each in held.page.points if each.poll]
+    assert live is not None
+    live.ahead = {1: {votes[0].poll}, 2: {each.poll for each in votes}}
+    assert plain(voted_already(live, 1, votes)) == f"a déjà voté au point {votes[0].number}, vote aux autres"
+    assert voted_already(live, 2, votes) == "a déjà voté, ne revote pas"
+
+
+def test_a_second_round_begins_at_its_first_version(held: Held) -> None:  # noqa: F811
+    open_sitting(held)
+    first, vote = held.app.voting.resolutions(held.meeting)[0], held.page.vote
+    held.app.voting.set_question(first.id, Question(way=Way.VERSIONS, proposals=("Un", "Deux", "Trois")))
+    held.app.voting.open_vote(first.id)
+    held.settle()
+    vote.take_focus()
+    for keys in ("a7", "b6", "c4"):
+        held.type(keys)
+    vote.act()
+    held.settle()
+    assert "C" not in vote.boxes or vote.boxes["C"].isHidden()
+    assert held.page.focusWidget() is vote.boxes["A"]
+
+
+def test_an_officer_without_a_capital_is_pointed_at() -> None:
+    assert half_names("celine jar, Luc de La Roche") == ["celine jar"]
+
+
+def test_the_screen_of_the_room_fits_the_only_screen(held: Held) -> None:  # noqa: F811
+    held.page.show_screen()
+    (shown,) = (each for each in QGuiApplication.topLevelWindows() if each.title() == "Écran de salle")
+    assert shown.width() <= shown.screen().availableSize().width()
+    shown.close()
