@@ -6,11 +6,12 @@ from datetime import date
 
 import pytest
 from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.association.rules import TieBreak
 from secretariat.bodies.commands import SaveBody
 from secretariat.bodies.rules import BodyKind
-from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
 from secretariat.meetings.voting.rules.questions import Question
 from secretariat.meetings.voting.rules.words import ElectionKind, Way
 from secretariat.meetings.voting.service.base import WrongInstant, WrongStep
@@ -111,3 +112,15 @@ def test_the_screen_of_the_room_fits_the_only_screen(held: Held) -> None:  # noq
     (shown,) = (each for each in QGuiApplication.topLevelWindows() if each.title() == "Écran de salle")
     assert shown.width() <= shown.screen().availableSize().width()
     shown.close()
+
+
+def test_a_long_agenda_shows_the_point_in_hand(held: Held) -> None:  # noqa: F811
+    for at in range(12):
+        last = held.app.voting.save_resolution(SaveResolution(meeting_id=held.meeting, title=f"Motion {at}"))
+    held.page.resize(1366, 600)
+    open_sitting(held)
+    held.page.choose_point(f"resolution:{last}")
+    held.settle()
+    (line,) = (each for each in held.page.agenda.findChildren(QAbstractButton)
+               if each.isVisible() and "Motion 11" in each.accessibleName())  # fmt: skip
+    assert line.visibleRegion().boundingRect().height() == line.height()

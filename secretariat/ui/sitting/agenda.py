@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtCore import QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractButton, QFrame, QLayout, QPlainTextEdit, QWidget
 
@@ -299,12 +299,14 @@ class AgendaColumn(Panel):
         foot.add(self.notes)
         self.add(head)
         self._scroll = ScrollColumn(self._holder)
+        self._current: QWidget | None = None
+        self._scroll.verticalScrollBar().rangeChanged.connect(lambda _least, _most: self._show_current())
         self.add((self._scroll, 1), foot)
 
     def show_points(self, points: Sequence[Point], current: str) -> None:
         """Show the points; ``current`` is the key of the one in the middle."""
         clear(self._holder.content)
-        rows = []
+        rows, self._current = [], None
         for point in points:
             made = _PointRow(point, is_current=point.key == current)
             made.clicked.connect(lambda _checked=False, key=point.key: self.chosen.emit(key))
@@ -316,4 +318,9 @@ class AgendaColumn(Panel):
         self.count.setText(_("{done} of {count}", done=done, count=len(voted)) if voted else "")
         for key, made in rows:
             if key == current:
-                self._scroll.ensureWidgetVisible(made, 0, 24)
+                self._current = made
+                QTimer.singleShot(0, made, self._show_current)  # a row has no place before it is laid out
+
+    def _show_current(self) -> None:
+        if self._current is not None and self._current.parent() is self._holder:
+            self._scroll.ensureWidgetVisible(self._current, 0, 24)
