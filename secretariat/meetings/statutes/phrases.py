@@ -65,11 +65,12 @@ def _effect(key: str, title: str, value: str, detail: str, rules: Statutes, *nam
 
 
 def _convener(case: Case) -> Effect:
-    rules, voters = case.ordinary, sum(each.may_vote for each in case.roll)
+    rules = case.ordinary
     asked = next((each for each in (rules, case.extraordinary) if each.request_share), None)
     detail = ""
     if asked is not None and asked.request_share is not None:
-        count = quorum_threshold(voters, asked.request_share, asked.request_plus_one)
+        members = quorum_figures(case.roll, rules).member_count
+        count = quorum_threshold(members, asked.request_share, asked.request_plus_one)
         detail = ngettext("{count} member may demand one", "{count} members may demand one", count)
     who = CONVENER.blanks["organ"].word((rules.convening_organ,))
     return _effect("convener", _("Who convenes"), who, detail, rules, "convening_organ")
