@@ -12,7 +12,7 @@ from secretariat.base.i18n import _
 from secretariat.base.text import fold
 from secretariat.documents.merging import bound
 from secretariat.subsidies.phrases.papers import left_line
-from secretariat.subsidies.rows import Dossier, Piece
+from secretariat.subsidies.rows.papers import Dossier, Piece
 from secretariat.subsidies.rules import StepKind
 from secretariat.subsidies.rules.papers import SEVERAL, Paper, Readiness
 
@@ -60,7 +60,7 @@ def as_zip(dossier: Dossier, pieces: Sequence[Piece]) -> tuple[bytes, list[str]]
     made, left = BytesIO(), left_to_supply(dossier)
     with ZipFile(made, "w", ZIP_DEFLATED) as archive:
         if left:
-            text = "\r\n".join((f"{_('Still to supply')} · {dossier.sheet.row.title}", "", *left, ""))
+            text = "\r\n".join((" · ".join((_("Still to supply"), dossier.sheet.row.title)), "", *left, ""))
             archive.writestr(_("00-to-supply.txt"), text.encode("utf-8-sig"))
         for name, piece in named_pieces(dossier, pieces).items():
             archive.writestr(name, piece.content)
