@@ -39,7 +39,7 @@ from secretariat.ui.sitting.election_words import (
 )
 from secretariat.ui.sitting.reading import Preview
 from secretariat.ui.sitting.resolution import ballot_link, flowing, import_link, way_tag
-from secretariat.ui.sitting.round_boxes import PAPERS, fill_boxes, with_online
+from secretariat.ui.sitting.round_boxes import fill_boxes, with_online
 from secretariat.ui.sitting.seat import StripSeat
 from secretariat.ui.sitting.state import LiveSitting
 from secretariat.ui.sitting.voters import VotersCard
@@ -168,7 +168,7 @@ class ElectionView(QWidget):
         self._refresh()
 
     def _show_counts(self, shown: RoundRow) -> None:
-        papers = dict(zip(PAPERS, (self.ballots, self.blank, self.null), strict=True))
+        papers = {"ballot_count": self.ballots, "blank_count": self.blank, "null_count": self.null}
         noes = {-id_: field for id_, field in self.candidates.noes.items()}
         fill_boxes({**papers, **self._fields, **noes}, shown, self._command(shown))
         self.go_on_from(made_from(RecordRound, shown, round_id=shown.id))

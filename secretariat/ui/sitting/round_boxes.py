@@ -13,8 +13,6 @@ from secretariat.meetings.voting.rows import RoundRow
 from secretariat.meetings.voting.rules.words import RoundState
 from secretariat.ui.sitting.digits import CountField
 
-PAPERS = ("ballot_count", "blank_count", "null_count")
-
 
 def with_online(room: RecordRound, round_: RoundRow, standing: set[int]) -> RecordRound:
     """The counts of the whole round; the votes cast online for who is not ``standing`` any more go to nobody."""
@@ -41,13 +39,13 @@ def fill_boxes(fields: Mapping[Any, CountField], shown: RoundRow, typed: RecordR
     online = made_from(RecordRound, shown.online, round_id=shown.id).numbers() if is_open else {}
     before = typed.before.numbers() if typed.before is not None and is_open else now
     for key, field in fields.items():
-        own, is_name = numbers.get(key), key not in PAPERS and key > 0
+        own, is_name = numbers.get(key), isinstance(key, int) and key > 0
         room = max((own or 0) - online.get(key, 0), 0)
         if now.get(key) != before.get(key):
             continue
         if is_name and not (is_open and shown.online_ballots):
             field.setText("" if own is None else str(own))
         elif not is_open:
-            field.setText(str(own or 0) if key in PAPERS or -key in shown.votes else "")
+            field.setText(str(own or 0) if isinstance(key, str) or -key in shown.votes else "")
         elif typed.before is None or field.number != room:  # a box that was given a zero keeps it
             field.setText(str(room or ""))
