@@ -17,9 +17,6 @@ from secretariat.meetings.statutes.rules import Answer, Question
 from secretariat.meetings.statutes.rules.blanks import ASKERS
 from secretariat.meetings.statutes.rules.sentences import BLANK_PROXY, CONVENER
 
-ALWAYS = ("notice", "voters", "quorum", "proxies", "majority")
-"""The effects that are shown whatever the question."""
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Case:
@@ -40,12 +37,12 @@ def effects(case: Case) -> dict[str, Effect]:
     extra, second = case.extraordinary, case.ordinary if case.ordinary.quorum else case.extraordinary
     found = (
         _convener(case),
-        _notice(case),
-        _voters(case),
-        _quorum("quorum", _("Quorum"), case.roll, case.ordinary),
+        _always(_notice(case)),
+        _always(_voters(case)),
+        _always(_quorum("quorum", _("Quorum"), case.roll, case.ordinary)),
         _second(case, second),
-        _proxies(case.ordinary),
-        _majority("majority", _("A decision is taken"), case.ordinary),
+        _always(_proxies(case.ordinary)),
+        _always(_majority("majority", _("A decision is taken"), case.ordinary)),
         _secrecy(case.ordinary),
         _advance(case.ordinary),
         _quorum("extraordinary", _("Quorum of the extraordinary assembly"), case.extraordinary_roll, extra),
@@ -54,6 +51,11 @@ def effects(case: Case) -> dict[str, Effect]:
         _vacancy(case.board),
     )
     return {each.key: each for each in found}
+
+
+def _always(effect: Effect) -> Effect:
+    """Shown whatever the question."""
+    return replace(effect, is_shown_always=True)
 
 
 def _effect(key: str, title: str, value: str, detail: str, rules: Statutes, *names: str) -> Effect:
@@ -65,11 +67,12 @@ def _effect(key: str, title: str, value: str, detail: str, rules: Statutes, *nam
 
 
 def _convener(case: Case) -> Effect:
-    rules, voters = case.ordinary, sum(each.may_vote for each in case.roll)
+    rules = case.ordinary
     asked = next((each for each in (rules, case.extraordinary) if each.request_share), None)
     detail = ""
     if asked is not None and asked.request_share is not None:
-        count = quorum_threshold(voters, asked.request_share, asked.request_plus_one)
+        members = quorum_figures(case.roll, rules).member_count
+        count = quorum_threshold(members, asked.request_share, asked.request_plus_one)
         detail = ngettext("{count} member may demand one", "{count} members may demand one", count)
     who = CONVENER.blanks["organ"].word((rules.convening_organ,))
     return _effect("convener", _("Who convenes"), who, detail, rules, "convening_organ")
