@@ -317,6 +317,7 @@ def test_what_is_done_to_one_record_is_found_from_anywhere(opened: MainWindow) -
         ("attestation", "Certificats"), ("saisir des p", "Enregistrer un paiement"),
     ):  # fmt: skip
         assert any(each.startswith(found) for each in titles(ask(opened, text), Group.ACTIONS)[:3]), text
+    assert titles(ask(opened, "demandes sur"))[0] == "Demandes sur les données personnelles"
 
 
 def test_the_menu_of_the_record_in_hand_is_searched_and_nothing_is_removed_at_once(

@@ -93,7 +93,8 @@ class Index:
                 self._base.executemany(
                     f"INSERT INTO {group} (rowid, whole, title, text, about, dial) VALUES (?, ?, ?, ?, ?, ?)", rows
                 )
-                wholes, titles, texts, abouts = (" ".join(row[at] for row in rows).split() for at in range(1, 5))
+                _ids, *columns, _dials = zip(*rows, strict=True)
+                wholes, titles, texts, abouts = (" ".join(column).split() for column in columns)
                 self._words.add(group, wholes, titles, texts + abouts)
             for passage, row in fresh.items():
                 held[passage], self._passages[row[0]] = row[0], passage

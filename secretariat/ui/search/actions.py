@@ -220,7 +220,8 @@ def fitting(offers: Offers, question: Question) -> list[tuple[Offer, Fit]]:
             if is_meant and fits:
                 fit = max(fits[term] for term in needed)
                 named = sum(each is Fit.NAMED for each in fits.values())
-                found.append(((fit is Fit.NEAR, -len(fits), -named, fit, rank), offer, fit))
+                is_begun = bool(question.typed[1:]) and "".join(tokens(offer.title)).startswith(question.whole)
+                found.append(((fit is Fit.NEAR, -len(fits), -named, fit, not is_begun, rank), offer, fit))
     found.sort(key=lambda each: each[0])
     # Where none holds every word, only those that come as close as the first one are worth a line.
     is_loose = bool(found) and -found[0][0][1] < len(question.terms)

@@ -335,6 +335,7 @@ class SearchSheet(QWidget):
         elif event.matches(QKeySequence.StandardKey.Copy) and not field.hasSelectedText():
             self.copy()
         elif key == Qt.Key.Key_K and has_control:
+            self._wish = None  # another question is begun
             field.selectAll()
         else:
             return False
