@@ -183,6 +183,12 @@ def test_a_number_and_an_address_of_two_people_or_another_weight_are_asked(held:
     assert counts(held.examine(file, people={3: held.members[3]})) == [(1, 0, 0)]
 
 
+def test_a_number_beside_the_name_and_the_address_of_a_stranger_is_asked(held: Online) -> None:
+    lines = ("1;Zoé Kerbrat;zk@ailleurs.example;Pour", "2;M. Pelletan;h@chez.example;Pour")
+    file = file_of("Numéro;Nom;Courriel;Rapport moral", *lines)
+    assert standings(held.examine(file)) == [Standing.UNKNOWN, Standing.COUNTED]
+
+
 def test_lines_that_wait_are_left_out_only_if_they_change_nothing(held: Online) -> None:
     for resolution in (held.first, held.second):
         held.app.voting.set_method(resolution, VoteMethod.ELECTRONIC)

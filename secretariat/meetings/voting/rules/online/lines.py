@@ -142,13 +142,19 @@ def _tick(line: Line, about: Mapping[int, str | None], ground: Ground, words: Tr
 
 
 def _name(line: Line, said: Mapping[Role, Sequence[str]], ground: Ground, named: int | None) -> None:
-    """By number, then e-mail, then name; a number and an e-mail of two people, or a likeness, is asked."""
+    """By number, then e-mail, then name; a number and an e-mail of two people, or a likeness, is asked.
+
+    So is a number beside a name and an e-mail of which nothing is its member's: other associations have it too.
+    """
     find = ground.people.find
     texts = [cell for role in WHO for cell in said[role] if cell]
     line.who = next((cell for role in (Role.EMAIL, Role.NAME, Role.NUMBER) for cell in said[role] if cell), "")
     sure = {find(cell) for cell in (*said[Role.NUMBER], *said[Role.EMAIL])} - {None}
     whole = find(" ".join(said[Role.NAME]))
     found = sure or {whole} - {None} or {find(cell) for cell in said[Role.NAME]} - {None}
+    told = [cell for cell in (*said[Role.NAME], *said[Role.EMAIL]) if cell]
+    if sure and any(said[Role.NAME]) and any(said[Role.EMAIL]) and sure.isdisjoint((whole, *map(find, told))):
+        found = sure.intersection(ground.people.alike(told)) if len(sure) == 1 else sure
     line.party_id = named if named in ground.electors else next(iter(found)) if len(found) == 1 else None
     if line.party_id is None:
         alike = ground.people.alike(texts)
