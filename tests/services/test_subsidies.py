@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from io import BytesIO
@@ -324,6 +325,16 @@ def test_above_the_ceiling_the_subsidy_falls(app: Application) -> None:
     assert (said, cautions(app, id_)) == ("72 % par Région, qui en accepte 75 %", "")
     spend(app, id_, "Salaires", 150_000, id=cost_id)
     assert cautions(app, id_).startswith("7 500 € seraient à rendre")
+
+
+def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: Application) -> None:
+    id_ = granted(app)
+    app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
+    spend(app, id_, "Salaires", 150_000)
+    sheet = app.subsidies.sheet(id_)
+    cost = replace(sheet.costs[0], own=replace(sheet.costs[0].own, planned=Decimal(170_000)))
+    sheet = replace(sheet, row=replace(sheet.row, today=PAID_ON), costs=(cost,))
+    assert plain(phrases.share_sentence(sheet)) == "71 % par Région, qui en accepte 75 % (sur la prévision)"
 
 
 def test_only_public_money_counts_for_the_thresholds_tv_net_03(app: Application) -> None:

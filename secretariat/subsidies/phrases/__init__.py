@@ -93,7 +93,8 @@ def share_sentence(sheet: SubsidySheet) -> str:
         return ""
     share = percent_text(figures.whole_percent(row.amount, sheet.cost + (row.volunteering or 0)))
     said = _("{share} by {funder}, who accepts {cap}") if row.cap_percent else _("{share} by {funder}")
-    return said.format(share=share, funder=row.funder, cap=percent_text(row.cap_percent))
+    said = said.format(share=share, funder=row.funder, cap=percent_text(row.cap_percent))
+    return _("{share} (on the forecast)", share=said) if sheet.kept and sheet.cost != sheet.kept else said
 
 
 def gap_text(planned: Decimal, kept: Decimal, currency: Currency) -> str:

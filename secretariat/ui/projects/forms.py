@@ -135,7 +135,7 @@ class Forms:
             field.set_choices(people)
             form.add(key, title, field, 6, missing=_("Choose a person of the list: a project has two rapporteurs."))
             values[key] = next((each for each in people if review and each.person_id == review.person_id), None)
-        form.add_widget(label(_("Neither belongs to the carrier or to a partner. Who is replaced loses his marks."),
+        form.add_widget(label(_("Neither may belong to the carrier or a partner. Who is replaced loses his marks."),
                               "small", wrap=True))  # fmt: skip
         self._page.edit(
             form, values,
