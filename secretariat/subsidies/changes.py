@@ -21,6 +21,7 @@ from secretariat.subsidies.rules import StepKind
 
 Named = TypeVar("Named", Funder, Action)
 _SAME_DAYS = 15  # between a payment that was typed and its line
+_DOUBT_DAYS = 120  # the line may be that payment, typed with the day of its notice, or the next one: she says which
 
 
 def named(unit: WriteUnit, kind: type[Named], name: str) -> Named:
@@ -77,6 +78,8 @@ def _paid_by(row: SubsidyRow, line: GrantLine) -> StepRow | None:
         return None
     same = [each for each in row.instalments if each.amount == line.amount and each.line_id is None]
     typed = [each for each in same if each.done_on and abs((each.done_on - line.on).days) <= _SAME_DAYS]
+    if not typed and any(each.done_on and abs((each.done_on - line.on).days) <= _DOUBT_DAYS for each in same):
+        return None
     awaited = sorted((each for each in same if not each.done_on and row.awaited),
                      key=lambda each: (each.kind is StepKind.BALANCE, each.due_on or date.max))
     rest = [row.step(StepKind.BALANCE)] if row.awaited == line.amount else []

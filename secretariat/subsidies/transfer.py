@@ -18,6 +18,7 @@ _HEADERS = {
     "prevu prevision previsionnel budget planned": "planned", "libelle intitule depense poste label expense": "label",
     "compte account": "account", "annee exercice year": "year", "paye realise montant solde paid amount": "paid",
 }  # fmt: skip
+_TOTALS = ("total", "totaux", "totals", "soustotal", "subtotal")
 _MOST_LINES, _LONGEST_LABEL = 1000, 200
 
 
@@ -45,7 +46,7 @@ def listed_expenses(headers: Sequence[str], rows: Sequence[Sequence[Any]], subsi
     for cells in rows:
         line = {key: squeeze("" if cell is None else str(cell)) for key, cell in zip(keys, cells, strict=False)}
         label, account = line.get("label", "")[:_LONGEST_LABEL], line.get("account", "")
-        if not bare(label) or bare(label).startswith(("total", "soustotal")) or account[:1] in set("12345789"):
+        if not bare(label) or _is_total(label, account) or account[:1] in set("12345789"):
             continue
         year = line.get("year") or str(subsidy.year_from) * (subsidy.year_from == subsidy.year_to)
         if year not in map(str, range(subsidy.year_from, subsidy.year_to + 1)):
@@ -58,6 +59,13 @@ def listed_expenses(headers: Sequence[str], rows: Sequence[Sequence[Any]], subsi
     if not found:
         raise Refusal(N_("This table holds no expense: choose another file."))
     return list(found.values())
+
+
+def _is_total(label: str, account: str) -> bool:
+    """« Total des achats », but no supplier of such a name: that one has an account of its own, beyond its class."""
+    first, second = (*words(label), "", "")[:2]
+    is_called_so = (second if first in ("sous", "sub") else first) in _TOTALS
+    return is_called_so and len(account.rstrip("0")) <= len("60")
 
 
 def _amount(label: str, text: str, currency: Currency) -> Decimal | None:

@@ -227,6 +227,7 @@ def test_francs_have_no_decimals(app: Application) -> None:
         pay(app, id_, "480.50")
     assert not row(app, id_).needs_convention
     assert row(app, granted(app, 1, action="Salon")).needs_convention
+    assert "vérifiez qu’il s’applique ici" in cautions(app, id_)
 
 
 def test_a_colleague_is_not_overwritten(app: Application) -> None:
@@ -446,3 +447,75 @@ def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(ap
     assert service.file_content(kept.id) == sent != target.read_bytes()
     with pytest.raises(Refusal, match="envoyé"):
         service.remove_file(kept.id)
+
+
+def test_what_an_account_told_is_not_changed_from_another_subsidy(app: Application, tmp_path: Path) -> None:
+    told, fair = granted(app, 6000), granted(app, 7000, action="Salon", funder="État", year_to=2027)
+    cost_id = spend(app, told, "Salles", 10_000, shares=(("Animation", 60), ("Salon", 30)))
+    render(app, told)
+    (file := tmp_path / "balance.csv").write_text("Libellé;Payé;Année\nSalles;9000;2026", "utf-8")
+    before, same = tables_of(app.store), (("Animation", 60), ("Salon", 40))
+    for change in (
+        lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Animation", 30), ("Salon", 70))),
+        lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Salon", 100),)),
+        lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=same, year=2027),
+        lambda: app.subsidies.import_expenses(fair, file),
+    ):
+        with pytest.raises(Settled, match="Animation 2026"):
+            change()
+    assert tables_of(app.store) == before
+    spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Animation", 60), ("Salon", 70)))
+    assert app.subsidies.sheet(fair).twice == 3000
+    with pytest.raises(Settled):
+        app.subsidies.remove_expense(granted(app, 1, funder="Ville"), cost_id)
+
+
+def test_a_supplier_is_no_total(app: Application, tmp_path: Path) -> None:
+    id_, file = granted(app), tmp_path / "balance.csv"
+    file.write_text("Compte;Libellé;Payé\n;TotalEnergies;1\n6061;Total Direct Énergie;2\n60;Total des achats;3\n"
+                    ";Sous-total;3\n;TOTAUX;3\n600000;Total général;3", "utf-8")  # fmt: skip
+    app.subsidies.import_expenses(id_, file)
+    assert [each.label for each in app.subsidies.sheet(id_).costs] == ["TotalEnergies", "Total Direct Énergie"]
+
+
+def test_an_account_counts_no_money_that_is_only_asked_for(app: Application) -> None:
+    id_, _waiting = granted(app, 5000), asked(app, 3000, funder="Ville")
+    granted(app, 1000, funder="Agglo", aid=Aid.SERVICE)
+    spend(app, id_, "Salles", 10_000, 10_000)
+    account, request = (plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_, step))[0].content))
+                        for step in (StepKind.REPORT, StepKind.REQUEST))  # fmt: skip
+    assert "74 · Région 5 000 € 70 · Agglo 1 000 € Ressources propres 4 000 €" in account
+    assert "74 · Ville 3 000 €" in request
+
+
+def test_a_line_is_not_guessed_to_be_the_rest_where_it_may_be_what_was_typed(app: Application) -> None:
+    id_ = granted(app)
+    pay(app, id_, 60_000, done_on=date(2026, 3, 12))
+    line_id = classed(app, 60_000)
+    assert (row(app, id_).received, [each.id for each in app.subsidies.overview().loose]) == (60_000, [line_id])
+
+
+def test_grants_of_the_bank_that_no_subsidy_has_are_told_beside_the_total(app: Application) -> None:
+    classed(app, 160_000)
+    found = app.subsidies.overview()
+    told = [plain(" ".join(phrases.total_sentences(each, found.currency))) for each in found.totals]
+    assert ["160 000 €" in each for each in told] == [True, False]
+
+
+def test_no_less_is_granted_than_came(app: Application) -> None:
+    pay(app, id_ := granted(app), 72_000)
+    with pytest.raises(Invalid, match="72"):
+        app.subsidies.record_decision(RecordDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(12_000)))
+
+
+def test_help_in_kind_pays_no_expense(app: Application) -> None:
+    id_, lent = granted(app, 5000), granted(app, 9000, funder="Ville", aid=Aid.IN_KIND)
+    spend(app, id_, "Salaires", 5000)
+    assert cautions(app, lent) == ""
+
+
+def test_the_budget_of_a_commission_is_not_that_of_the_association(app: Application) -> None:
+    id_, meeting = asked(app), assembly(app, date(2027, 5, 20), "Budget du salon")
+    with app.store.write("Sample") as unit:
+        unit.get(Meeting, meeting).kind = MeetingKind.COMMISSION
+    assert [each.kept for each in app.subsidies.dossier(id_).papers if each.paper is Paper.BUDGET] == [()]

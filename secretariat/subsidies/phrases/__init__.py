@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from secretariat.base import formats
 from secretariat.base.i18n import N_, _, ngettext
-from secretariat.base.money import Currency
+from secretariat.base.money import EUR, Currency
 from secretariat.subsidies.rows import Activity, Deadline, SubsidyRow, SubsidySheet, YearTotal
 from secretariat.subsidies.rules import NEAR_DAYS, SPARE_DAYS, Standing, StepKind, days_too_late, figures, report_due
 
@@ -18,6 +18,7 @@ _TO_DO = {
     StepKind.CONVENTION: N_("Sign the convention: {title}"), StepKind.ADVANCE: N_("Payment expected: {title}"),
     StepKind.REPORT: N_("Render the financial account: {title}"), StepKind.BALANCE: N_("Payment expected: {title}"),
 }  # fmt: skip
+_CONVERTED = N_("This is the threshold of mainland France, in francs: check that it holds here.")
 
 
 class Caution(NamedTuple):
@@ -165,12 +166,14 @@ def cautions(sheet: SubsidySheet) -> Iterator[Caution]:
     for other in sheet.unrendered if row.current is StepKind.REQUEST else ():
         yield Caution("warn", _("First render the account of “{title}”", title=other.title),
                       _("It is due before any new request to the same funder."))  # fmt: skip
+    doubt = "" if row.currency == EUR else _(_CONVERTED)
     if row.granted and row.needs_convention and not row.step(StepKind.CONVENTION).done_on:
         most = shown(figures.threshold(figures.CONVENTION, row.currency))
-        yield Caution("warn", _("Above {amount} a year from one funder, a written convention is needed", amount=most))
+        yield Caution("warn", _("Above {amount} a year from one funder, a written convention is needed", amount=most),
+                      doubt)  # fmt: skip
     if sheet.de_minimis > (limit := figures.threshold(figures.DE_MINIMIS, row.currency)):
         yield Caution("warn", _("{amount} of de minimis aid over three years, where the ceiling is {most}",
-                                amount=shown(sheet.de_minimis), most=shown(limit)))  # fmt: skip
+                                amount=shown(sheet.de_minimis), most=shown(limit)), doubt)  # fmt: skip
 
 
 def total_sentences(year: YearTotal, currency: Currency) -> tuple[str, ...]:
@@ -181,6 +184,11 @@ def total_sentences(year: YearTotal, currency: Currency) -> tuple[str, ...]:
         said.append(_("Above {amount}, an auditor is needed.", amount=most))
     if year.tells_salaries:
         said.append(_("The accounts tell the pay of the three highest executives."))
+    if len(said) > 1 and currency != EUR:
+        said.append(_(_CONVERTED))
+    if year.loose:
+        said.append(_("Not counted: {amount} of grants at the bank, tied to no subsidy.",
+                      amount=sum_text(year.loose, currency)))  # fmt: skip
     return tuple(said)
 
 

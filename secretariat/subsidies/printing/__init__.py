@@ -17,7 +17,7 @@ from secretariat.subsidies import phrases
 from secretariat.subsidies.reads.papers import form_of
 from secretariat.subsidies.rows import CostRow, total
 from secretariat.subsidies.rows.papers import Dossier
-from secretariat.subsidies.rules import Nature, StepKind, figures
+from secretariat.subsidies.rules import Aid, Nature, StepKind, figures
 from secretariat.subsidies.rules.figures import ZERO
 from secretariat.subsidies.rules.papers import GAP, QUESTIONS, Paper
 
@@ -98,7 +98,9 @@ class Writer:
     def _products(self, cost: Decimal) -> Part:
         """Who pays; what no funder covers is the association's own (NET-12, NET-23: in kind by its meaning)."""
         row, free = self._row, self._row.volunteering or ZERO
-        rows = [(f"74 · {each.funder}", part) for each, part in ((row, row.amount), *self._sheet.others)]
+        is_request = self._dossier.step is StepKind.REQUEST  # a request names all who are asked, an account who gave
+        payers = ((row, row.amount), *((each, part) for each, part in self._sheet.others if is_request or each.granted))
+        rows = [(f"{70 if each.aid is Aid.SERVICE else 74} · {each.funder}", part) for each, part in payers]
         rows.append((_("Own resources"), max(ZERO, cost - total(part for _name, part in rows))))
         rows += [(_("Volunteering, in kind"), free)] * bool(free)
         whole = total(part for _name, part in rows)

@@ -119,6 +119,7 @@ def year_total(session: Session, rows: tuple[SubsidyRow, ...], year: int) -> Yea
     budget = max(received, session.scalar(select(func.sum(Expense.paid)).where(Expense.year == year)) or 0)
     return YearTotal(
         year=year, label=period.label, received=received,
+        loose=total(each.amount for each in loose_lines(session) if period.starts_on <= each.on <= period.ends_on),
         needs_auditor=received > figures.threshold(figures.AUDITOR, money),
         tells_salaries=received > figures.threshold(figures.SALARIES, money)
         and budget > figures.threshold(figures.SALARIES_BUDGET, money),

@@ -11,6 +11,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import association_row, statute_text
+from secretariat.association.rules import MeetingKind
 from secretariat.base import formats
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.text import fold, is_same_name
@@ -151,7 +152,8 @@ class _Finding:
 
     def _budget_paper(self) -> PaperRow:
         since = date.fromordinal(self._today.toordinal() - _BUDGET_DAYS)
-        held = (Meeting.held_on.between(since, self._today), Meeting.state != MeetingState.CANCELLED)
+        held = (Meeting.held_on.between(since, self._today), Meeting.state != MeetingState.CANCELLED,
+                Meeting.kind != MeetingKind.COMMISSION)
         found = [(day, file) for title, file, day in self._documents(*held) if _paper_called(title) is Paper.BUDGET]
         if not found:
             return self._row(Paper.BUDGET, _("no meeting has it among its documents"), Readiness.MISSING)

@@ -200,13 +200,17 @@ class GrantLine:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearTotal:
-    """The public money ``received`` in a financial year, and the thresholds that it passes (SUB-2)."""
+    """The public money ``received`` in a financial year, and the thresholds that it passes (SUB-2).
+
+    ``loose`` is what the bank has as grants in that year and no subsidy names: it is told, and not counted.
+    """
 
     year: int
     label: str
     received: Decimal
     needs_auditor: bool
     tells_salaries: bool
+    loose: Decimal = ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -340,11 +344,13 @@ class SubsidySheet:
     @property
     def over_ceiling(self) -> Decimal:
         """What the funder would not pay, or take back."""
-        return max(ZERO, self.row.amount - self.ceiling) if self.cost else ZERO
+        return max(ZERO, self.row.amount - self.ceiling) if self.cost and self.row.aid is not Aid.IN_KIND else ZERO
 
     @property
     def funded_twice(self) -> Decimal:
-        """The part of the cost that this funder and another one both cover."""
+        """The part of the cost that this funder and another one both cover; help in kind covers none."""
+        if self.row.aid is Aid.IN_KIND:
+            return ZERO
         return max(ZERO, min(self.row.amount, self.cost) + min(self.from_others, self.cost) - self.cost)
 
     @property

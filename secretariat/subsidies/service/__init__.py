@@ -103,6 +103,9 @@ class SubsidiesService(DossierActions, ExpenseActions):
             if not command.granted and (row.instalments or row.step(StepKind.REPORT).done_on):
                 raise _wrong("granted", N_("Payments or an account were noted for this subsidy: remove them first."))
             check_amounts(unit, command, "granted")
+            if command.granted and command.granted != row.granted and command.granted < row.received:
+                raise _wrong("granted", N_("{amount} came already: correct this amount, or the payments first."),
+                             amount=money(row.received, row.currency))  # fmt: skip
             subsidy = self._date(unit, row, StepKind.DECISION, command)
             subsidy.granted, subsidy.refusal = command.granted, command.refusal
 

@@ -24,7 +24,10 @@ class ExpenseActions(SubsidyActions):
 
     def save_expense(self, command: SaveExpense) -> int:
         """Add or change an expense with all its shares; its id. Raises ``Invalid``, ``Settled``."""
-        with self._store.write(N_("Expense “{label}” recorded"), label=command.label) as unit:
+        with (
+            self._store.write(N_("Expense “{label}” recorded"), label=command.label) as unit,
+            self._keeping_accounts(unit, command.subsidy_id),
+        ):
             row, session = self._open_row(unit, command.subsidy_id), unit.session
             check_amounts(unit, command, "paid", "planned")
             if not row.year_from <= command.year <= row.year_to:
@@ -61,7 +64,10 @@ class ExpenseActions(SubsidyActions):
         from secretariat.subsidies.transfer import listed_expenses
 
         table = open_table(file, progress=progress)
-        with self._store.write(N_("Expenses taken from “{file}”: check their shares"), file=file.name) as unit:
+        with (
+            self._store.write(N_("Expenses taken from “{file}”: check their shares"), file=file.name) as unit,
+            self._keeping_accounts(unit, subsidy_id),
+        ):
             row, session = self._open_row(unit, subsidy_id), unit.session
             lines = listed_expenses(table.headers, [each.cells for each in table.rows], row)
             known = {(bare(each.label), each.year): each for each in session.scalars(select(Expense))}
@@ -79,7 +85,7 @@ class ExpenseActions(SubsidyActions):
 
     def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
         """Take an expense off the action of a subsidy; it stays as long as another one has a share of it."""
-        with self._store.write("") as unit:
+        with self._store.write("") as unit, self._keeping_accounts(unit, subsidy_id):
             row, expense = self._open_row(unit, subsidy_id), unit.get(Expense, expense_id)
             unit.label(N_("Expense “{label}” taken off “{title}”"), label=expense.label, title=row.title)
             shares = unit.session.scalars(select(ExpenseShare).filter_by(expense_id=expense.id)).all()
