@@ -43,6 +43,24 @@ def texts(unit: WriteUnit, version: ReportVersion) -> dict[Card, ReportText]:
     return {each.card: each for each in found}
 
 
+def next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
+    """A draft behind a frozen version, with its options and the sentences that were typed."""
+    version = unit.add(ReportVersion(
+        year=last.year, number=last.number + 1, names_firms=last.names_firms, counts_managers=last.counts_managers
+    ))  # fmt: skip
+    for each in texts(unit, last).values():
+        if each.is_typed:
+            unit.add(ReportText(report_id=version.id, card=each.card, text=each.text))
+    return version
+
+
+def is_outrun(unit: WriteUnit, version: ReportVersion) -> bool:
+    """Whether it was frozen while its year ran, and that year is over now."""
+    if version.frozen_at is None or versions.is_whole(version):
+        return False
+    return versions.year_holding(unit.session, versions.day_of(unit.session, unit.now)) > version.year
+
+
 def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = None) -> None:
     """Keep the figures and the sentences of a draft as they are now."""
     report, _lines = versions.counted_report(unit.session, unit.now, version.year, compared_year, version)

@@ -37,6 +37,8 @@ def _follow(unit: WriteUnit, item: AgendaItem, meeting: Meeting) -> None:
         # A year without any event was not kept here: what the assembly approved was written elsewhere.
         if versions.versions_of(session, year) or held_events(session, span_of(session, year), unit.now):
             version = changes.latest_version(unit, year)
+            if changes.is_outrun(unit, version):
+                version = changes.next_version(unit, version)
     if version is not None:
         if version.frozen_at is None:
             changes.freeze(unit, version)

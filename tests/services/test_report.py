@@ -23,7 +23,8 @@ from secretariat.events.rules import EventKind, EventState, RegistrationState
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.members.commands import ChangeState, NewMember, SaveCategory, SetHeadcount
-from secretariat.members.rules import State
+from secretariat.members.records import Consent
+from secretariat.members.rules import Purpose, State
 from secretariat.reports import phrases
 from secretariat.reports.changes import Frozen
 from secretariat.reports.commands import SaveSentence
@@ -35,6 +36,7 @@ from tests.documents.hearing import hear
 from tests.helpers.reading import pages_of
 from tests.helpers.statutes import record_usual
 from tests.services.meetings_sample import assembly
+from tests.services.privacy_sample import known
 
 LONG_AGO, THEN = date(2020, 3, 1), datetime(2025, 1, 1, tzinfo=UTC)
 PRESENT = RegistrationState.PRESENT
@@ -128,9 +130,9 @@ def test_jobs_are_told_with_what_is_known_of_them(app: Application) -> None:
 
 
 def test_a_headcount_is_that_of_the_last_day_else_the_next_one_known(app: Application) -> None:
-    known, _late = found(app, {"headcount": 10, "headcount_on": LONG_AGO},
+    early, _late = found(app, {"headcount": 10, "headcount_on": LONG_AGO},
                          {"headcount": 3, "headcount_on": date(2027, 3, 1)})  # fmt: skip
-    app.members.set_headcount(SetHeadcount(party_id=known, count=99, counted_on=date(2027, 1, 1)))
+    app.members.set_headcount(SetHeadcount(party_id=early, count=99, counted_on=date(2027, 1, 1)))
     assert [app.reports.report(year).value("jobs") for year in (2026, 2027)] == [13, 102]
 
 
@@ -263,18 +265,11 @@ def test_joining_fills_the_expected_document_once_and_is_undone_at_once(app: App
     assert (app.meetings.sheet(meeting).documents[0].digest, app.reports.report(2026).frozen_on) == (None, None)
 
 
-@pytest.mark.parametrize("is_joined", [False, True])
-def test_the_vote_of_the_assembly_freezes_what_it_heard(
-    app: Application, clock: FixedClock, firms: list[int], is_joined: bool
-) -> None:
+def adopt(app: Application, clock: FixedClock, firms: list[int], meeting: int) -> None:
     record_usual(app)
-    meeting = app.meetings.save_meeting(assembly())
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Rapport d’activité", ballot="open"))
     (resolution,) = app.voting.make_resolutions(meeting)
     app.meetings.convene(meeting, on=date(2027, 5, 20))
-    if is_joined:
-        app.reports.join(2026, meeting)
-        app.reports.make_again(2026)
     clock.instant = datetime(2027, 6, 17, 17, tzinfo=UTC)
     for firm in firms:
         app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=firm))
@@ -282,6 +277,17 @@ def test_the_vote_of_the_assembly_freezes_what_it_heard(
     app.voting.open_vote(resolution)
     app.voting.unanimous(resolution)
     app.voting.proclaim(resolution)
+
+
+@pytest.mark.parametrize("is_joined", [False, True])
+def test_the_vote_of_the_assembly_freezes_what_it_heard(
+    app: Application, clock: FixedClock, firms: list[int], is_joined: bool
+) -> None:
+    meeting = app.meetings.save_meeting(assembly())
+    if is_joined:
+        app.reports.join(2026, meeting)
+        app.reports.make_again(2026)
+    adopt(app, clock, firms, meeting)
     approved = app.reports.report(2026, number=1)
     assert (approved.approved_on, approved.frozen_on) == (date(2027, 6, 17), date(2027, 6, 1 if is_joined else 17))
     assert app.reports.report(2026).number == 1 + is_joined
@@ -326,3 +332,42 @@ def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
         (date(2026, 3, 5), "Mona", "Mona Roy", "Deux-Sèvres"), (date(2026, 3, 5), "Gil", "", "Invités"),
     ]  # fmt: skip
     assert len(rows) == 5
+
+
+def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: FixedClock, firms: list[int]) -> None:
+    now, clock.instant = clock.instant, datetime(2026, 6, 1, 10, tzinfo=UTC)
+    app.reports.freeze(2026)
+    clock.instant = now
+    with app.store.read() as unit:
+        assert (given.frozen_figures(unit.session, 2026), given.frozen_paper(unit.session, 2026)) == (None, None)
+    meeting = app.meetings.save_meeting(assembly())
+    with pytest.raises(Refusal, match="Refaire le bilan"):
+        app.reports.join(2026, meeting)
+    adopt(app, clock, firms, meeting)
+    part, whole = app.reports.report(2026, number=1), app.reports.report(2026)
+    assert [(each.value("events"), each.meeting_id) for each in (part, whole)] == [(1, None), (2, meeting)]
+    assert whole.approved_on == date(2027, 6, 17)
+
+
+def test_a_report_tells_where_last_year_is_no_longer_what_was_frozen(app: Application, firms: list[int]) -> None:
+    app.reports.freeze(2025)
+    assert "2025" not in phrases.standing_text(app.reports.report(2026))
+    app.members.set_headcount(SetHeadcount(party_id=firms[0], count=20, counted_on=date(2025, 1, 1)))
+    app.reports.freeze(2026)
+    assert squeeze(phrases.standing_text(app.reports.report(2026))).endswith(
+        "L’année 2025 est recomptée ici ; son rapport figé donnait : emplois représentés 12."
+    )
+
+
+def test_a_firm_that_took_back_its_leave_is_not_named(app: Application, firms: list[int]) -> None:
+    with app.store.write("Sample") as unit:
+        unit.add(Consent(party_id=firms[0], purpose=Purpose.PUBLICATION, given_on=LONG_AGO, withdrawn_on=LONG_AGO))
+    app.reports.set_options(2025, names_firms=True)
+    app.reports.write_pdf(app.reports.report(2025), paper := io.BytesIO())
+    assert [name in pages_of(paper.getvalue()) for name in ("Abeille", "Brume")] == [False, True]
+
+
+def test_guests_who_were_made_anonymous_are_still_several(app: Application, firms: list[int]) -> None:
+    before = app.reports.report(2026).value("people")
+    app.anonymise([known(app, name).id for name in ("Gil", "Bob")])
+    assert app.reports.report(2026).value("people") == before

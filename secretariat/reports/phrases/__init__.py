@@ -194,11 +194,14 @@ def period_name(report: Report) -> str:
 
 def standing_text(report: Report) -> str:
     """The last words of a paper: whether its figures may still change."""
-    if report.frozen_on is None:
-        return _("Draft: these figures are not frozen yet.")
-    said = _("Figures frozen on {day}.", day=formats.date_text(report.frozen_on))
-    if report.number > 1:
-        said += " " + _("Version {number} of this report.", number=report.number)
+    said = _("Draft: these figures are not frozen yet.")
+    if report.frozen_on is not None:
+        said = _("Figures frozen on {day}.", day=formats.date_text(report.frozen_on))
+        if report.number > 1:
+            said += " " + _("Version {number} of this report.", number=report.number)
+    if told := [f"{each.label.lower()} {value_text(report, each)}" for each in report.restated]:
+        said += " " + _("The year {year} is counted anew here; its frozen report gave: {figures}.",
+                        year=report.compared_label, figures=", ".join(told))  # fmt: skip
     return said
 
 

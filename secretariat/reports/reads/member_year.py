@@ -21,9 +21,9 @@ from secretariat.dues.reads import dues_rows
 from secretariat.events.records import Event, Registration
 from secretariat.events.rules import TAKES_A_PLACE, EventState, RegistrationState
 from secretariat.members.reads import present_memberships
-from secretariat.members.records import CompetenceDomain, Consent, Membership, Party, PartyDomain
-from secretariat.members.rules import PartyKind, Purpose
-from secretariat.reports.reads.participations import members_on, participations, span_of, stays
+from secretariat.members.records import CompetenceDomain, Membership, Party, PartyDomain
+from secretariat.members.rules import PartyKind
+from secretariat.reports.reads.participations import members_on, objecting, participations, span_of, stays
 from secretariat.reports.rows.member_year import MembersYear, MemberYear, OpenEvent, Visit
 
 _IN_THE_POST = timedelta(days=3)
@@ -37,7 +37,7 @@ def members_year(session: Session, year: int, now: datetime, party_ids: Collecti
     within = {each.party_id for each in periods if each.covers(max(each.joined_on or span.first_on, span.first_on))
               and (each.joined_on or span.first_on) <= last_on}  # fmt: skip
     older = {each.party_id for each in periods if each.joined_on is None or each.joined_on < span.first_on}
-    counted, unnamed = members_on(periods, last_on), _objecting(session)
+    counted, unnamed = members_on(periods, last_on), objecting(session)
     visits = _visits(session, span, now, unnamed)
     hours, domains, groups = defaultdict(list), defaultdict(list), defaultdict(set)
     for line in hours_between(session, span.first_on, last_on):
@@ -68,14 +68,6 @@ def members_year(session: Session, year: int, now: datetime, party_ids: Collecti
     return MembersYear(
         span=span, today=today, has_presences=bool(visits), members=members, coming=_coming(session, now, zone)
     )
-
-
-def _objecting(session: Session) -> set[int]:
-    """Who took back, or refused, that the name be published, and has not agreed since."""
-    asked = session.execute(
-        select(Consent.party_id, Consent.withdrawn_on).where(Consent.purpose == Purpose.PUBLICATION.value)
-    ).all()
-    return {party_id for party_id, _on in asked} - {party_id for party_id, on in asked if on is None}
 
 
 def _visits(session: Session, span: Span, now: datetime, unnamed: set[int]) -> dict[int | None, list[Visit]]:

@@ -19,8 +19,8 @@ from secretariat.events.records import Event, Registration
 from secretariat.events.rules import NOT_COUNTED, EventState, RegistrationState, instant
 from secretariat.events.rules.kinds import kind_key
 from secretariat.members.reads import absorbed
-from secretariat.members.records import Membership, MembershipState, Party
-from secretariat.members.rules import ENDED, State
+from secretariat.members.records import Consent, Membership, MembershipState, Party
+from secretariat.members.rules import ENDED, Purpose, State
 from secretariat.reports.rows.participations import HeldEvent, Participation, Stay
 
 _APPLYING = (State.PROSPECT, State.CANDIDATE)
@@ -74,8 +74,8 @@ def participations(session: Session, span: Span, now: datetime) -> tuple[Partici
         found.setdefault(
             (event_id, person_id) if person_id else id_,
             Participation(
-                registration_id=id_, event=event, who=person_id or folded, person_id=person_id, name=name,
-                organisation_id=firm_id, organisation_name=firm, member_id=next(members, None),
+                registration_id=id_, event=event, who=person_id or folded or name, person_id=person_id,
+                name=name, organisation_id=firm_id, organisation_name=firm, member_id=next(members, None),
             ),
         )  # fmt: skip
     return tuple(found.values())
@@ -95,6 +95,14 @@ def stays(session: Session) -> tuple[Stay, ...]:
 def members_on(periods: Iterable[Stay], day: date) -> dict[int, Stay]:
     """Who was a member on a day, and not suspended, by party."""
     return {stay.party_id: stay for stay in periods if stay.counts_on(day)}
+
+
+def objecting(session: Session) -> set[int]:
+    """Who took back, or refused, that the name be published, and has not agreed since."""
+    asked = session.execute(
+        select(Consent.party_id, Consent.withdrawn_on).where(Consent.purpose == Purpose.PUBLICATION.value)
+    ).all()
+    return {party_id for party_id, _on in asked} - {party_id for party_id, on in asked if on is None}
 
 
 def _stay(row: Any, history: list[tuple[State, date]]) -> Stay | None:

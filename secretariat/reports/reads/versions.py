@@ -24,7 +24,7 @@ from secretariat.reports.phrases import version_name, year_label
 from secretariat.reports.phrases.sentences import proposed
 from secretariat.reports.reads.counting import Ground
 from secretariat.reports.reads.figures import count
-from secretariat.reports.reads.participations import span_of
+from secretariat.reports.reads.participations import objecting, span_of
 from secretariat.reports.records import ReportFigure, ReportText, ReportVersion
 from secretariat.reports.rows import Assembly, Figure, Line, Report, ReportSheet, Sentence
 from secretariat.reports.rules import SAID, Card
@@ -48,6 +48,18 @@ def versions_of(session: Session, year: int) -> list[ReportVersion]:
     return list(session.scalars(select(ReportVersion).where(ReportVersion.year == year).order_by(ReportVersion.number)))
 
 
+def is_whole(version: ReportVersion) -> bool:
+    """Whether it is frozen, with all the days of its year."""
+    return version.first_on is not None and version.last_on == Span.of_months(version.first_on, 12).last_on
+
+
+def standing_version(session: Session, year: int) -> ReportVersion | None:
+    """What stands for a year: the last whole version that an assembly approved; before any was, the last frozen."""
+    frozen = [each for each in versions_of(session, year) if is_whole(each)]
+    chosen = [each for each in frozen if each.approved_on is not None] or frozen
+    return chosen[-1] if chosen else None
+
+
 def begun_span(session: Session, year: int, today: date) -> Span:
     """The days of a year up to today. Raises ``Refusal`` for one that has not begun."""
     span = span_of(session, year)
@@ -69,7 +81,8 @@ def counted_report(
         raise Refusal(N_("A year is compared with an earlier one: choose one before {year}."), year=year)
     ground = Ground(session, now, counts_managers=bool(version and version.counts_managers))
     figures, lines = count(ground, span, _earlier(span, year - compared_year))
-    persons = {f"firm:{id_}" for id_ in ground.parties if ground.is_person(id_)}
+    unwilling = objecting(session)
+    persons = {f"firm:{id_}" for id_ in ground.parties if ground.is_person(id_) or id_ in unwilling}
     report = _report(session, year, span, compared_year, figures, version, persons & lines.keys())
     sentences = {card: Sentence(proposed(report, card)) for card in Card if card in SAID and report.of(card)}
     if version is not None and version.frozen_at is None:
@@ -198,8 +211,19 @@ def _report(
         year=year, label=year_label(span.first_on), span=span, is_whole=span == Span.of_months(span.first_on, 12),
         compared_year=compared_year, compared_label=year_label(span.first_on.replace(year=compared_year)),
         currency=association.currency, has_provinces=association.territory is Territory.CALEDONIE, figures=figures,
+        restated=_restated(session, _earlier(span, year - compared_year), figures),
         persons=frozenset(persons), **{name: getattr(version, name) for name in kept},
     )  # fmt: skip
+
+
+def _restated(session: Session, compared: Span, figures: tuple[Figure, ...]) -> tuple[Figure, ...]:
+    version = standing_version(session, compared.first_on.year)
+    if version is None or (version.first_on, version.last_on) != tuple(compared):
+        return ()
+    before = {each.key: each.before for each in figures if each.indicator.card is Card.HEAD and each.before is not None}
+    query = select(ReportFigure).where(ReportFigure.report_id == version.id, ReportFigure.key.in_(before))
+    kept = session.scalars(query.order_by(ReportFigure.id))
+    return tuple(Figure(key=it.key, value=it.value, whole=it.whole) for it in kept if it.value != before[it.key])
 
 
 def _sentences(session: Session, version: ReportVersion) -> dict[Card, Sentence]:

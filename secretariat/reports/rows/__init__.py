@@ -64,7 +64,8 @@ class Sentence(NamedTuple):
 class Report:
     """One version of a year's report; a draft until ``frozen_on``. ``span`` ends today while the year runs.
 
-    ``label`` is « 2026 » or « 2026-2027 »; ``persons`` are the keys of the firms that are people, never printed.
+    ``label`` is « 2026 » or « 2026-2027 »; ``persons`` are the keys of the firms that are people or object to
+    being named, never printed. ``restated`` are the head figures that were frozen otherwise for the compared year.
     """
 
     year: int
@@ -77,6 +78,7 @@ class Report:
     has_provinces: bool
     figures: tuple[Figure, ...]
     persons: frozenset[str] = frozenset()
+    restated: tuple[Figure, ...] = ()
     sentences: Mapping[Card, Sentence] = field(default_factory=dict)
     number: int = 1
     names_firms: bool = False

@@ -92,6 +92,9 @@ class ReportsService(Actions):
                 raise Refusal(N_("This version was approved already. Choose “Make the report again” for another."))
             if version.meeting_id == meeting.id and versions.assembly_of(session, meeting).is_joined:
                 return
+            if version.meeting_id != meeting.id and changes.is_outrun(unit, version):
+                raise Refusal(N_("This version stops before the end of the year. Choose “Make the report again” to "
+                                 "take in the rest."))  # fmt: skip
             if version.frozen_at is None:
                 changes.freeze(unit, version, compared_year)
             for other in session.scalars(select(ReportVersion).where(ReportVersion.meeting_id == meeting.id)).all():
@@ -114,13 +117,7 @@ class ReportsService(Actions):
             if last.frozen_at is None:
                 raise Refusal(N_("The report of {year} is a draft: it is counted anew each time."), year=year)
             unit.label(N_("Version {number} of the report of {year} begun"), number=last.number + 1, year=year)
-            version = unit.add(ReportVersion(
-                year=year, number=last.number + 1, names_firms=last.names_firms, counts_managers=last.counts_managers
-            ))  # fmt: skip
-            for each in changes.texts(unit, last).values():
-                if each.is_typed:
-                    unit.add(ReportText(report_id=version.id, card=each.card, text=each.text))
-            return version.number
+            return changes.next_version(unit, last).number
 
     def write_pdf(self, report: Report, target: Target) -> int:
         """Write a report for the assembly; its number of pages. Raises ``CannotWrite``."""

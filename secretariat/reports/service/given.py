@@ -34,7 +34,7 @@ def figures_today(session: Session, now: datetime) -> dict[str, int]:
 
 
 def frozen_figures(session: Session, year: int) -> dict[str, int] | None:
-    """Those of the frozen report of a year, if it has one."""
+    """Those of the frozen report of a whole year, if it has one."""
     report = _standing(session, year)
     return None if report is None else {key: report.value(key) for key in HEADLINES}
 
@@ -58,7 +58,5 @@ def write_paper(session: Session, report: Report, target: Target, *, is_portrait
 
 
 def _standing(session: Session, year: int) -> Report | None:
-    """The last version that an assembly approved; before any was, the last that is frozen."""
-    frozen = [each for each in versions.versions_of(session, year) if each.frozen_at is not None]
-    chosen = [each for each in frozen if each.approved_on is not None] or frozen
-    return versions.frozen_report(session, chosen[-1]) if chosen else None
+    version = versions.standing_version(session, year)
+    return None if version is None else versions.frozen_report(session, version)
