@@ -20,8 +20,8 @@ from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rules import REACHED
 from secretariat.members.reads import joined
 from secretariat.members.reads.readers import contacts, of_role
-from secretariat.members.records import Membership, Party
-from secretariat.members.rules import ENDED, PartyKind, Role, State
+from secretariat.members.records import Consent, Membership, Party
+from secretariat.members.rules import ENDED, PartyKind, Purpose, Role, State
 from secretariat.pledges.records import Approach, Edition, Pledge, Signature
 from secretariat.pledges.rows import (
     ApproachRow,
@@ -107,6 +107,9 @@ def _signatures(
     if only is not None:
         query = query.where((Signature.party_id == only) | Signature.party_id.is_(None))
     rows = [SignatureRow(**_but(row, "edition_id")) for row in session.execute(query.order_by(Signature.id)).mappings()]
+    barred = leaves_taken_back(session)
+    rows = [replace(row, is_public=False, is_signer_public=False)
+            if row.signed_on <= barred.get(row.party_id or 0, date.min) else row for row in rows]  # fmt: skip
     keys: dict[tuple[str, str | None], int] = {}
     if any(row.party_id is None for row in rows):
         keys = {(name_key(each.name), None): id_ for id_, each in members.items() if each.kind is not PartyKind.PERSON}
@@ -117,6 +120,16 @@ def _signatures(
         if only in (None, key):
             found[key].append(row)
     return dict(found)
+
+
+def leaves_taken_back(session: Session) -> dict[int, date]:
+    """By party, the day on which its record withdrew the leave to publish its name, unless it was given again.
+
+    That ends the leave of all that it had signed by then.
+    """
+    query = select(Consent.party_id, func.max(Consent.withdrawn_on)).where(Consent.purpose == Purpose.PUBLICATION.value)
+    found = session.execute(query.group_by(Consent.party_id).having(func.count() == func.count(Consent.withdrawn_on)))
+    return {party_id: day for party_id, day in found if day is not None}
 
 
 def _but(row: Any, name: str) -> dict[str, Any]:

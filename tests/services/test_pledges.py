@@ -10,11 +10,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from sqlalchemy import delete
 
 from secretariat.application import Application
 from secretariat.base.errors import Invalid, Refusal, StaleRecord
 from secretariat.members.commands import AddMember, NewMember
-from secretariat.members.rules import Channel
+from secretariat.members.records import Consent
+from secretariat.members.rules import Channel, Purpose
 from secretariat.pledges.commands import NoteApproach, SavePledge, SaveSignature, SignTogether, WithdrawSignature
 from secretariat.pledges.phrases import tally
 from secretariat.pledges.rows import SignatoryLine
@@ -275,3 +277,17 @@ def test_the_threshold_of_the_hatvp_is_warned_of_at_eight_and_passed_at_eleven(a
     assert found.declare_by == date(2028, 3, 31)
     app.pledges.remove_approach(last)
     assert not app.pledges.lobbying().is_over
+
+
+def test_a_leave_that_was_taken_back_in_the_record_ends_the_publication(app: Application) -> None:
+    ids, text = members(app), write(app)
+    early, _late = sign(app, text, ids[WOMAN], is_public=True), sign(app, text, ids[MAN], is_public=True)
+    with app.store.write("Sample") as unit:
+        for name, day in ((WOMAN, TODAY), (MAN, FIRST)):
+            unit.session.execute(delete(Consent).filter_by(party_id=ids[name], purpose=Purpose.PUBLICATION))
+            unit.add(Consent(party_id=ids[name], purpose=Purpose.PUBLICATION, given_on=FIRST, withdrawn_on=day))
+    sheet = app.pledges.sheet(text)
+    assert ([each.name for each in sheet.published], len(sheet.signatories)) == ([MAN], 2)
+    with pytest.raises(Invalid) as refused:
+        sign(app, text, ids[WOMAN], id=early, is_public=True)
+    assert set(refused.value.errors) == {"is_public"}

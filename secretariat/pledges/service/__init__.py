@@ -129,6 +129,7 @@ class PledgesService(Actions):
             _refuse_day(sheet, edition, command.signed_on)
             _refuse_opinion(pledge, [name] * is_person, command.has_consented)
             party_id = party_id or (line.id if line and line.id > 0 else None)
+            _refuse_publishing(unit, {party_id or 0: name}, command)
             unit.label(N_("Signature of {name} recorded"), name=name)
             return unit.save(Signature, command.id, command, edition_id=edition.id, party_id=party_id,
                              is_person=is_person,
@@ -145,6 +146,7 @@ class PledgesService(Actions):
                 raise Refusal(N_("All of them have signed this version already."))
             _refuse_day(sheet, sheet.pledge.edition, command.signed_on)
             _refuse_opinion(sheet.pledge, [each.name for each in lines if each.is_person], command.has_consented)
+            _refuse_publishing(unit, {each.id: each.name for each in lines}, command)
             for each in lines:
                 if (last := each.signature) and last.withdrawn_on and last.withdrawn_on > command.signed_on:
                     raise _wrong("signed_on", N_("{name} took a signature back on {date}: a new one cannot be older."),
@@ -253,6 +255,13 @@ def _refuse_day(sheet: PledgeSheet, edition: EditionRow, signed_on: date) -> Non
     if signed_on < edition.dated_on:
         raise _wrong("signed_on", N_("Version {number} is of {date}: it cannot have been signed before."),
                      number=edition.number, date=date_text(edition.dated_on))  # fmt: skip
+
+
+def _refuse_publishing(unit: WriteUnit, names: dict[int, str], command: SaveSignature | SignTogether) -> None:
+    for party_id, day in reads.leaves_taken_back(unit.session).items() if command.is_public else ():
+        if party_id in names and command.signed_on <= day:
+            said = N_("{name} took back the leave to publish its name on {date}: give it again in its record first.")
+            raise _wrong("is_public", said, name=names[party_id], date=date_text(day))
 
 
 def _refuse_opinion(pledge: PledgeRow, persons: list[str], has_consented: bool) -> None:
