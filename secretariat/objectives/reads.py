@@ -7,7 +7,7 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association.rules import ASSEMBLIES
+from secretariat.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.base.fields import made_from
 from secretariat.meetings.decisions.rules import Horizon, is_late, order_key
 from secretariat.meetings.records import Meeting
@@ -48,6 +48,7 @@ def votes(session: Session, on: date) -> tuple[VoteChoice, ...]:
     found = []
     for meeting in session.scalars(assemblies.order_by(Meeting.held_on.desc(), Meeting.id.desc())):
         whole = VoteChoice(meeting_id=meeting.id, meeting=meeting.title, held_on=meeting.held_on,
+                           is_yearly=meeting.kind is not MeetingKind.EXTRAORDINARY,
                            is_held=meeting.state is MeetingState.CLOSED or meeting.held_on < on)  # fmt: skip
         found += [whole, *(
             made_from(VoteChoice, whole, resolution_id=resolution_id, number=number, title=title)
@@ -60,8 +61,11 @@ def plan(session: Session, on: date) -> Plan:
     """All that the page of the actions shows."""
     every, choices = actions(session, on), votes(session, on)
     known = {(each.meeting_id, each.resolution_id): each for each in choices}
+    second = {first_id: id_ for id_, first_id in session.execute(select(Meeting.id, Meeting.first_meeting_id))
+              if first_id and (id_, None) in known}  # fmt: skip
     objectives = tuple(
-        made_from(ObjectiveRow, each, vote=known.get((each.meeting_id or 0, each.resolution_id)),
+        made_from(ObjectiveRow, each, meeting_id=(meeting_id := second.get(each.meeting_id or 0, each.meeting_id)),
+                  vote=known.get((meeting_id or 0, each.resolution_id)),
                   actions=tuple(action for action in every if action.objective_id == each.id))
         for each in session.scalars(select(Objective).order_by(Objective.id))
     )  # fmt: skip

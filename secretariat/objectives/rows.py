@@ -34,12 +34,13 @@ class ActionRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VoteChoice:
-    """An assembly, or one of the resolutions that it adopted, with its ``number``."""
+    """An assembly, or one of the resolutions that it adopted, with its ``number``; not yearly if extraordinary."""
 
     meeting_id: int
     meeting: str
     held_on: date
     is_held: bool
+    is_yearly: bool = True
     resolution_id: int | None = None
     number: int = 0
     title: str = ""
@@ -71,8 +72,8 @@ class Plan:
 
     @property
     def last_assembly(self) -> VoteChoice | None:
-        return next((each for each in self.votes if each.is_held), None)
+        return next((each for each in self.votes if each.is_held and each.is_yearly), None)
 
     @property
     def next_assembly(self) -> VoteChoice | None:
-        return next((each for each in reversed(self.votes) if not each.is_held), None)
+        return next((each for each in reversed(self.votes) if not each.is_held and each.is_yearly), None)

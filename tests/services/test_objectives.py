@@ -14,6 +14,8 @@ from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.decisions.rules import DecisionState, Horizon
+from secretariat.meetings.records import Meeting
+from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.voting.records import Resolution
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.objectives.commands import SaveAction, SaveObjective
@@ -94,3 +96,25 @@ def test_the_page_tells_what_the_last_assembly_did_not_hear_and_is_attached_once
         assert each in page
     assert page.index("Guide") < page.index("Annuaire") < page.index("Locaux")
     assert not any(each in page for each in ("Ancienne", "Siège"))
+
+
+def test_what_was_done_is_not_lost_to_an_extraordinary_assembly(app: Application) -> None:
+    prepare_board(app)
+    objective = app.objectives.save_objective(SaveObjective(title="Durer", meeting_id=assembly(app, date(2026, 6, 18))))
+    app.objectives.save_action(
+        SaveAction(name="Salon", objective_id=objective, state=DecisionState.DONE, closed_on=date(2026, 11, 1))
+    )
+    app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.EXTRAORDINARY, held_on=date(2027, 3, 4), starts=time(18)))
+    app.objectives.print_page(page := io.BytesIO())
+    assert "Salon" in pages_of(page.getvalue())
+
+
+def test_an_objective_goes_with_its_assembly_to_the_second_call(app: Application) -> None:
+    prepare_board(app)
+    first, second = assembly(app, date(2027, 5, 4)), assembly(app, date(2027, 5, 25))
+    app.objectives.save_objective(SaveObjective(title="Durer", meeting_id=first))
+    with app.store.write("Sample") as unit:
+        unit.get(Meeting, first).state = MeetingState.QUORUM_FAILED
+        unit.get(Meeting, second).first_meeting_id = first
+    (objective,) = app.objectives.plan().objectives
+    assert (objective.meeting_id, objective.vote and objective.vote.meeting_id) == (second, second)
