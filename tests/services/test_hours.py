@@ -12,7 +12,8 @@ from hypothesis import strategies as st
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
-from secretariat.association.rules import MeetingKind
+from secretariat.association.records import Association
+from secretariat.association.rules import MeetingKind, YearKind
 from secretariat.base.errors import Invalid
 from secretariat.base.money import EUR
 from secretariat.bodies.commands import SaveBody, SaveHours, SaveMandate, SetHourRate
@@ -178,3 +179,14 @@ def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application,
     assert app.bodies.print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
     assert "Arvenne atteste que Ali Zeller" not in read(file)
     assert "Ali Zeller lui a donné" in read(file)
+
+
+def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Path) -> None:
+    found(app)
+    with app.store.write("Sample") as unit:
+        own = unit.get(Association, 1)
+        own.year_kind, own.year_start_month = YearKind.FIXED, 9
+    give(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
+    for year in (2026, 2027):  # the one that begins in 2027 has not begun
+        app.bodies.print_hours_annex(file := tmp_path / "a.pdf", year)
+        assert ("bénévolat en 2026-2027" in read(file), "7 heures" in read(file)) == (True, True)

@@ -79,7 +79,7 @@ def attestation(entries: Sequence[HoursRow], year: int, stationery: Stationery) 
     )  # fmt: skip
 
 
-def annex(year: HoursYear, periods: Sequence[Volunteered], stationery: Stationery) -> Summary:
+def annex(year: HoursYear, label: str, periods: Sequence[Volunteered], stationery: Stationery) -> Summary:
     """Contributions in kind as the annex of the accounts tells them (ANC 2018-06, NET-51); it names nobody."""
     whole, code = total(year.entries), year.currency
     worth, people = money(whole.worth, code), len({each.person_id for each in year.entries})
@@ -115,7 +115,7 @@ def annex(year: HoursYear, periods: Sequence[Volunteered], stationery: Stationer
     )  # fmt: skip
     return Summary(
         letterhead=letterhead(stationery.association, stationery.logo), parts=parts,
-        title=_("Annex of the accounts: volunteering in {year}", year=str(year.year)),
+        title=_("Annex of the accounts: volunteering in {year}", year=label),
         notes=(counted, _("Drawn up on {date}.", date=date_text(stationery.on))),
     )  # fmt: skip
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
 from secretariat.association.actions import Actions, reading
-from secretariat.association.reads import stationery
+from secretariat.association.reads import association_row, stationery
+from secretariat.association.rules.days import membership_period
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_
@@ -25,7 +27,7 @@ from secretariat.store.statements import record_with
 class NoHours(Refusal):
     """A paper would be empty."""
 
-    def __init__(self, year: int) -> None:
+    def __init__(self, year: int | str) -> None:
         super().__init__(N_("No hours are noted for {year}: note some first."), year=str(year))
 
 
@@ -84,11 +86,15 @@ class HoursActions(Actions):
         return write_summaries(target, each, progress)
 
     def print_hours_annex(self, target: Path, year: int) -> int:
-        """What the annex of the accounts says of a calendar year; the pages. Raises :class:`NoHours`."""
+        """What the annex of the accounts says of a financial year: the one that begins in ``year``, or that runs
+        if that one has not begun; the pages. Raises :class:`NoHours`."""
         with self._store.read() as unit:
-            found = reads.hours_year(unit.session, year)
-            periods = reads.volunteered(unit.session, date(year, 1, 1), date(year, 12, 31))
+            own, last_on, today = association_row(unit.session), date(year, 12, 31), self._today(unit)
+            period = membership_period(own.year_kind, own.year_start_month, today if today.year == year else last_on)
+            days = period.starts_on, period.ends_on
+            found = replace(reads.hours_year(unit.session, year), entries=reads.hours_between(unit.session, *days))
+            periods = reads.volunteered(unit.session, *days)
             head = stationery(unit.session, self._today(unit), self._store.person)
         if not found.entries:
-            raise NoHours(year)
-        return write_summary(target, papers.annex(found, periods, head))
+            raise NoHours(period.label)
+        return write_summary(target, papers.annex(found, period.label, periods, head))
