@@ -273,13 +273,13 @@ class RowsView(QTableView):
             self._go(0 if key == Qt.Key.Key_Home else self.rows_model().rowCount() - 1, event)
         else:
             self.layout_of_columns.leave_hidden()
-            super().keyPressEvent(event)
+            self._place.move(super().keyPressEvent, event)
 
     def selectionCommand(
         self, index: QModelIndex | QPersistentModelIndex, event: QEvent | None = None
     ) -> QItemSelectionModel.SelectionFlag:
         command = super().selectionCommand(index, event)
-        if event is None and self.selectionMode() is QAbstractItemView.SelectionMode.ExtendedSelection:
+        if event is None and self.selectionMode() is self.SelectionMode.ExtendedSelection and not self._place.is_moving:
             # Chosen by the program: Qt would obey the Ctrl of the shortcut that is still held.
             command = QItemSelectionModel.SelectionFlag.ClearAndSelect | QItemSelectionModel.SelectionFlag.Rows
         is_plain = not isinstance(event, QInputEvent) or not event.modifiers() & ~_KEYPAD
@@ -310,7 +310,7 @@ class RowsView(QTableView):
             if model.columns[index.column()].kind == "tick" and not event.modifiers():
                 self._toggle(index.row())
                 return
-        super().mousePressEvent(event)
+        self._place.move(super().mousePressEvent, event)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         self._painter.hover(self.rowAt(event.position().toPoint().y()))
