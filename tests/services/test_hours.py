@@ -144,6 +144,8 @@ def test_no_length_is_guessed_for_a_meeting_without_an_end(app: Application) -> 
     (occasion,) = app.presence_hours.occasions(2027)
     with pytest.raises(NothingToNote):
         app.presence_hours.note(2027, {occasion.key})
+    assert app.presence_hours.note(2027, {occasion.key}, 90) == 2 * 90
+    assert not app.presence_hours.occasions(2027)
 
 
 @pytest.mark.parametrize(("kind", "count"), [(BodyKind.CLUB, 1), (BodyKind.COMMISSION, 2)])

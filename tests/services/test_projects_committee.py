@@ -227,3 +227,10 @@ def test_a_meeting_is_one_of_a_committee_before_the_closing(app: Application, co
     pages = io.BytesIO()
     app.projects.print_undertaking(meeting, pages)
     assert all(each in pages_of(pages.getvalue()) for each in ("Hydra", "Inès Carlier"))
+
+
+def test_a_committee_does_not_sit_twice_at_the_same_hour(committee: Committee) -> None:
+    committee.schedule(committee.read())
+    committee.meeting = None
+    with pytest.raises(Invalid, match="siège déjà"):
+        committee.schedule(committee.read("Ibis"))

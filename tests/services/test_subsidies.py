@@ -26,6 +26,7 @@ from secretariat.bodies.records import Body, Mandate
 from secretariat.bodies.rules import BodyKind, Function
 from secretariat.directory.agenda import Facts, MemberFigures
 from secretariat.directory.agenda.subsidies import subsidy_lines
+from secretariat.directory.places import Subsidies
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import MeetingState
@@ -43,7 +44,7 @@ from secretariat.subsidies.commands import (
 )
 from secretariat.subsidies.rows import SubsidyRow
 from secretariat.subsidies.rules import Aid, Nature, Standing, StepKind
-from secretariat.subsidies.rules.papers import Paper
+from secretariat.subsidies.rules.papers import GAP, Paper
 from secretariat.subsidies.service.base import Settled
 from tests.helpers.reading import pages_of
 from tests.helpers.seats import elsewhere
@@ -530,3 +531,24 @@ def test_the_budget_of_a_commission_is_not_that_of_the_association(app: Applicat
     with app.store.write("Sample") as unit:
         unit.get(Meeting, meeting).kind = MeetingKind.COMMISSION
     assert [each.kept for each in app.subsidies.dossier(id_).papers if each.paper is Paper.BUDGET] == [()]
+
+
+def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app: Application, tmp_path: Path) -> None:
+    id_, target = granted(app, 12_000, year_from=2027), tmp_path / "d.zip"
+    app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
+    spend(app, id_, "Salaires", 58_000, 63_000, year=2027)
+    hall = spend(app, id_, "Salle", 1000, 1100, year=2027, shares=(("Animation", 50), ("Salon", 60)))
+    assert "à rendre" not in cautions(app, id_)
+    twice, over, form, *_others = map(plain, app.subsidies.save_dossier(id_, target))
+    assert twice.startswith("À vérifier : 100 € sont demandés deux fois (Salle")
+    assert over.startswith("À vérifier : 300 € seraient à rendre")
+    assert over in plain(ZipFile(target).read("00-a-fournir.txt").decode())
+    assert "Écart de « Salle »" in form
+    app.subsidies.save_answers(SaveAnswers(subsidy_id=id_, answers={f"{GAP}{hall}": "Prêtée"}))
+    assert "Salle" not in " ".join(app.subsidies.dossier(id_).papers[0].lacks)
+
+
+def test_the_search_finds_a_subsidy_by_its_funder_and_its_action_by_its_name(app: Application) -> None:
+    id_ = asked(app, funder="Feder", action="Ruches")
+    assert [each.place for each in app.search.find("feder").answers] == [Subsidies(id_)]
+    assert [each.passage.title for each in app.search.find("ruches").answers] == ["Ruches", "Ruches 2026"]

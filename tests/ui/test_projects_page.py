@@ -5,9 +5,11 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from secretariat.directory.places import Meetings, RulesOfLabel
+from secretariat.directory.places import Meetings, Objectives, OneProject, Pledges, RulesOfLabel
 from secretariat.meetings.decisions.rules import DecisionState
 from secretariat.projects.rules import Opinion, Stage
+from secretariat.search.rules import Group
+from secretariat.ui.dues.payer import payer_words
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.projects.page import ProjectsPage
@@ -132,3 +134,30 @@ def test_an_action_is_written_under_its_objective_and_marked_done(opened: MainWi
     page.attach_page()
     settle(opened)
     assert "Où en sont nos objectifs" in opened.context.opened.history(limit=1)[0].label
+
+
+@pytest.mark.usefixtures("keyboard_kept")
+def test_the_member_that_the_arrows_came_to_is_taken_on_leaving_the_field(opened: MainWindow, hands: Hands) -> None:
+    page = project(opened, "Données")
+    opened.new_record()
+    settle(opened)
+    assert page.editor is not None
+    field = page.editor.form.fields["carrier_id"].control
+    hands.type("e", into=field)
+    hands.press("Down", "Down", "Tab")
+    (chosen,) = (each for each in opened.context.opened.dues.payers() if payer_words(each) == field.text())
+    assert (page.editor.form.value("carrier_id"), page.editor.form.wrong_keys()) == (chosen.party_id, ())
+
+
+def test_the_search_finds_a_project_a_pledge_and_an_action_and_goes_there(opened: MainWindow) -> None:
+    app = opened.context.opened
+    app.search.catch_up()
+    known = app.projects.projects()[0]
+    assert app.search.answer(known.title, group=Group.WORKS).answers[0].place == OneProject(known.id)
+    assert any(isinstance(each.place, Pledges) for each in app.search.answer("charte", group=Group.WORKS).answers)
+    page = objectives(opened)
+    action = page.table.shown_rows()[-1]
+    opened.go_to(next(each.place for each in app.search.answer(action.name).answers
+                      if isinstance(each.place, Objectives)))
+    settle(opened)
+    assert page.table.current_row() == action

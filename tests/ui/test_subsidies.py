@@ -144,5 +144,7 @@ def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_subsidy_and_back(open
     assert (view.list.table.hasFocus(), view.detail.isVisible()) == (True, False)
     hands.press("Return")
     assert (view.steps.hasFocus(), view.list.isVisible()) == (True, False)
+    tabs = opened.current_page().tabs  # type: ignore[union-attr]
+    assert not tabs.isVisible()
     hands.press("Esc")
-    assert view.list.table.hasFocus()
+    assert (view.list.table.hasFocus(), tabs.isVisible()) == (True, True)

@@ -44,9 +44,11 @@ class AskingNews(Writing):
 
 @dataclass(frozen=True)
 class Objectives(Place):
-    """The actions of all objectives; only those that are late, if asked."""
+    """The actions of all objectives; only those that are late, if asked; at an objective or an action, if told."""
 
     only_late: bool = False
+    objective_id: int | None = None
+    action_id: int | None = None
 
 
 class NewAction(Objectives):

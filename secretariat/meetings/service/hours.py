@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 
 from secretariat.association.actions import Actions
 from secretariat.base.errors import Refusal
@@ -25,11 +26,15 @@ class PresenceHoursService(Actions):
         with self._store.read() as unit:
             return occasions(unit.session, year, self._store.clock.now())
 
-    def note(self, year: int, keys: Collection[str]) -> int:
-        """One line for each person of these occasions, in one step; the minutes. Raises :class:`NothingToNote`."""
+    def note(self, year: int, keys: Collection[str], length: int = 0) -> int:
+        """One line for each person of these occasions, in one step; the minutes. Raises :class:`NothingToNote`.
+
+        ``length`` is, in minutes, that of those whose own is not known.
+        """
         with self._store.write("") as unit:
             unit.take_number("hours from presences")  # two seats take turns: the second finds them noted
-            chosen = [each for each in occasions(unit.session, year, unit.now) if each.key in keys and each.minutes]
+            chosen = [replace(each, minutes=each.minutes or length) for each in occasions(unit.session, year, unit.now)
+                      if each.key in keys and (each.minutes or length > 0)]  # fmt: skip
             if not chosen:
                 raise NothingToNote(N_("These hours are noted already, or their sitting has no hour of end."))
             unit.insert_rows(HoursGiven, [

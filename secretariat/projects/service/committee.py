@@ -173,6 +173,13 @@ def _meeting(unit: WriteUnit, command: Schedule) -> Meeting:
         raise ProjectStep(N_("Projects are examined by a commission or a committee: choose one of their meetings."))
     if command.meeting_id is not None:
         return meeting
+    for each in ties.sittings(unit.session):
+        if (each.body_id, each.held_on) == (body.id, command.held_on) and (
+            unit.get(Meeting, each.id).starts == command.starts
+        ):
+            said = Refusal(N_("“{title}” sits at that hour already: choose this meeting above, or another day."),
+                           title=each.title)  # fmt: skip
+            raise Invalid({"held_on": said})
     last = unit.session.scalar(select(Meeting).where(Meeting.body_id == body.id).order_by(Meeting.id.desc()).limit(1))
     where = last or association_sheet(unit.session)
     asked = SaveMeeting(

@@ -12,7 +12,7 @@ from secretariat.directory.places import OneEvent, OneMeeting, OneMember, Place
 from secretariat.events.records import Event
 from secretariat.meetings.records import Meeting
 from secretariat.members.records import Party
-from secretariat.search.reads import meetings, people, written
+from secretariat.search.reads import meetings, people, works, written
 from secretariat.search.rows import Passage
 from secretariat.store.journal import journal_change, journal_entry
 from secretariat.store.watch import WINDOW
@@ -29,6 +29,7 @@ SOURCES: tuple[Reader, ...] = (
     written.events,
     written.notes,
     people.guests,
+    works.works,
     written.payments,
     written.mailings,
     meetings.woven_minutes,

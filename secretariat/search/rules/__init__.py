@@ -16,6 +16,7 @@ class Group(Labelled):
     DECISIONS = "decisions", N_("Decisions")
     MINUTES = "minutes", N_("Minutes of meetings")
     OCCASIONS = "occasions", N_("Events and meetings")
+    WORKS = "works", N_("Projects, subsidies, pledges")
     NOTES = "notes", N_("Notes")
     PAYMENTS = "payments", N_("Payments")
     DOCUMENTS = "documents", N_("Documents")
@@ -51,6 +52,6 @@ def rank_of(group: Group, fit: Fit) -> tuple[int, int]:
         return (0 if fit <= Fit.NAMED else 2, usual)
     if fit <= Fit.NAMED and group in _FIRST:
         return (1, usual)
-    if fit <= Fit.NAMED and group in (Group.OCCASIONS, Group.DOCUMENTS):
+    if fit <= Fit.NAMED and group in (Group.OCCASIONS, Group.WORKS, Group.DOCUMENTS):
         return (3, usual)
     return (4 if fit <= Fit.QUOTED else 5, usual)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import partial
 from typing import NamedTuple
 
 from secretariat.base import formats
@@ -132,16 +133,9 @@ def calculation(row: SubsidyRow) -> tuple[str, ...]:
     )  # fmt: skip
 
 
-def cautions(sheet: SubsidySheet) -> Iterator[Caution]:
-    """What the figures and the dates of a subsidy ask to see to, the gravest first."""
-    row, vote = sheet.row, sheet.vote
-
-    def shown(amount: Decimal) -> str:
-        return sum_text(amount, row.currency)
-
-    if row.refusal:
-        yield Caution("neutral", _("Refused by the funder: {reason}", reason=row.refusal))
-        return
+def faults(sheet: SubsidySheet) -> Iterator[Caution]:
+    """What is wrong in the figures of a subsidy."""
+    row, shown = sheet.row, partial(sum_text, currency=sheet.row.currency)
     if sheet.twice:
         lines = [
             _("{label}: {amount} too much ({shares})", label=cost.label, amount=shown(cost.twice),
@@ -158,6 +152,15 @@ def cautions(sheet: SubsidySheet) -> Iterator[Caution]:
         why = _("For a cost of {cost}, {funder} pays {most} at most.", cost=shown(sheet.cost), funder=row.funder,
                 most=shown(sheet.ceiling))
         yield Caution("bad" if sheet.is_spent else "warn", said.format(amount=shown(sheet.over_ceiling)), why)
+
+
+def cautions(sheet: SubsidySheet) -> Iterator[Caution]:
+    """What the figures and the dates of a subsidy ask to see to, the gravest first."""
+    row, vote, shown = sheet.row, sheet.vote, partial(sum_text, currency=sheet.row.currency)
+    if row.refusal:
+        yield Caution("neutral", _("Refused by the funder: {reason}", reason=row.refusal))
+        return
+    yield from faults(sheet)
     if row.is_over:
         return
     is_unrendered = row.granted and not row.step(StepKind.REPORT).done_on

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from secretariat.base.i18n import N_, _, pgettext
-from secretariat.subsidies.rows.papers import PaperRow
+from secretariat.subsidies.phrases import Caution, faults
+from secretariat.subsidies.rows.papers import Dossier, PaperRow
+from secretariat.subsidies.rules import StepKind
 from secretariat.subsidies.rules.papers import Readiness
 
 _LEFT = {
@@ -22,6 +26,16 @@ def readiness_text(paper: PaperRow) -> str:
         case Readiness.TO_COMPLETE:
             return _("{count} to complete", count=len(paper.lacks))
     return _(_LEFT[paper.readiness])
+
+
+def printed_faults(dossier: Dossier) -> list[Caution]:
+    """What is wrong in the figures as its papers print them: an account rests on what was paid, whatever the day."""
+    return list(faults(replace(dossier.sheet, is_account=dossier.step is StepKind.REPORT)))
+
+
+def fault_line(fault: Caution) -> str:
+    """The same for the list of what is still to supply."""
+    return _("To check: {what} ({why})", what=fault.text, why="\u202f; ".join(fault.detail.splitlines()).rstrip("."))
 
 
 def left_line(paper: PaperRow) -> str:

@@ -11,7 +11,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 from secretariat.base.i18n import _
 from secretariat.base.text import fold
 from secretariat.documents.merging import bound
-from secretariat.subsidies.phrases.papers import left_line
+from secretariat.subsidies.phrases.papers import fault_line, left_line, printed_faults
 from secretariat.subsidies.rows.papers import Dossier, Piece
 from secretariat.subsidies.rules import StepKind
 from secretariat.subsidies.rules.papers import SEVERAL, Paper, Readiness
@@ -50,9 +50,10 @@ def named_pieces(dossier: Dossier, pieces: Sequence[Piece]) -> dict[str, Piece]:
 
 
 def left_to_supply(dossier: Dossier) -> list[str]:
-    """A line for each paper that is wanted and not ready, under its number."""
-    return [f"{number:02} · {left_line(paper)}" for number, paper in enumerate(dossier.wanted, 1)
-            if paper.readiness is not Readiness.READY]
+    """A line for each fault of the figures, then for each paper that is wanted and not ready, under its number."""
+    papers = (f"{number:02} · {left_line(paper)}" for number, paper in enumerate(dossier.wanted, 1)
+              if paper.readiness is not Readiness.READY)
+    return [*map(fault_line, printed_faults(dossier)), *papers]
 
 
 def as_zip(dossier: Dossier, pieces: Sequence[Piece]) -> tuple[bytes, list[str]]:

@@ -95,6 +95,8 @@ class _Finding:
             _("Seat, in the settings"): association.city, _("Legal representative, in the bodies"): self._first,
             _("Expenses of the action"): "yes" if (sheet.planned if self._is_request else sheet.kept) else "",
         }  # fmt: skip
+        for each in () if self._is_request else sheet.gaps:
+            given[_("Gap of “{label}”", label=each.label)] = sheet.answers.get(f"{GAP}{each.id}")
         lacks = tuple(label for label, answer in given.items() if not answer)
         detail = _("cerfa {number}, {count} answers of {all}", number=form_of(sheet, self._step),
                    count=len(given) - len(lacks), all=len(given))  # fmt: skip

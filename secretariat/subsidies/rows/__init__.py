@@ -299,7 +299,7 @@ class SubsidySheet:
     ``spare`` are the expenses of its years that its action has no share of, ``others`` the other subsidies of that
     action with their part in these years, ``unrendered`` those of the same funder whose account is due, ``de_minimis``
     the aid of that kind over three years. It ``can_carry`` the expenses of the year before. ``party_id`` is the
-    record that bears the funder's name.
+    record that bears the funder's name. With ``is_account`` it is read as its financial account prints it.
     """
 
     row: SubsidyRow
@@ -313,6 +313,7 @@ class SubsidySheet:
     vote: AccountsVote | None
     can_carry: bool
     party_id: int | None
+    is_account: bool = False
 
     @property
     def kept(self) -> Decimal:
@@ -327,7 +328,7 @@ class SubsidySheet:
         """Whether it is judged by what was paid; by its budget as long as it is asked for, or its years run."""
         row = self.row
         return bool(row.granted) and (row.today > row.closed_on or row.standing is not Standing.RUNNING
-                                      or self.kept > self.planned)
+                                      or self.kept > self.planned or self.is_account)
 
     @property
     def cost(self) -> Decimal:

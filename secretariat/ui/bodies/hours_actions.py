@@ -28,6 +28,15 @@ from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.plain import PlainMenu
 from secretariat.ui.widgets.values import MoneyEdit
 
+_LENGTHS = (*range(30, 240, 30), *range(240, 481, 60))  # minutes
+_NAMED = 3
+
+
+def _counted(occasion: Occasion, minutes: int) -> str:
+    count = len(occasion.people)
+    return ngettext("{count} person × {length} = {time}", "{count} persons × {length} = {time}", count,
+                    length=duration(minutes), time=duration(count * minutes))  # fmt: skip
+
 
 class Proposal(ResultStrip):
     """The sittings whose time is not noted: all in one click, or one of them."""
@@ -48,27 +57,36 @@ class Proposal(ResultStrip):
         said = ngettext("The presences of {count} sitting give {time} that are not noted.",
                         "The presences of {count} sittings give {time} that are not noted.",
                         sum(each.minutes > 0 for each in occasions), time=duration(minutes))  # fmt: skip
+        which = ""
         if not minutes:
-            said = ngettext("The length of {count} sitting is not known: type its hours.",
-                            "The length of {count} sittings is not known: type their hours.", len(occasions))
-        self.set_result("info", said if occasions else "")
-        self.all.setEnabled(minutes > 0)
+            said = ngettext("The length of {count} sitting is not known: choose it.",
+                            "The length of {count} sittings is not known: choose it for each.", len(occasions))
+            names = [f"{each.title} ({short_date(each.on)})" for each in occasions[:_NAMED]]
+            which = ", ".join(names + ["…"] * (len(occasions) > _NAMED))
+        self.set_result("info", said if occasions else "", which)
+        self.one.setText(_("One by one") if minutes else _("Choose the length"))
+        self.all.setVisible(minutes > 0)
 
     def offer_each(self) -> PlainMenu:
-        """Each sitting with its computation; choosing one notes it."""
+        """Each sitting with its computation; choosing one notes it. One whose length is not known offers lengths."""
         menu = PlainMenu(self)
         menu.aboutToHide.connect(menu.deleteLater)
         for each in self._occasions:
-            counted = ngettext("{count} person × {length} = {time}", "{count} persons × {length} = {time}",
-                               len(each.people), length=duration(each.minutes), time=duration(each.total_minutes))
-            said = " · ".join((short_date(each.on), each.title, counted if each.minutes else _("length not known")))
-            menu.addAction(said, partial(self._note, (each,))).setEnabled(each.minutes > 0)
+            counted = _counted(each, each.minutes) if each.minutes else _("length not known")
+            entry = menu.addAction(" · ".join((short_date(each.on), each.title, counted)))
+            if each.minutes:
+                entry.triggered.connect(lambda _checked=False, each=each: self._note((each,)))
+                continue
+            lengths = PlainMenu(menu)
+            for length in _LENGTHS:
+                lengths.addAction(_counted(each, length), partial(self._note, (each,), length))
+            entry.setMenu(lengths)
         menu.popup(self.one.mapToGlobal(self.one.rect().bottomLeft()))
         return menu
 
-    def _note(self, occasions: Sequence[Occasion]) -> None:
+    def _note(self, occasions: Sequence[Occasion], length: int = 0) -> None:
         service, year, keys = self._context.opened.presence_hours, self._year, {each.key for each in occasions}
-        act(self._context, lambda _progress: service.note(year, keys), owner=self)
+        act(self._context, lambda _progress: service.note(year, keys, length), owner=self)
 
 
 class RateEditor(Editor):

@@ -89,6 +89,11 @@ class DuesPage(Page):
     def _show_part(self, within: str = "") -> None:
         self._within = within
         self._stack.setCurrentWidget(self._current())
+        self._show_tabs()
+
+    def _show_tabs(self) -> None:
+        view = self._stack.currentWidget()
+        self.tabs.setHidden(isinstance(view, SubsidiesView) and view.is_alone)
 
     def _enter_part(self) -> None:
         """Arrows go on from tab to tab; after a click, one is in the part."""
@@ -111,6 +116,7 @@ class DuesPage(Page):
     def subsidies(self) -> SubsidiesView:
         """What funders are asked for, and owed."""
         made = SubsidiesView(self.context)
+        made.arranged.connect(self._show_tabs)
         add_page(self._stack, made)
         return made
 
@@ -338,7 +344,7 @@ class DuesPage(Page):
 
     def areas(self) -> list[QWidget]:
         """Where F6 goes."""
-        return [self.tabs, *self._current().areas()]
+        return [*([] if self.tabs.isHidden() else [self.tabs]), *self._current().areas()]
 
     def step_back(self) -> None:
         """Échap."""

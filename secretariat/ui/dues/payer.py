@@ -46,6 +46,7 @@ class PayerEdit(QLineEdit):
         self._sought: Sequence[str] = ()
         self.person = ""  # by whose name the chosen member was found, if not by its own
         self._chosen: PayerRow | None = None
+        self._reached = -1  # the line that the arrows came to
         self._words = _Offered(self)
         completer = completion(self._words, self, _("Members found"))
         completer.setCompletionMode(QCompleter.CompletionMode.UnfilteredPopupCompletion)
@@ -55,6 +56,7 @@ class PayerEdit(QLineEdit):
         self._sign = self.addAction(icon("people", "text2"), QLineEdit.ActionPosition.LeadingPosition)
         self.textEdited.connect(self._look_up)
         completer.activated[QModelIndex].connect(self._picked)  # type: ignore[index]
+        completer.highlighted[QModelIndex].connect(self._reach)  # type: ignore[index]
         theme.current().changed.connect(self._recolour)
 
     def _recolour(self) -> None:
@@ -68,7 +70,7 @@ class PayerEdit(QLineEdit):
 
     def value(self) -> int | None:
         """The party id of the chosen member, or of the only one whom the words name."""
-        payer = self._chosen or self._only_found()
+        payer = self._chosen or self._by_arrows() or self._only_found()
         return payer.party_id if payer is not None else None
 
     def checked_value(self) -> int | None:
@@ -96,7 +98,7 @@ class PayerEdit(QLineEdit):
 
     def _look_up(self, text: str) -> None:
         had_one = self._chosen is not None
-        self._chosen = None
+        self._chosen, self._reached = None, -1
         words = self._sought = search_words(text)
         self._found = []
         for payer in self._payers:
@@ -122,7 +124,17 @@ class PayerEdit(QLineEdit):
         if index.isValid() and index.row() < len(self._found):
             self._choose(self._found[index.row()])
 
+    def _reach(self, index: QModelIndex) -> None:
+        self._reached = index.row()
+
+    def _by_arrows(self) -> PayerRow | None:
+        """The member whose line the arrows wrote into the field."""
+        is_written = 0 <= self._reached < len(self._found) and self.text() == self._words.stringList()[self._reached]
+        return self._found[self._reached] if is_written else None
+
     def focusOutEvent(self, event: Any) -> None:
+        if (reached := self._by_arrows()) is not None and reached != self._chosen:
+            self._choose(reached)
         self._take_only()
         super().focusOutEvent(event)
 

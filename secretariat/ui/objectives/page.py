@@ -151,6 +151,9 @@ class ObjectivesPage(BesidePage):
             self.chips.choose(LATE if place.only_late else ALL)
             self.search.clear()
             self.aims.select_id(_EVERY)
+            if place.objective_id or place.action_id:
+                self._wanted, self._wanted_action = place.objective_id, place.action_id
+                self._live.again()
 
     def search_field(self) -> SearchField:
         return self.search

@@ -69,7 +69,6 @@ class CarrierEdit(PayerEdit):
             self._chosen = next((each for each in self._payers if payer_words(each) == text), None)
 
 
-
 class Forms:
     """Each method opens one form; what it offers to choose from was read just before."""
 
@@ -149,7 +148,8 @@ class Forms:
         form, grid, note = Form(), project.grid, label("", "strong")
         keys = [f"mark_{rank}" for rank in range(len(grid.criteria))]
         for key, (name, weight) in zip(keys, grid.criteria, strict=True):
-            form.add(key, f"{name} ({weight})".replace("&", "&&"), CountEdit(_MARK, least=0, figures=1), 4,
+            title = _("{name} (weight {weight})", name=name, weight=weight)
+            form.add(key, title.replace("&", "&&"), CountEdit(_MARK, least=0, figures=1), 4,
                      missing=_(_MARK), check=lambda mark: ("error", _(_MARK)) if mark > TOP else None)  # fmt: skip
         form.add_widget(note)
         form.add("comment", _("What the rapporteur says"), QPlainTextEdit())
@@ -193,7 +193,9 @@ class Forms:
 
         meeting.currentIndexChanged.connect(follow)
         suited = [each.id for each in offered if each.body_id == last_id and today <= each.held_on <= latest]
-        values = {"body_id": last_id, "held_on": max(latest, today), "starts": time(10)}
+        day = max(latest, today)
+        is_taken = any((each.body_id, each.held_on) == (last_id, day) for each in sittings)
+        values = {"body_id": last_id, "held_on": None if is_taken else day, "starts": time(10)}
         meeting.setCurrentIndex(meeting.findData(suited[0]) if suited else meeting.count() - 1)
         self._page.edit(
             form, values, lambda typed: Schedule(project_id=project.id, **typed), self._service.schedule,

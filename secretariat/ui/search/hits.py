@@ -19,6 +19,7 @@ from secretariat.ui.search.actions import Offer
 _ICONS = {
     Group.PHONES: "phone", Group.PEOPLE: "user", Group.DECISIONS: "checkcircle", Group.MINUTES: "file",
     Group.OCCASIONS: "meeting", Group.NOTES: "note", Group.PAYMENTS: "euro", Group.DOCUMENTS: "folder",
+    Group.WORKS: "star",
 }  # fmt: skip
 
 

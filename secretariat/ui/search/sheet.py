@@ -58,7 +58,7 @@ class SearchSheet(QWidget):
         self.chips = ChipBar()
         self.chips.add_state(_ALL, _("All"))
         short = {Group.PHONES: _("Telephones"), Group.PEOPLE: _("Members"), Group.MINUTES: pgettext("step", "Minutes"),
-                 Group.OCCASIONS: pgettext("events", "Gatherings")}  # fmt: skip
+                 Group.OCCASIONS: pgettext("events", "Gatherings"), Group.WORKS: _("Projects")}  # fmt: skip
         for group in Group:
             self.chips.add_state(group, short.get(group) or _(group.label)).hide()
         for key in (_ALL, *Group):

@@ -45,6 +45,12 @@ def _open(
     return dialog
 
 
+def _ask_gaps(form: Form, dossier: Dossier) -> None:
+    for cost in dossier.sheet.gaps:
+        gap = gap_text(cost.own.planned, cost.own.kept, dossier.sheet.row.currency)
+        form.add(f"{GAP}{cost.id}", _("{label}: why {gap}?", label=cost.label, gap=gap), QLineEdit())
+
+
 def open_answers(page: Page, dossier: Dossier, over: SheetDialog | None = None) -> FormDialog:
     """The questions of a form; those that still lack an answer come first."""
     answers, today = dossier.sheet.answers, dossier.sheet.row.today
@@ -54,6 +60,8 @@ def open_answers(page: Page, dossier: Dossier, over: SheetDialog | None = None) 
     for each in sorted(QUESTIONS[dossier.step], key=lambda one: not one.is_needed or bool(answers.get(one.key))):
         form.add(each.key, _(each.label), QPlainTextEdit() if each.is_long else QLineEdit(), 12 if each.is_long else 6,
                  check=_counted if each.key == "full_time" else None, help=helps.get(each.key, ""))
+    if dossier.step is StepKind.REPORT:
+        _ask_gaps(form, dossier)
     return _open(page, dossier, form, completing(dossier), answers, over)
 
 
@@ -62,9 +70,7 @@ def open_story(page: Page, dossier: Dossier, over: SheetDialog | None = None) ->
     sheet, text = dossier.sheet, QPlainTextEdit()
     form = Form()
     form.add(STORY, _("What was done"), text, required=True, missing=_("Say in a few lines what was done."))
-    for cost in sheet.gaps:
-        gap = gap_text(cost.own.planned, cost.own.kept, sheet.row.currency)
-        form.add(f"{GAP}{cost.id}", _("{label}: why {gap}?", label=cost.label, gap=gap), QLineEdit())
+    _ask_gaps(form, dossier)
     dialog = _open(page, dossier, form, _("Story of the action"), {**sheet.answers, STORY: dossier.story}, over)
     text.setFocus()
     text.moveCursor(QTextCursor.MoveOperation.End)

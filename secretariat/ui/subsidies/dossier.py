@@ -15,6 +15,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import file_size, long_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.subsidies import phrases
+from secretariat.subsidies.phrases.papers import printed_faults
 from secretariat.subsidies.printing.packing import dossier_name
 from secretariat.subsidies.rows.papers import Dossier, PaperRow, Piece
 from secretariat.subsidies.rules import Standing
@@ -87,11 +88,12 @@ class DossierDialog(SheetDialog):
         self.adding.setEnabled(self._can_write)
         self._list = Panel("surface", margins=(0,), spacing=0)
         holder = Panel("surface", margins=(0,), spacing=8)
-        holder.add(framed(self._list), self.remark, None)
+        self.caution = ResultStrip("bad")
+        holder.add(self.caution, framed(self._list), self.remark, None)
         self.saved = ResultStrip("ok")
         self.sent_button = button(_("Sent on…"), icon="send", on=self._say_sent, compact=True)
         self.saved.add_action(self.sent_button)
-        left = column(row(self.count, None, self.adding), (ScrollColumn(holder), 1), self.problem, self.saved)
+        left = column(self.problem, self.saved, row(self.count, None, self.adding), (ScrollColumn(holder), 1))
         self.preview, self.shown = PdfPreview(self._context.runner, has_bar=False), ElidedLabel("", "small")
         self.preview.page_changed.connect(self._say_page)
         self.supply = button(_("Choose its file…"), icon="upload", on=self._supply)
@@ -159,10 +161,13 @@ class DossierDialog(SheetDialog):
             made.tick.setEnabled(self._can_write)
             made.entry.set_entry(paper_entry(each, pages=_("{count} p.", count=pages) if pages else ""))
         ready = sum(each.readiness is Readiness.READY for each in dossier.wanted)
-        self.count.setText(ngettext("{count} paper of {all} is there already",
-                                    "{count} papers of {all} are there already",
-                                    ready, all=len(dossier.wanted)))  # fmt: skip
-        cautions = (each.text for each in phrases.cautions(dossier.sheet))
+        there = ngettext("{count} paper of {all} is there already", "{count} papers of {all} are there already",
+                         ready, all=len(dossier.wanted))  # fmt: skip
+        self.count.setText(there if ready else _("No paper is ready yet"))
+        faults, own = printed_faults(dossier), list(phrases.faults(dossier.sheet))
+        self.caution.set_result(faults[0].tone if faults else "bad", "\n".join(each.text for each in faults),
+                                "\n".join(each.detail for each in faults))  # fmt: skip
+        cautions = (each.text for each in phrases.cautions(dossier.sheet) if each not in own)
         self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
         pieces = [piece for each in dossier.wanted for piece in self._of(each.paper)]
         length = ngettext("{count} page", "{count} pages", sum(each.pages for each in pieces))
@@ -241,8 +246,8 @@ class DossierDialog(SheetDialog):
 
     def _say_saved(self, target: Path, left: Sequence[str]) -> None:
         said, subsidy = _("“{name}” saved", name=target.name), self.dossier.sheet.row
-        lacking = ngettext("{count} paper is still to see to: it is named at the head of the dossier.",
-                           "{count} papers are still to see to: they are named at the head of the dossier.", len(left))
+        lacking = ngettext("{count} point is still to see to: it is named at the head of the dossier.",
+                           "{count} points are still to see to: they are named at the head of the dossier.", len(left))
         self.saved.set_result("warn" if left else "ok", said, lacking if left else _("Send it to the funder yourself."))
         self.sent_button.setVisible(self._can_write and not subsidy.step(self.dossier.step).done_on)
         say_written(self._context, self._page, said, target)

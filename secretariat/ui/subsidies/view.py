@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
@@ -43,7 +43,9 @@ _WIDEST = 16_777_215
 
 
 class SubsidiesView(Page):
-    """A part of Cotisations."""
+    """A part of Cotisations; ``arranged`` when it may have begun or ceased to be alone."""
+
+    arranged = Signal()
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -126,7 +128,13 @@ class SubsidiesView(Page):
     def _arrange(self) -> None:
         self.back.setVisible(self._is_narrow)
         self._right.setVisible(not self._is_narrow or self._is_entered)
-        self.list.setVisible(not self._is_narrow or not self._is_entered)
+        self.list.setVisible(not self.is_alone)
+        self.arranged.emit()
+
+    @property
+    def is_alone(self) -> bool:
+        """Whether one subsidy has all the room: its arrow leads back."""
+        return self._is_narrow and self._is_entered
 
     # Reading
 

@@ -19,6 +19,7 @@ StepState = Literal["done", "current", "later"]
 _NAME_AT = 34
 _NAME_GAP = 14
 _DETAILED_FROM = 130
+_DETAIL_AROUND = 40
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,7 +109,7 @@ class StepsRail(QWidget):
             small = look.font("small")
             painter.setFont(small)
             painter.setPen(look.color("accent_text" if step.state == "current" else "text2"))
-            room = after - left - 40
+            room = after - left - _DETAIL_AROUND
             shown = QFontMetrics(small).elidedText(step.detail, Qt.TextElideMode.ElideRight, room)
             painter.drawText(QRect(text_left, 26, room, look.px(18)), int(Qt.AlignmentFlag.AlignVCenter), shown)
         start, end = text_left + name_width + 8, after - 6
@@ -144,10 +145,15 @@ class StepsRail(QWidget):
         self.update()
 
     def _lefts(self) -> tuple[int, ...]:
-        """Where each step begins, then the end: equal parts, or by the length of the names when they need it."""
+        """Where each step begins, then the end: equal parts, or by the length of the words when they need it."""
         count = max(1, len(self._steps))
         metrics = QFontMetrics(theme.current().font("bodym"))
         needed = [_NAME_AT + metrics.horizontalAdvance(step.name) + _NAME_GAP for step in self._steps]
+        small = QFontMetrics(theme.current().font("small"))
+        whole = [max(name, _DETAIL_AROUND + small.horizontalAdvance(step.detail) + 2)
+                 for name, step in zip(needed, self._steps, strict=True)]  # fmt: skip
+        if count * _DETAILED_FROM <= self.width() >= sum(whole):
+            needed = whole
         if not needed or max(needed) <= self.width() // count:
             return tuple(at * (self.width() // count) for at in range(count + 1))
         spare = max(0, self.width() - sum(needed)) // count
