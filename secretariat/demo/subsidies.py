@@ -21,7 +21,7 @@ from secretariat.subsidies.commands import (
     SaveSubsidy,
 )
 from secretariat.subsidies.rules import Nature, StepKind
-from secretariat.subsidies.rules.papers import Paper
+from secretariat.subsidies.rules.papers import GAP, Paper
 
 _MAIN, _FAIR, _FIRMS, _GREEN = (
     "Animation de la filière", "Salon du numérique", "Accompagnement des entreprises", "Numérique responsable"
@@ -43,7 +43,7 @@ _REQUEST = {
     "aims": "Aider 40 petites entreprises à mesurer puis à réduire l’empreinte de leur informatique en deux ans.",
     "description": "Un diagnostic d’une journée par entreprise, six ateliers, un guide publié.",
     "public": "Entreprises de moins de 50 salariés", "volunteers": "32", "staff": "3",
-    "full_time": "100 % + 80 % + 80 % 6 mois", "signer": "Baptiste Fournel, délégué général",
+    "full_time": "100 % + 80 % + 80 % 6 mois", "signer": "Hélène Castan, déléguée générale",
 }  # fmt: skip
 
 
@@ -58,17 +58,22 @@ def save_subsidies(services: Any, figures: Profile, today: date) -> None:
     for label, nature, paid, *parts in _EXPENSES:
         shares = tuple((name, part[0]) for name, part in zip((_MAIN, _FAIR, _FIRMS), parts, strict=True) if part[0])
         making.spend(label, nature, last, paid, shares, dict(zip((main, fair, firms), parts, strict=True)))
-    services.subsidies.save_answers(SaveAnswers(subsidy_id=main, answers=_REPORT))
+    making.answer(main)
     making.follow(main, last, 120_000, 72_000, date(today.year, 6, 30), cap_percent=75, reference=f"{last}-118")
-    making.follow(fair, last, 45_000, 45_000, date(today.year, 1, 1), reference=f"FNADT-{last}-07")
-    making.follow(firms, last, 20_000, 20_000, date(today.year, 1, 1))
+    sent_on = max(date(today.year, 1, 1), min(date(today.year, 6, 24), today - timedelta(days=7)))
+    making.follow(fair, last, 45_000, 45_000, sent_on, reference=f"FNADT-{last}-07")
+    making.follow(firms, last, 20_000, 20_000, sent_on)
     making.keep(main, StepKind.REPORT, Paper.CONVENTION, f"Convention {last}-118")
     making.keep(main, StepKind.REPORT, Paper.VOUCHERS, f"Factures et paies {last}")
-    again = services.subsidies.repeat(main)
+    again, gone = services.subsidies.repeat(main), today.timetuple().tm_yday - 1
     for cost, (_label, _nature, paid, *parts) in zip(services.subsidies.sheet(again).costs, _EXPENSES, strict=True):
-        making.spend(cost.label, cost.nature, today.year, paid * (today.month - 1) // 12,
+        making.spend(cost.label, cost.nature, today.year, paid * gone // 36_600 * 100,
                      tuple((each.action, each.percent) for each in cost.shares), {again: parts[0]}, cost.id)
     making.follow(again, today.year, 120_000, 72_000, date.max, cap_percent=75, reference=f"{today.year}-096")
+    if services.subsidies.sheet(again).row.step(StepKind.CONVENTION).done_on:
+        making.keep(again, StepKind.REPORT, Paper.CONVENTION, f"Convention {today.year}-096")
+        making.keep(again, StepKind.REPORT, Paper.VOUCHERS, f"Factures et paies {today.year}")
+        making.answer(again)
     green = making.ask(europe, _GREEN, 54_000, today.year + 1)
     for label, nature, planned in (("Chargée de mission", Nature.STAFF, 52_000), ("Diagnostics", Nature.FEES, 38_000)):
         making.spend(label, nature, today.year + 1, 0, ((_GREEN, 100),), {green: (100, planned)})
@@ -96,6 +101,11 @@ class _Making:
                     subsidy_id=subsidy_id, id=expense_id, label=label, nature=nature, year=year, shares=shares,
                     paid=paid * self._units, planned=planned * self._units,
                 ))  # fmt: skip
+
+    def answer(self, subsidy_id: int) -> None:
+        halls = next(each.id for each in self._service.sheet(subsidy_id).costs if each.nature is Nature.RENTS)
+        told = _REPORT | {f"{GAP}{halls}": "Des adhérents ont prêté leurs salles."}
+        self._service.save_answers(SaveAnswers(subsidy_id=subsidy_id, answers=told))
 
     def _days(self, subsidy_id: int, day: date) -> dict[str, Any]:
         return {"subsidy_id": subsidy_id, "done_on" if day <= self._today else "due_on": day}

@@ -103,6 +103,8 @@ def _admissions(found: Findings) -> Chapter:
         for each in found.sponsors
     )  # fmt: skip
     rules = [_("Marked from {limit} of the voters.", limit=percent(Fraction(found.limits.newcomers_percent, 100)))]
+    if count and not found.is_surge:
+        rules.append(_("It is not reached: nobody is named."))
     if months := statutes.voting_seniority_months:
         rules.append(ngettext("{statutes} ask for {count} month of membership before voting.",
                               "{statutes} ask for {count} months of membership before voting.", months,

@@ -27,6 +27,7 @@ CELL_LIMIT = 32_767
 _EXACT_DIGITS = 15
 # Excel believes that 1900 was a leap year: earlier dates have no number of their own.
 _FIRST_TYPED_DATE = date(1900, 3, 1)
+_AROUND_NAME = " '\xa0\u202f"
 _FORBIDDEN_IN_NAME = re.compile(r"[\[\]:*?/\\]")
 
 
@@ -214,7 +215,7 @@ def _check_line(line: int) -> None:
 
 
 def _sheet_name(title: str) -> str:
-    name = _FORBIDDEN_IN_NAME.sub(" ", title).strip(" '")[:31].strip(" '")
+    name = _FORBIDDEN_IN_NAME.sub(" ", title).strip(_AROUND_NAME)[:31].strip(_AROUND_NAME)
     return name if name and name.casefold() != "history" else _("List")
 
 

@@ -48,7 +48,7 @@ def coverage_words(rows: Collection[CoverageRow]) -> str:
     return " · ".join((said, ngettext("{count} dispatch", "{count} dispatches", dispatches))) if dispatches else said
 
 
-def figures_words(name: str, figures: Figures, *, is_caledonian: bool) -> str:
+def figures_words(name: str, figures: Figures, *, is_caledonian: bool, is_past: bool = False) -> str:
     """The association on a day in one sentence or two, which always name that day (NET-3); nothing of what is 0."""
     members = ngettext("{number} member", "{number} members", figures.members, number=number(figures.members))
     areas = (ngettext("in {count} province", "in {count} provinces", figures.areas) if is_caledonian
@@ -57,8 +57,9 @@ def figures_words(name: str, figures: Figures, *, is_caledonian: bool) -> str:
     gathered = " ".join(
         filter(None, (enumeration([members, *[jobs] * bool(figures.jobs)]), areas * bool(figures.areas)))
     )
-    said = _("On {date}, the association {name} stands for {what}.", date=date_text(figures.on), name=name,
-             what=gathered)
+    said = (_("On {date}, the association {name} stood for {what}.") if is_past
+            else _("On {date}, the association {name} stands for {what}."))  # fmt: skip
+    said = said.format(date=date_text(figures.on), name=name, what=gathered)
     events = ngettext("It held {count} event in {year}.", "It held {count} events in {year}.", figures.events,
                       year=figures.year)  # fmt: skip
     return said_once(f"{said} {events}" if figures.events else said)

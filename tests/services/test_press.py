@@ -54,7 +54,7 @@ def test_a_release_has_todays_figures_and_about_it_those_of_the_last_frozen_repo
     app.reports.freeze(2026)
     later = app.press_papers.start()
     assert later.figures == start.figures
-    assert plain(later.about).startswith("Au 31 décembre 2026, l’association Arvenne Numérique représente 2 adhérents")
+    assert plain(later.about).startswith("Au 31 décembre 2026, l’association Arvenne Numérique représentait 2 adh")
 
 
 def test_before_its_embargo_a_release_goes_only_to_who_accepted_and_never_to_who_refused(app: Application) -> None:

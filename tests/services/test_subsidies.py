@@ -324,7 +324,7 @@ def test_above_the_ceiling_the_subsidy_falls(app: Application) -> None:
     app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     cost_id = spend(app, id_, "Salaires", 166_600)
     said = plain(phrases.share_sentence(app.subsidies.sheet(id_)))
-    assert (said, cautions(app, id_)) == ("72 % par Région, qui en accepte 75 %", "")
+    assert (said, cautions(app, id_)) == ("Région : 72 %, pour un plafond de 75 %", "")
     spend(app, id_, "Salaires", 150_000, id=cost_id)
     assert cautions(app, id_).startswith("7 500 € seraient à rendre")
 
@@ -336,7 +336,7 @@ def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: A
     sheet = app.subsidies.sheet(id_)
     cost = replace(sheet.costs[0], own=replace(sheet.costs[0].own, planned=Decimal(170_000)))
     sheet = replace(sheet, row=replace(sheet.row, today=PAID_ON), costs=(cost,))
-    assert plain(phrases.share_sentence(sheet)) == "71 % par Région, qui en accepte 75 % (sur la prévision)"
+    assert plain(phrases.share_sentence(sheet)) == "Région : 71 %, pour un plafond de 75 % (sur la prévision)"
 
 
 def test_only_public_money_counts_for_the_thresholds_tv_net_03(app: Application) -> None:
@@ -552,3 +552,24 @@ def test_the_search_finds_a_subsidy_by_its_funder_and_its_action_by_its_name(app
     id_ = asked(app, funder="Feder", action="Ruches")
     assert [each.place for each in app.search.find("feder").answers] == [Subsidies(id_)]
     assert [each.passage.title for each in app.search.find("ruches").answers] == ["Ruches", "Ruches 2026"]
+
+
+def test_a_paper_of_the_association_serves_every_request_of_its_year(app: Application) -> None:
+    first, second = asked(app), asked(app, funder="État")
+    app.subsidies.keep(first, StepKind.REQUEST, Paper.BUDGET, [("Budget.pdf", b"budget")])
+
+    def budget() -> list[str]:
+        return [name for each in app.subsidies.dossier(second).papers for name, _digest in each.kept]
+
+    assert budget() == ["Budget.pdf"]
+    app.store.clock = FixedClock(datetime(2028, 1, 2, tzinfo=UTC))
+    assert budget() == []
+
+
+def test_a_request_names_the_line_that_has_no_forecast(app: Application) -> None:
+    id_ = asked(app)
+    spend(app, id_, "Salles", 0, 900)
+    spend(app, id_, "Salaires", 7700)
+    dossier = app.subsidies.dossier(id_)
+    assert plain(dossier.papers[0].lacks[-1]) == "Prévision de « Salaires », dans les dépenses"
+    assert "Salaires 0 €" not in plain(pages_of(app.subsidies.gather(dossier)[0].content))

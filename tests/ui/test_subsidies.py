@@ -93,6 +93,7 @@ def test_a_subsidy_is_followed_from_its_request_to_its_final_account(
     hands.click(dialog.sent_button)
     fill(opened, hands, done_on=f"02/01/{year}")
     assert view.pill.text == "Décision attendue"
+    assert (view.papers.entries.isVisible(), "demande.zip" in view.papers.copy.text()) == (False, True)
 
     step(view, hands, 1)
     fill(opened, hands, done_on=f"12/01/{year}", granted="24000")

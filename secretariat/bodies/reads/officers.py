@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from datetime import date, timedelta
 
@@ -117,8 +118,14 @@ def _officers(session: Session, mandates: Iterable[MandateRow], on: date) -> tup
     people = {row.id: row for row in session.scalars(select(Party).where(Party.id.in_(held)))} if held else {}
     for theirs in held.values():
         theirs.sort(key=lambda mandate: (PROTOCOL_ORDER[mandate.function], mandate.body_kind is BodyKind.BOARD))
-    order = sorted(held, key=lambda id_: (PROTOCOL_ORDER[held[id_][0].function], people[id_].sort_key, id_))
+    order = sorted(held, key=lambda id_: (*_precedence(held[id_][0]), people[id_].sort_key, id_))
     return tuple(_officer(people[person_id], held[person_id]) for person_id in order)
+
+
+def _precedence(mandate: MandateRow) -> tuple[int, float]:
+    """« 1re vice-présidente » comes before « 2e », and both before one without a rank."""
+    rank = re.match(r"[0-9]{1,2}", mandate.title)
+    return PROTOCOL_ORDER[mandate.function], int(rank[0]) if rank else float("inf")
 
 
 def _officer(person: Party, mandates: list[MandateRow]) -> OfficerRow:

@@ -45,7 +45,8 @@ class PressPapersService(WritingActions):
             own, (today, approved) = association_sheet(session), self._figures(session, now)
             is_caledonian = own.territory is Territory.CALEDONIE
             about = (own.tagline and f"{own.tagline.rstrip('.')}.",
-                     figures_words(own.name, approved or today, is_caledonian=is_caledonian), own.website)  # fmt: skip
+                     figures_words(own.name, approved or today, is_caledonian=is_caledonian, is_past=bool(approved)),
+                     own.website)  # fmt: skip
             contact = next((each.contact for each in reads.releases(session, now) if each.contact), "")
             return ReleaseStart(
                 figures=figures_words(own.name, today, is_caledonian=is_caledonian),

@@ -77,7 +77,7 @@ def state_text(project: ProjectRow) -> str:
         return _(project.follow_ups[-1].advance.label)
     if stage in (Stage.READY, Stage.FOLLOWED, Stage.CLOSED) and current is not None and current.opinion is not None:
         return _(current.opinion.label)
-    return _(stage.label)
+    return _("Rapporteurs to name") if stage is Stage.REVIEW and not project.reviews else _(stage.label)
 
 
 def call_text(project: ProjectRow) -> str:

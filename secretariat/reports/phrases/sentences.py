@@ -7,7 +7,7 @@ from fractions import Fraction
 
 from secretariat.base import formats
 from secretariat.base.formats import number
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import _, language, ngettext
 from secretariat.reports.phrases import asides, basis_text, change_text, kind_in_sentence, value_text
 from secretariat.reports.rows import Figure, Report
 from secretariat.reports.rules import SHARED_OUT, Card
@@ -37,6 +37,11 @@ def _members(count: int) -> str:
     return ngettext("{count} member", "{count} members", count, shown=number(count))
 
 
+def _in_sentence(figure: Figure) -> str:
+    """A month has no capital in French."""
+    return figure.name.lower() if figure.indicator.card is Card.MONTHS and language() == "fr" else figure.name
+
+
 def _largest(report: Report, figures: Sequence[Figure]) -> str:
     card, top = figures[0].indicator.card, max(figure.value for figure in figures)
     firsts = [figure for figure in figures if figure.value == top]
@@ -49,7 +54,7 @@ def _largest(report: Report, figures: Sequence[Figure]) -> str:
         said = _participations(top)
     elif card is Card.JOBS:
         said = ngettext("{count} job represented", "{count} jobs represented", top, shown=number(top))
-    names = ", ".join(figure.name for figure in firsts)
+    names = ", ".join(_in_sentence(figure) for figure in firsts)
     if len(firsts) > _MOST_LEVEL:
         return ""
     if len(firsts) > 1:

@@ -36,6 +36,8 @@ def whole_report(report: Report, association: AssociationSheet, logo: bytes | No
     for title, cards in _CHAPTERS:
         shown = [card for card in cards if report.of(card)]
         told = [report.of(card)[0] for card in shown if card not in FACTS]
+        in_tables = {each.indicator.definition for card in shown if card in FACTS for each in report.of(card)}
+        told = [each for each in told if each.indicator.definition not in in_tables]
         if shown or not title:
             chapters.append(Chapter(
                 title=_(title) if title else "", parts=tuple(_part(report, card, _MOST.get(card)) for card in shown),

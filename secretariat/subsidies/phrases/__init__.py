@@ -89,12 +89,12 @@ def second_line(row: SubsidyRow) -> str:
 
 
 def share_sentence(sheet: SubsidySheet) -> str:
-    """« 72 % par Région Arvenne, qui en accepte 75 % »."""
+    """« Région Arvenne : 72 %, pour un plafond de 75 % »: the article of a name is not known."""
     row = sheet.row
     if not sheet.cost:
         return ""
     share = percent_text(figures.whole_percent(row.amount, sheet.cost + (row.volunteering or 0)))
-    said = _("{share} by {funder}, who accepts {cap}") if row.cap_percent else _("{share} by {funder}")
+    said = _("{funder}: {share}, for a ceiling of {cap}") if row.cap_percent else _("{funder}: {share} of the cost")
     said = said.format(share=share, funder=row.funder, cap=percent_text(row.cap_percent))
     return _("{share} (on the forecast)", share=said) if sheet.kept and sheet.cost != sheet.kept else said
 

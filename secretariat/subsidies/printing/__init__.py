@@ -116,7 +116,8 @@ class Writer:
         row, sheet, association = self._row, self._sheet, self._association
         reached = " · ".join(filter(None, (formats.phone(association.phone) if association.phone else "",
                                            association.email, association.website)))
-        lines = [(self._line(each), self._sum(each.own.planned)) for each in self._by_account()]
+        lines = [(self._line(each), self._sum(each.own.planned) if each.own.planned else _BLANK[:3])
+                 for each in self._by_account()]
         return [
             self._facts(_("The request"), (_("Addressed to"), row.funder), (_("Financial years"), row.years),
                         (_("Amount asked for"), self._sum(row.asked))),
@@ -189,9 +190,10 @@ class Writer:
 
     def _power(self) -> list[Part]:
         giver, row = self._dossier.representative or _BLANK, self._row
+        signer = self._sheet.answers.get("signer", "")
         said = _("{giver}, legal representative of {association}, gives power to {signer} to sign the request for a "
                  "subsidy “{title}” addressed to {funder}.", giver=giver, association=self._association.name,
-                 signer=self._sheet.answers.get("signer", ""), title=row.title, funder=row.funder)  # fmt: skip
+                 signer=signer + "," * ("," in signer), title=row.title, funder=row.funder)  # fmt: skip
         return [Part(title=row.title, prose=(said,)), self._signature(_("Signature"), signer=giver)]
 
 

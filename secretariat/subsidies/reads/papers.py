@@ -22,7 +22,7 @@ from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.subsidies import phrases
 from secretariat.subsidies.reads import financial_year, subsidies, year_holding, year_total
 from secretariat.subsidies.reads.sheets import accounts_votes
-from secretariat.subsidies.records import Funder
+from secretariat.subsidies.records import Funder, SubsidyFile
 from secretariat.subsidies.rows import Activity, SubsidySheet
 from secretariat.subsidies.rows.papers import Dossier, PaperRow
 from secretariat.subsidies.rules import StepKind
@@ -30,6 +30,7 @@ from secretariat.subsidies.rules.papers import GAP, PAPERS, QUESTIONS, STORY, Pa
 
 ActivityOf = Callable[[Session, int], Activity]
 _AUDITOR_WORDS = ("commissaire", "auditor")
+_COMMON = (Paper.ACCOUNTS, Paper.AUDITOR, Paper.BUDGET)
 _BUDGET_DAYS = 400  # an older one is that of another year
 
 
@@ -74,7 +75,21 @@ class _Finding:
                                detail=", ".join(each.name for each in own),
                                kept=tuple((each.name, each.digest) for each in own))  # fmt: skip
             elif row is not None:
-                yield row
+                yield self._given_before(row) if self._is_request and row.readiness is Readiness.MISSING else row
+
+    def _given_before(self, row: PaperRow) -> PaperRow:
+        """A paper of the association is given once: that of another request of this year, if no vote came since."""
+        if row.paper not in _COMMON:
+            return row
+        since = year_holding(self._session, self._today).starts_on
+        if self._vote is not None and row.paper in (Paper.ACCOUNTS, Paper.AUDITOR):
+            since = max(since, self._vote.held_on)
+        query = select(SubsidyFile).filter_by(step=StepKind.REQUEST, paper=row.paper)
+        file = self._session.scalar(query.where(SubsidyFile.added_on >= since).order_by(SubsidyFile.id.desc()).limit(1))
+        if file is None:
+            return row
+        return replace(row, readiness=Readiness.READY, kept=((file.name, file.digest),),
+                       detail=_("{name}, taken from another request", name=file.name))  # fmt: skip
 
     def remark(self) -> str:
         """That newer accounts are about to be voted."""
@@ -95,6 +110,9 @@ class _Finding:
             _("Seat, in the settings"): association.city, _("Legal representative, in the bodies"): self._first,
             _("Expenses of the action"): "yes" if (sheet.planned if self._is_request else sheet.kept) else "",
         }  # fmt: skip
+        for each in sheet.costs if self._is_request and sheet.planned else ():
+            if not each.own.planned:
+                given[_("Forecast of “{label}”, in the expenses", label=each.label)] = ""
         for each in () if self._is_request else sheet.gaps:
             given[_("Gap of “{label}”", label=each.label)] = sheet.answers.get(f"{GAP}{each.id}")
         lacks = tuple(label for label, answer in given.items() if not answer)

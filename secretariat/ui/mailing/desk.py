@@ -189,6 +189,8 @@ class WritingPage(LettersPage):
         self.options.show_kinds([(each.name, _(each.label)) for each in text.kinds or (text.wording,)], text.kind)
         self.list.newcomer.set_payers(found.members)
         self.list.show_readers(text.detail_title)
+        if before is None:  # not who was read last in another writing
+            self.list.table.selectRow(0)
         self.show_parts()
         self.check()
         if before is None and not self.readers.all and may_add(self.place):

@@ -14,7 +14,7 @@ from secretariat.application import Application
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.paths import safe_file_name
 from secretariat.directory.places import NewRelease, Place, Press, SendingRelease
-from secretariat.press.phrases import coverage_words
+from secretariat.press.phrases import coverage_words, unapproved_words
 from secretariat.press.rows import CoverageRow, PressContactRow, ReleaseRow
 from secretariat.press.rules import ContactKind
 from secretariat.ui.act import act
@@ -86,10 +86,11 @@ class PressPage(Page):
                            _("A new one begins with today’s figures of the association."))
 
         def offer(row: ReleaseRow) -> list[Offer]:
+            see: Offer = (_("See the page"), partial(self.print_release, row), True)
+            change: Offer = (_("Edit"), partial(self.edit_release, row), self._can_write)
             return [
                 (_("Send the release…"), partial(self.context.go_to, SendingRelease(row.id)), self._can_write),
-                (_("See the page"), partial(self.print_release, row), True),
-                (_("Change the release"), partial(self.edit_release, row), self._can_write),
+                *((change, see) if unapproved_words(row) else (see, change)),
                 (_("New press mention"), partial(self.edit_article, None, row.id), self._can_write),
             ]
 

@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 
 from PySide6.QtCore import Signal
+from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import QStackedWidget
 
 from secretariat.base.formats import NOTHING, day_month
@@ -17,6 +18,7 @@ from secretariat.directory.places import Place
 from secretariat.reports import phrases
 from secretariat.reports.rows import Figure, Line, Report, ReportSheet
 from secretariat.reports.rules import Card, Lead, Unit, change
+from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.reports.cards import ALL
 from secretariat.ui.shown_list import export_shown, list_of
@@ -29,7 +31,7 @@ from secretariat.ui.widgets.rows_view import RowsView
 
 CHANGED = "changed"
 """The key of the list of the figures that changed since they were frozen."""
-_WIDTH = 364
+_WIDTH, _AROUND = 364, 24
 _LEADS: dict[Lead, tuple[str, Callable[[int], Place]]] = {
     Lead.MEMBER: (N_("Open the record"), places.OneMember),
     Lead.EVENT: (N_("See in Events"), places.OneEvent),
@@ -44,6 +46,11 @@ _LEADS: dict[Lead, tuple[str, Callable[[int], Place]]] = {
     Lead.PRESS: (N_("See the coverage"), lambda _id: places.Press("coverage")),
 }
 _AMOUNTS = {Unit.MONEY: (N_("Sum"), 104), Unit.MINUTES: (N_("Duration"), 84)}
+_COUNTS = {
+    **dict.fromkeys(("jobs", "job", "size"), (N_("Headcount"), 84)),
+    **dict.fromkeys(("participations", "events", "kind", "month", "firm", "presence"), (N_("Who were there"), 84)),
+    **dict.fromkeys(("came", "area", "comers", "people", "organisations"), (N_("Participations"), 116)),
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -132,7 +139,7 @@ class BehindPanel(Panel):
         what = phrases.label_of(report, replace(figure, name=""))
         self._say(_("Behind this figure"), _("{name}: {figures}", name=what, figures=value),
                   " · ".join(filter(None, about)), figure, said if figure.key in sheet.changed else "")  # fmt: skip
-        title, wide = _AMOUNTS.get(unit, (N_("How many"), 84))
+        title, wide = _AMOUNTS.get(unit) or _COUNTS.get(figure.key.partition(":")[0], (N_("How many"), 84))
         shape = _Shape(
             any(each.on for each in lines),
             (_(title), wide) if any(each.amount is not None for each in lines) else None,
@@ -169,7 +176,10 @@ class BehindPanel(Panel):
             rows.append(Behind(id=key, key=key, label=name, amount=was, value=old, other=now, other_value=new))
         self._say(_("Since the report was frozen"), phrases.changed_text(len(rows)),
                   _("The report stays as it was frozen. “Make the report again” begins another version."))  # fmt: skip
-        self._list(_Shape(False, (_("When frozen"), 96), (_("Today"), 104)), self.title.whole_text(), rows)
+        metrics = QFontMetrics(theme.current().font("body"))
+        then, today = (max([least, *(metrics.horizontalAdvance(text) + _AROUND for text in texts)]) for least, texts
+                       in ((72, [each.amount for each in rows]), (104, [each.other for each in rows])))  # fmt: skip
+        self._list(_Shape(False, (_("When frozen"), then), (_("Today"), today)), self.title.whole_text(), rows)
 
     def _say(self, over: str, title: str, subtitle: str, figure: Figure | None = None, today: str = "") -> None:
         self._over.setText(over)

@@ -14,7 +14,7 @@ from secretariat.subsidies.phrases.papers import readiness_text
 from secretariat.subsidies.rows import SubsidyRow, SubsidySheet
 from secretariat.subsidies.rows.papers import Dossier, PaperRow
 from secretariat.subsidies.rules import PAID, StepKind
-from secretariat.subsidies.rules.papers import STORY, Readiness
+from secretariat.subsidies.rules.papers import STORY, Paper, Readiness
 from secretariat.ui import draw
 from secretariat.ui.widgets.basics import button, label, row
 from secretariat.ui.widgets.charts import Legend, StackBar
@@ -142,7 +142,9 @@ class PapersCard(Card):
         self.count, self.entries = label("", "small"), EntryList(spacing=10)
         self.sent_button = button(_("Sent on…"), "link", icon="send", on=sent, compact=True)
         self._papers: tuple[PaperRow, ...] = ()
-        self.add(row(label(_("The dossier"), "sub"), None, self.count), self.entries, row(self.sent_button, None))
+        self.copy = label("", "small", wrap=True)
+        self.add(row(label(_("The dossier"), "sub"), None, self.count), self.entries, self.copy,
+                 row(self.sent_button, None))  # fmt: skip
 
     def show_dossier(self, dossier: Dossier, *, can_write: bool) -> None:
         self._papers, known = dossier.wanted, len(self.entries.lines())
@@ -152,6 +154,12 @@ class PapersCard(Card):
         for at, made in enumerate(self.entries.lines()[known:], known):
             made.clicked.connect(partial(self._choose, at))
         sent_on = dossier.sheet.row.step(dossier.step).done_on
+        kept = [each.name for each in dossier.sheet.files if (each.step, each.paper) == (dossier.step, Paper.DOSSIER)]
+        self.copy.setText(_("“{name}” is kept as it left, among the files.", name=kept[-1]) if kept
+                          else _("It has left: there is nothing more to gather."))  # fmt: skip
+        self.copy.setVisible(sent_on is not None)
+        for part in (self.count, self.entries):
+            part.setVisible(sent_on is None)
         said = _("Dossier sent on {day}", day=formats.date_text(sent_on)) if sent_on else _("Sent on…")
         self.sent_button.setText(said)
         self.sent_button.setEnabled(can_write)
