@@ -15,6 +15,8 @@ from secretariat.store.units import WriteUnit
 
 # What follows from an action on another record.
 _IN_PASSING = frozenset(each.key for each in (Party.extra, Party.parent_id, Party.version))
+_FEW = 500
+"""Beyond so many links, as in an import, reading every merge is shorter than naming them."""
 
 
 def refuse_absorbed(unit: WriteUnit) -> None:
@@ -23,7 +25,10 @@ def refuse_absorbed(unit: WriteUnit) -> None:
         return
     if not (named := set(_named(unit))):
         return
-    for absorbed_id, kept_id in unit.session.execute(select(PartyMerge.absorbed_id, PartyMerge.kept_id)):
+    query = select(PartyMerge.absorbed_id, PartyMerge.kept_id)
+    if len(named) <= _FEW:
+        query = query.where(PartyMerge.absorbed_id.in_({id_ for _table, id_ in named}))
+    for absorbed_id, kept_id in unit.session.execute(query):
         from secretariat.lives.reads.fates import SEALED
 
         if any(id_ == absorbed_id and table not in SEALED for table, id_ in named):
