@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 
 from secretariat.base import formats
@@ -39,19 +39,24 @@ def project_lines(facts: Facts) -> Iterable[TodayLine]:
         first = min(projects, key=lambda each: each.closes_on)
         title = ngettext("Notify {count} opinion of the committee", "Notify {count} opinions of the committee",
                          len(projects))  # fmt: skip
-        yield _line(first, title, ", ".join(each.title for each in projects), first.closes_on, today)
+        yield _line(first, title, _first_of([each.title for each in projects]), first.closes_on, today)
     if silent:
         yield TodayLine(
             key="project-news", urgency=Urgency.WEEK, icon="mail", tone="info",
             title=ngettext("Ask for news of {count} project", "Ask for news of {count} projects", len(silent)),
-            detail=", ".join(each.title for each in silent), verb=_("Write"), place=AskingNews(),
+            detail=_first_of([each.title for each in silent]), verb=_("Write"), place=AskingNews(),
         )  # fmt: skip
     if late := facts.late_actions:
         yield TodayLine(
             key="late-actions", urgency=Urgency.WEEK, icon="compass", tone="warn",
             title=ngettext("{count} action is late", "{count} actions are late", len(late)),
-            detail=", ".join(each.name for each in late), verb=_("See"), place=Objectives(only_late=True),
+            detail=_first_of([each.name for each in late]), verb=_("See"), place=Objectives(only_late=True),
         )  # fmt: skip
+
+
+def _first_of(titles: Sequence[str]) -> str:
+    """Titles are long: the line holds one."""
+    return _("{name} and {count} more", name=titles[0], count=len(titles) - 1) if titles[1:] else titles[0]
 
 
 def _line(project: ProjectRow, title: str, detail: str, due_on: date, today: date) -> TodayLine:
