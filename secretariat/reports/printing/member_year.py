@@ -71,8 +71,10 @@ def year_page(member: MemberYear, year: MembersYear, stationery: Stationery) -> 
         rows.append((pgettext("gatherings", "Others"), others))
     matrix = []
     for name, each in rows:
-        months = Counter((visit.on.month - first) % 12 for visit in each)
-        matrix.append((name, tuple(months[rank] for rank in range(12))))
+        months = [0] * 12
+        for visit in each:
+            months[visit.on.month - first] += 1
+        matrix.append((name, tuple(months)))
     return replace(page, events_title=_("Your gatherings, month by month"), matrix=tuple(matrix))
 
 

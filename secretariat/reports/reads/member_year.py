@@ -76,15 +76,12 @@ def _visits(session: Session, span: Span, now: datetime, unnamed: set[int]) -> d
     ids = {each.event.id for each in counted}
     held = select(Event.id, Event.guest_price, Body.name).outerjoin(Body, Body.id == Event.body_id)
     events = {id_: (price, group or "") for id_, price, group in session.execute(held.where(Event.id.in_(ids)))}
-    paid = select(Registration.id, Registration.price).where(Registration.event_id.in_(ids))
-    prices = dict(session.execute(paid).all())
     for each in counted:
         event = each.event
         guest_price, group = events[event.id]
         found[each.member_id].append(
-            Visit(event_id=event.id, title=event.title, on=event.held_on, kind=event.kind, kind_name=event.kind_name,
-                  group=group, who=each.who, name="" if each.person_id in unnamed else each.name,
-                  price=prices[each.registration_id], guest_price=guest_price)
+            Visit(event.id, event.title, event.held_on, event.kind, event.kind_name, group, each.who,
+                  "" if each.person_id in unnamed else each.name, each.price, guest_price)
         )  # fmt: skip
     return found
 

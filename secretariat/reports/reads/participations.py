@@ -59,24 +59,21 @@ def participations(session: Session, span: Span, now: datetime) -> tuple[Partici
     came = Registration.__table__.c
     query = select(
         came.id, came.event_id, came.person_id, came.folded_name, came.name, came.organisation_id,
-        came.organisation_name,
+        came.organisation_name, came.price,
     ).join(Event, Event.id == came.event_id)  # fmt: skip
     query = query.where(came.state == RegistrationState.PRESENT, *_held(span, time_zone(session), now))
     found: dict[object, Participation] = {}
-    for id_, event_id, person_id, folded, name, firm_id, firm in session.execute(
+    for id_, event_id, person_id, folded, name, firm_id, firm, price in session.execute(
         query.order_by(Event.starts_at, Event.id, came.id)
-    ):
-        event = events[event_id]
-        members = (
-            party for party in (firm_id, person_id) for stay in by_party.get(party, ()) if stay.covers(event.held_on)
-        )
+    ).all():
+        event, member_id = events[event_id], None
+        for stay in by_party[person_id] + by_party[firm_id]:  # the firm before the person
+            if stay.covers(event.held_on):
+                member_id = stay.party_id
         # Two lines of one record are one person; two guests of one name were counted at the door, and are two.
         found.setdefault(
             (event_id, person_id) if person_id else id_,
-            Participation(
-                registration_id=id_, event=event, who=person_id or folded or name, person_id=person_id,
-                name=name, organisation_id=firm_id, organisation_name=firm, member_id=next(members, None),
-            ),
+            Participation(event, person_id or folded or name, person_id, name, firm_id, firm, member_id, price),
         )  # fmt: skip
     return tuple(found.values())
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
+from typing import NamedTuple
 
 from secretariat.bodies.rows import HoursRow
 from secretariat.books.rules.periods import Span
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Visit:
+class Visit(NamedTuple):
     """One participation. ``kind`` is the key of its kind of event, ``group`` the club or commission that held it.
 
     ``who`` tells people apart; ``name`` is empty for who objects to being named.

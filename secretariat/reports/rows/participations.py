@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -21,14 +23,12 @@ class HeldEvent:
     expected: int
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Participation:
+class Participation(NamedTuple):
     """One person at one event. ``member_id`` is the party that was a member that day, nothing for a guest.
 
     ``who`` tells people apart: the id of a record, or the folded name of somebody who has none.
     """
 
-    registration_id: int
     event: HeldEvent
     who: int | str
     person_id: int | None
@@ -36,6 +36,7 @@ class Participation:
     organisation_id: int | None
     organisation_name: str
     member_id: int | None
+    price: Decimal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
