@@ -76,6 +76,7 @@ OWN = {
     "interchange/facturx.py": "writes XML, and reads none",
     "mailing/service/taking.py": "messages written here a moment ago, in a file without a name",
     "selftest.py": "PDFs written here",
+    "subsidies/printing/packing.py": "writes an archive, and reads none",
     "ui/theme.py": "the program's own fonts",
     "ui/home/help.py": "names libraries",
     "ui/mailing/desk_compose.py": "PDFs written here, or anew by the process apart",

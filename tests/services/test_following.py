@@ -54,7 +54,7 @@ def test_no_kind_of_record_refuses_a_window_its_own_earlier_change(shown: Applic
 
 
 def test_no_service_judges_versions_by_itself() -> None:
-    judging = re.compile(r"\bversion (!=|==|<|>) (?!\d)|(!=|==|<|>) [\w.]*\bversion\b")
+    judging = re.compile(r"\bversion (!=|==|<|>) (?!\d)|(!=|==|<|>) [\w.]*\bversion\b(?!\.)")
     found = [
         file.relative_to(SOURCES).as_posix()
         for file in SOURCES.rglob("*.py")

@@ -328,7 +328,9 @@ def test_a_reminder_carries_the_call_and_on_demand_the_bank_details(app: Applica
 
 def test_the_card_that_goes_with_a_letter_is_the_readers_own(app: Application, members: dict[str, int]) -> None:
     letters = app.member_letters.to(list(members.values()))
-    assert [(each.label, each.is_on) for each in letters.enclosures][1:] == [("Carte de membre 2027", False)]
+    assert [(each.label, each.is_on) for each in letters.enclosures][1:] == [
+        ("Carte de membre 2027", False), ("Votre année avec nous", False),
+    ]  # fmt: skip
     for each in letters.addressees:
         (card,) = letters.files(each, ["card"])
         assert each.name in flat(pages_of(card.content))

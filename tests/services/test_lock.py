@@ -36,9 +36,11 @@ from tests.services.dues_sample import called, terms
 JUNE, YEAR_END, TODAY = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 20)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
 NO_FIGURES = {
-    "scale_line", "scale_reduction", "bank_statement", "event", "event_option", "registration", "registration_payment"
+    "scale_line", "scale_reduction", "bank_statement", "event", "event_option", "registration", "registration_payment",
+    "subsidy", "subsidy_step", "expense", "expense_share", "project", "hour_rate",
 }  # fmt: skip
-"""Tables with amounts that are in no account: prices, what a file said of its own lines, what is noted of places."""
+"""Tables with amounts that are in no account: prices, what a file said of its own lines, what is noted of places,
+subsidies and projects, and what an hour is worth: none of them makes an entry."""
 
 
 def pay(app: Application, party_id: int, amount: str, paid_on: date = JUNE, **more: Any) -> int:

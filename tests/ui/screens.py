@@ -118,8 +118,8 @@ SCREENS: dict[str, Way] = {
     "debts": lambda window: window.go_to(LateDues()),
     "payments": _payments,
     "pile": lambda window: window.go_to(NewSlip()),
-    "subsidies": lambda window: window.go_to(Subsidies()),
     "subsidy": lambda window: window.go_to(Subsidies(1)),
+    "subsidies": lambda window: window.go_to(Subsidies()),  # at the one that was shown last
     "accountant": lambda window: window.go_to(Accountant()),
     "headcounts": lambda window: window.go_to(Headcounts()),
     "bank": _bank,

@@ -173,7 +173,8 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     settle(opened)
     name = f"Dossier-{last_year(opened).first_on.year}.zip"
     with zipfile.ZipFile(home / name) as archive:
-        assert [Path(each).suffix for each in archive.namelist()] == [".pdf", ".txt", ".xlsx", ".pdf"]
+        assert [Path(each).suffix for each in archive.namelist()] == [".pdf", ".txt", ".xlsx", ".pdf", ".pdf"]
+        assert "volat" in archive.namelist()[-1], "hours were given last year"
     assert (notices[-1].written, view.make.text()) == (home / name, "Refaire le dossier")
     assert notices[-1].on_action is not None
     notices[-1].on_action()

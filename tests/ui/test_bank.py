@@ -324,7 +324,7 @@ def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: Ha
     assert isinstance(page, DuesPage)
     next(each for each in page.tabs.findChildren(QAbstractButton) if each.isChecked()).setFocus()
     press(hands, "Right", "Right")
-    assert page.tabs.current() == "scale"
+    assert page.tabs.current() == "subsidies"
 
 
 def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindow, hands: Hands) -> None:
@@ -336,5 +336,5 @@ def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindo
     hands.press("Ctrl+PgDown")
     hands.wait(READ_MS)
     assert page.bank.isAncestorOf(opened.focusWidget())
-    hands.press("Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab")
+    hands.press("Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab")
     assert page.tabs.current() == "debts"

@@ -123,7 +123,7 @@ def test_a_form_and_an_import_read_the_same_day_alike() -> None:
     unlike = [
         f"{place} {node.args[0].value}"
         for place, node, _tense in _calls("add")
-        if isinstance(node.args[0], ast.Constant) and str(node.args[0].value) in DATES
+        if node.args and isinstance(node.args[0], ast.Constant) and str(node.args[0].value) in DATES
         and ast.unparse(node.args[2]).startswith("DateEdit(")
         and not ast.unparse(node.args[2]).startswith(f"DateEdit({DATES[str(node.args[0].value)]}")
     ]

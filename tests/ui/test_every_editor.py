@@ -389,7 +389,7 @@ ELSEWHERE = {
 
 
 def test_every_editor_is_walked() -> None:
-    files = {name for name, text in sources().items() if re.search(r"\bversion=", text)}
+    files = {name for name, text in sources().items() if re.search(r"\bversion=|\*\*naming\(", text)}
     assert files == {each.made_in for each in EDITORS} | ELSEWHERE.keys()
 
 

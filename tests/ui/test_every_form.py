@@ -33,6 +33,7 @@ from secretariat.directory.places import (
     Dues,
     DuesCall,
     Headcounts,
+    LateDues,
     MailToRedo,
     PersonalData,
     Sitting,
@@ -158,6 +159,8 @@ def in_campaign(step: Callable[[Any], object]) -> Way:
 
 
 def instalments(window: MainWindow) -> None:
+    window.go_to(LateDues())
+    settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.debts.row_menu(page.debts.list.table.current_row())
@@ -173,6 +176,8 @@ def a_note(window: MainWindow) -> None:
 
 
 def an_exchange(window: MainWindow) -> None:
+    window.go_to(LateDues())
+    settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
     page.debts.sheet.exchange_asked.emit()

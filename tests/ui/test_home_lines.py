@@ -37,6 +37,9 @@ def _made(kind: type[Place], opened: MainWindow) -> Place:
         "mailing_id": write_to(app, Channel.EMAIL) if kind is places.OneMailing else 0,
         "year": app.association.period().year,
         "payment_ids": tuple(each.id for each in app.dues.payments()[:1]),
+        "pledge_id": app.pledges.pledges()[0].id,
+        "release_id": app.press.releases()[0].id,
+        "project_id": 1,
     }
     if kind is places.Invoicing:
         due = app.dues.campaign_sheet().rows[0]

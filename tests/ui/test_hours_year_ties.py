@@ -43,8 +43,8 @@ def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
     assert hours.proposal.isVisible()
     hands.click(hours.proposal.all)
     settle(opened)
-    assert len(hours.model.rows) == before + sum(len(each.people) for each in waiting)
-    assert not hours.proposal.isVisible()
+    assert len(hours.model.rows) == before + sum(len(each.people) for each in waiting if each.minutes)
+    assert hours.proposal.isVisible() == any(not each.minutes for each in waiting), "no length is guessed"
     hands.click(hours.papers)
     choose(opened, QApplication.activePopupWidget(), "Annexe")
     assert "864000" in texts(preview_shown()._content)[0]

@@ -168,7 +168,7 @@ def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: Main
     assert sheet.field.selectedText() == "06 39 98 77", "the last search is there again"
     hands.press("Return")
     assert gone == [NotingCall(debtor.id), OneMember(debtor.id)]
-    hands.wait(60_000)
+    hands.wait(61_000)  # a clock of a minute is only right to the second
     hands.press("Ctrl+K")
     assert [part.heading for part in sheet.lines.parts] == ["Récemment", "Souvent"]
     assert titles(sheet)[0] == debtor.name

@@ -66,6 +66,7 @@ OPENERS = {
     "store/engine.py": "a file that does not exist yet",
     "store/restoring.py": "a file that nobody has open",
     "store/seal.py": "a new copy; the file itself only in another process",
+    "subsidies/service/dossiers.py": "a new file, made by replacing",
     "meetings/voting/transfer.py": "a new file of voters, put in its place when it is whole",
     "ui/drafts.py": "the drafts of the seat",
     "ui/home/help.py": "the help of the program, and the licences",
@@ -80,6 +81,7 @@ OPENERS = {
     "ui/printing.py": "a PDF that was just written",
     "ui/search/documents.py": "a new copy of a document",
     "ui/stylesheet.py": "the colours and the style of the program",
+    "ui/subsidies/files.py": "a new copy of a paper of a subsidy",
     "ui/theme.py": "drawings of the program",
 }
 READING = {"read_bytes", "read_text", "write_bytes", "write_text"}
