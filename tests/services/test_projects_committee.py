@@ -23,6 +23,7 @@ from secretariat.projects.commands import Schedule
 from secretariat.projects.reads import opinions_between
 from secretariat.projects.rules import Opinion, Stage
 from secretariat.projects.service.base import ProjectStep
+from secretariat.search.rules import Group
 from tests.helpers.reading import pages_of, said
 from tests.helpers.tables import assert_undoable
 from tests.services.projects_sample import CLOSES_ON, HELD_ON, Committee
@@ -234,3 +235,11 @@ def test_a_committee_does_not_sit_twice_at_the_same_hour(committee: Committee) -
     committee.meeting = None
     with pytest.raises(Invalid, match="siège déjà"):
         committee.schedule(committee.read("Ibis"))
+
+
+def test_the_search_tells_the_opinion_that_was_adopted(app: Application, committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()), Opinion.REFUSED)
+    committee.open()
+    committee.vote(project)
+    (found,) = app.search.find("hydra", group=Group.DECISIONS).answers
+    assert "refusé" in found.passage.detail.lower()

@@ -573,3 +573,29 @@ def test_a_request_names_the_line_that_has_no_forecast(app: Application) -> None
     dossier = app.subsidies.dossier(id_)
     assert plain(dossier.papers[0].lacks[-1]) == "Prévision de « Salaires », dans les dépenses"
     assert "Salaires 0 €" not in plain(pages_of(app.subsidies.gather(dossier)[0].content))
+
+
+def test_a_story_does_not_keep_a_cost_that_has_changed(app: Application) -> None:
+    id_ = granted(app)
+
+    def told() -> tuple[str, bool]:
+        dossier = app.subsidies.dossier(id_)
+        return plain(dossier.story), any(each.detail == "relu" for each in dossier.papers)
+
+    spend(app, id_, "Salaires", 900)
+    app.subsidies.save_answers(SaveAnswers(subsidy_id=id_, answers={"story": app.subsidies.dossier(id_).story}))
+    spend(app, id_, "Salles", 50)
+    assert told() == ("L’action a coûté 950 €.", True)
+    app.subsidies.save_answers(SaveAnswers(subsidy_id=id_, answers={"story": "Six ateliers pour 950 €."}))
+    assert told() == ("Six ateliers pour 950 €.", True)
+    spend(app, id_, "Loyer", 5)
+    assert told() == ("Six ateliers pour 950 €.", False)
+
+
+def test_once_its_account_is_sent_a_subsidy_is_judged_by_what_was_paid(app: Application) -> None:
+    id_ = granted(app, 12_000, year_from=2027)
+    app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=70))
+    spend(app, id_, "Salaires", 15_000, 18_000, year=2027)
+    assert cautions(app, id_) == ""
+    render(app, id_)
+    assert cautions(app, id_).startswith("1 500 € seraient à rendre")

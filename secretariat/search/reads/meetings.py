@@ -24,6 +24,7 @@ from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.writing.reads.living import plain_body
 from secretariat.meetings.writing.rules.entries import has_references
 from secretariat.members.records import Party
+from secretariat.projects.records import Examination
 from secretariat.search.reads.people import joined
 from secretariat.search.rows import Passage, Source
 from secretariat.search.rules import Group
@@ -89,12 +90,16 @@ def decisions(session: Session, _now: datetime, _today: date) -> Iterator[Passag
             about=joined(each.source.title, _("Decisions")), heading=joined(decision.reference, detail),
             state=_(decision.state.label),
         )  # fmt: skip
-    votes = select(Resolution.meeting_id, Resolution.state, Resolution.title, Resolution.text)
-    for meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
+    put = select(Examination.resolution_id, Examination.text, Examination.opinion)
+    opinions = {(id_, text): opinion for id_, text, opinion in session.execute(put)}
+    votes = select(Resolution.id, Resolution.meeting_id, Resolution.state, Resolution.title, Resolution.text)
+    for id_, meeting_id, state, title, text in session.execute(votes.order_by(Resolution.id)):
         each = known[meeting_id]
+        # What is adopted of a project may be its refusal.
+        outcome = (state is ResolutionState.ADOPTED and opinions.get((id_, text))) or state
         yield Passage(
             Group.DECISIONS if state in _VOTED else Group.MINUTES, OneMeeting(each.id, MeetingStep.MINUTES),
-            each.source, title, text, joined(_(state.label), each.source.title), each.day,
+            each.source, title, text, joined(_(outcome.label), each.source.title), each.day,
             about=joined(each.source.title, _("Resolution"), _(state.label)), state=_(state.label),
         )  # fmt: skip
 

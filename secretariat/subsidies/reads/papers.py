@@ -26,7 +26,17 @@ from secretariat.subsidies.records import Funder, SubsidyFile
 from secretariat.subsidies.rows import Activity, SubsidySheet
 from secretariat.subsidies.rows.papers import Dossier, PaperRow
 from secretariat.subsidies.rules import StepKind
-from secretariat.subsidies.rules.papers import GAP, PAPERS, QUESTIONS, STORY, Paper, Readiness, form_number
+from secretariat.subsidies.rules.papers import (
+    GAP,
+    PAPERS,
+    PROPOSED,
+    QUESTIONS,
+    READ_AT,
+    STORY,
+    Paper,
+    Readiness,
+    form_number,
+)
 
 ActivityOf = Callable[[Session, int], Activity]
 _AUDITOR_WORDS = ("commissaire", "auditor")
@@ -59,7 +69,8 @@ class _Finding:
         self._votes = accounts_votes(session)
         self._vote = next((each for each in self._votes if each.is_approved), None) if self._is_request else sheet.vote
         self._activity = activity_of(session, self.year)
-        self.story = sheet.answers.get(STORY) or phrases.proposed_story(sheet, self._activity)
+        own = "" if sheet.answers.get(READ_AT) == PROPOSED else sheet.answers.get(STORY)
+        self.story = own or phrases.proposed_story(sheet, self._activity)
         first = self._officers[0] if self._officers else None
         self._first = f"{first.first_name} {first.last_name}".strip() if first else ""
         self.representative = ", ".join((self._first, *first.functions[:1])) if first else ""
@@ -220,6 +231,8 @@ class _Finding:
         sheet = self._sheet
         if not sheet.answers.get(STORY):
             return self._row(Paper.STORY, _("proposed from the figures"), Readiness.TO_READ)
+        if sheet.answers.get(READ_AT, PROPOSED) not in (PROPOSED, f"{sheet.kept:.2f}"):
+            return self._row(Paper.STORY, _("the expenses have changed since"), Readiness.TO_READ)
         if lacks := tuple(each.label for each in sheet.gaps if not sheet.answers.get(f"{GAP}{each.id}")):
             detail = _("gap to explain: {lines}", lines=", ".join(lacks))
             return self._row(Paper.STORY, detail, Readiness.TO_COMPLETE, lacks=lacks)

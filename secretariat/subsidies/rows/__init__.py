@@ -325,10 +325,12 @@ class SubsidySheet:
 
     @property
     def is_spent(self) -> bool:
-        """Whether it is judged by what was paid; by its budget as long as it is asked for, or its years run."""
+        """Whether it is judged by what was paid; by its budget as long as it is asked for, or its years run and no
+        account was sent."""
         row = self.row
         return bool(row.granted) and (row.today > row.closed_on or row.standing is not Standing.RUNNING
-                                      or self.kept > self.planned or self.is_account)
+                                      or self.kept > self.planned or self.is_account
+                                      or row.step(StepKind.REPORT).done_on is not None)
 
     @property
     def cost(self) -> Decimal:

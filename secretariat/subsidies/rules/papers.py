@@ -94,6 +94,8 @@ QUESTIONS = {
 }
 STORY, GAP = "story", "gap:"
 """The other keys of a subsidy's answers; the id of an expense follows the second."""
+READ_AT, PROPOSED = "story_read_at", "proposed"
+"""The key of what the action had cost when its story was read over; the second stands there for a proposed one."""
 _FORMS = {StepKind.REQUEST: ((date.min, "12156*06"),), StepKind.REPORT: ((date.min, "15059*02"),)}
 
 

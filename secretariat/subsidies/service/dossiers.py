@@ -22,12 +22,13 @@ from secretariat.store.attachments import LARGEST, content_of, keep, read_attach
 from secretariat.store.store import Store
 from secretariat.store.units import WriteUnit
 from secretariat.subsidies.commands import SaveAnswers
+from secretariat.subsidies.phrases import proposed_story
 from secretariat.subsidies.reads import financial_year, papers, sheets
 from secretariat.subsidies.records import Expense, Funder, Subsidy, SubsidyFile
 from secretariat.subsidies.rows import Activity
 from secretariat.subsidies.rows.papers import Dossier, Piece
 from secretariat.subsidies.rules import StepKind
-from secretariat.subsidies.rules.papers import PAPERS, SEVERAL, Paper
+from secretariat.subsidies.rules.papers import PAPERS, PROPOSED, READ_AT, SEVERAL, STORY, Paper
 from secretariat.subsidies.service.base import SubsidyActions
 
 if TYPE_CHECKING:
@@ -57,11 +58,16 @@ class DossierActions(SubsidyActions):
             return papers.dossier(unit.session, sheet, step or sheet.row.dossier_step, self._activity)
 
     def save_answers(self, command: SaveAnswers) -> None:
-        """Raises ``Settled``."""
+        """A story that is left as it was proposed goes on following the figures. Raises ``Settled``."""
         with self._store.write("") as unit:
             unit.label(N_("“{title}”: answers recorded"), title=self._open_row(unit, command.subsidy_id).title)
             subsidy = unit.load(Subsidy, command.subsidy_id, command.version)
-            subsidy.answers = {**subsidy.answers, **command.answers}
+            answers = {**subsidy.answers, **command.answers}
+            if story := command.answers.get(STORY):
+                sheet = sheets.sheet(unit.session, subsidy.id, self._today(unit))
+                proposed = proposed_story(sheet, self._activity(unit.session, sheet.row.year_to))
+                answers[READ_AT] = PROPOSED if story.split() == proposed.split() else f"{sheet.kept:.2f}"
+            subsidy.answers = answers
 
     def want_papers(self, subsidy_id: int, step: StepKind, wishes: Mapping[Paper, bool]) -> None:
         """Remember, for all subsidies of its funder, that it wants these papers or not."""

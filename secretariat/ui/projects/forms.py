@@ -97,9 +97,14 @@ class Forms:
             committee_on = counted_back(day, loaded.rules.delays, territory).committee_on
             return "ok", _("Committee by {date}", date=long_date(committee_on))
 
+        followed = [(project.call_title, project.closes_on)] if project else []
+
         def follow_call() -> None:
-            if not closing.text() and call.text() in closings:
+            """The day of the call before gives way; one that was typed stays."""
+            is_left = followed and followed[-1][0] != call.text() and followed[-1][1] == closing.value()
+            if call.text() in closings and (is_left or not closing.text()):
                 closing.set_value(closings[call.text()])
+                followed.append((call.text(), closings[call.text()]))
 
         call.editingFinished.connect(follow_call)
         form.add("title", _("Title of the project"), QLineEdit(), 7, required=True)

@@ -107,7 +107,7 @@ class StoryCard(Card):
         self.add(row(label(_("Story of the action"), "sub"), self.origin, None, self.edit_button), self.text)
 
     def show_dossier(self, dossier: Dossier, *, can_write: bool) -> None:
-        is_proposed = dossier.story and not dossier.sheet.answers.get(STORY)
+        is_proposed = dossier.story and dossier.story != dossier.sheet.answers.get(STORY)
         self.origin.setText(_("proposed from the figures") if is_proposed else "")
         self.text.setText(dossier.story or _("Say in a few lines what was done."))
         self.edit_button.setVisible(can_write)
