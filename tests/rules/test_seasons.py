@@ -129,7 +129,8 @@ def test_who_chooses_the_holiday_has_it_and_is_told() -> None:
 def test_what_was_held_on_a_holiday_is_on_it_again_and_its_year_goes_on() -> None:
     ball = held(date(2027, 7, 14), "Bal 2027 des 20 ans de 2007")
     (line,) = judge(plans.whole_season(ground(ball), NEXT, [ball]), ground(ball))
-    assert (line.day, line.remarks, line.wish.title) == (date(2028, 7, 14), (), "Bal 2028 des 20 ans de 2007")
+    assert (line.day, line.is_ticked, line.wish.title) == (date(2028, 7, 14), True, "Bal 2028 des 20 ans de 2007")
+    assert troubles(line) == [Trouble.HOLIDAY], "said before it is made, not only after"
 
 
 @pytest.mark.parametrize(

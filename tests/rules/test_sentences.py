@@ -23,8 +23,8 @@ TODAY = date(2027, 6, 1)
     ("le 1er", "06-01"), ("le 31", "07-31"), ("le 3 juillet", "07-03"), ("avant le 15/06", "06-15"),
     ("dans deux semaines", "06-15"), ("d’ici quinze jours", "06-15"), ("dans 3 mois", "09-01"),
     ("la semaine prochaine", "06-07"), ("jeudi de la semaine prochaine", "06-10"), ("en fin de semaine", "06-04"),
-    ("fin juin", "06-30"), ("en septembre", "09-01"), ("mi-août", "08-15"), ("le mois prochain", "07-01"),
-    ("sous 10 jours", "06-11"),
+    ("fin juin", "06-30"), ("en septembre", "09-01"), ("mi-août", "08-16"), ("le mois prochain", "07-01"),
+    ("sous 10 jours", "06-11"), ("début novembre", "11-02"), ("fin juillet", "07-30"), ("le 14 juillet", "07-14"),
 ])  # fmt: skip
 def test_a_day_is_read_as_people_say_it(said: str, day: str) -> None:
     assert without_day(f"Rappeler {said}", TODAY) == ("Rappeler", date.fromisoformat(f"2027-{day}"))
@@ -51,6 +51,8 @@ def test_what_is_no_day_to_come_or_the_day_of_something_else_is_not_guessed(said
     ("Devis à envoyer pour le 15/06", [("Devis à envoyer", 15)]),
     ("Envoyer le plan et le tarif demain et relancer M. Roy le 12", [("Envoyer le plan et le tarif", 2),
                                                                      ("Relancer M. Roy", 12)]),
+    ("rdv le 12/06 à 10h", [("Rendez-vous avec Julien à 10h", 12)]),
+    ("Rendez-vous pris jeudi avec Céline", [("Rendez-vous avec Céline", 3)]),
     ("Ne pas oublier de réserver la salle", [("Réserver la salle", None)]),
 ])  # fmt: skip
 def test_a_verb_of_doing_makes_a_task(note: str, tasks: list[tuple[str, int | None]]) -> None:
@@ -62,6 +64,7 @@ def test_a_verb_of_doing_makes_a_task(note: str, tasks: list[tuple[str, int | No
     "S’engage à envoyer le chèque lundi", "A promis d’envoyer le chèque", "Doit nous rappeler vendredi",
     "Va sûrement rappeler demain", "Il rappelle jeudi", "Je rappelle que la cotisation est due", "Rien à faire",
     "Ne pas rappeler avant septembre", "Inutile de relancer demain", "N’a rien à envoyer", "",
+    "Rdv jeudi annulé", "Rendez-vous très utile",
 ])  # fmt: skip
 def test_what_the_other_will_do_or_nobody_is_to_do_makes_none(note: str) -> None:
     assert tasks_in(note, TODAY, "Julien") == ()

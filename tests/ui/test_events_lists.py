@@ -22,6 +22,7 @@ from secretariat.events.commands.tickets import TakeList
 from secretariat.events.rules import RegistrationState
 from secretariat.store.store import Store
 from secretariat.ui.events.lists.dialog import ListDialog
+from secretariat.ui.events.lists.lines import StepsTable
 from secretariat.ui.events.participants import for_caterer, participants
 from secretariat.ui.members.import_wizard import open_import
 from secretariat.ui.shown_list import write_list_of, write_table_of
@@ -112,6 +113,8 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(scre
     assert (coloured, dialog.record.text()) == (["Nadia Nasri", "Paul Martin"], "Inscrire 2 personnes")
     hands.press("Tab", "Space")
     assert dialog.record.text() == "Inscrire 1 personne"
+    table = dialog.findChild(StepsTable)
+    assert sorted(map(table._deed, table.shown_rows())) == ["Inscrire", "Rien\u00a0: non coché"]
     dialog.pasted.edit.clear()
     hands.wait(200)
     assert (dialog.empty.title.text(), dialog.record.isEnabled()) == ("Aucune personne dans ce texte", False)

@@ -78,7 +78,7 @@ def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any
     page.view.select_id(owing.id)
     settle(page, qtbot)
     dialog = open_state(page, replace(owing, kind=PartyKind.PERSON))
-    offered = [dialog.form.fields["state"].control.itemText(at) for at in range(5)]
+    offered = [dialog.form.fields["state"].control.itemText(at) for at in range(6)]
     assert _("Deceased") in offered
     assert _("Dissolved") not in offered
     question = dialog.form.fields["cancels_dues"]

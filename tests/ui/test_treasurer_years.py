@@ -190,7 +190,6 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
     """Its 600 are no longer reminded, nor in the list of members; Caillou's 300 are late by now."""
     she.comes_on(2026, 6, 30)
     she.member_menu("Estive", "Changer le statut")
-    she.press("Shift+Tab", "Shift+Tab")
     she.hands.type("D")
     she.press("Ctrl+Return")
     she.sees(

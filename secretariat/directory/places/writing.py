@@ -15,13 +15,14 @@ class Writing(Place):
 class WritingToMembers(Writing):
     """A letter to members; ``kind`` is the name of its wording, ``draft`` tells those apart that name nobody.
 
-    What goes with it under the key ``enclosing`` is ticked.
+    What goes with it under the key ``enclosing`` is ticked. ``by_email`` goes over the way that they prefer.
     """
 
     party_ids: tuple[int, ...] = ()
     kind: str = "letter"
     draft: str = ""
     enclosing: str = ""
+    by_email: bool = False
 
 
 @dataclass(frozen=True)

@@ -44,7 +44,7 @@ from secretariat.members.rules.facts import PARTY_FACTS
 from secretariat.members.rules.refusals import NoCategory, NumberTaken, TwoRepresentatives
 from secretariat.store.units import WriteUnit
 
-ADDED_BY_HAND = N_("Member {name} added")
+ADDED_BY_HAND, PROSPECT_ADDED = N_("Member {name} added"), N_("Prospect {name} added")
 """What the journal calls the making of one member in the form."""
 
 _CHUNK = 500

@@ -12,7 +12,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.members import reads
 from secretariat.members.changes import states
 from secretariat.members.changes.editing import edit_party, present_membership, set_headcount
-from secretariat.members.changes.insertion import ADDED_BY_HAND, insert_members
+from secretariat.members.changes.insertion import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
 from secretariat.members.changes.names import turn_party
 from secretariat.members.commands import (
     AddMember,
@@ -88,7 +88,7 @@ class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions)
     def add_member(self, command: AddMember) -> int:
         """Add a member with its first contacts; the party's id. Raises ``NumberTaken``, ``NoCategory``."""
         name = party_name(command.kind, command.name, command.first_name, command.last_name)
-        with self._store.write(ADDED_BY_HAND, name=name) as unit:
+        with self._store.write(PROSPECT_ADDED if command.state is State.PROSPECT else ADDED_BY_HAND, name=name) as unit:
             if command.state is State.ACTIVE:
                 self._refuse_undecided(unit, command.admitted_by and command.admitted_on)
             return insert_members(unit, [command], self._today(unit))[0]

@@ -15,7 +15,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.members import reads
-from secretariat.members.changes.insertion import ADDED_BY_HAND
+from secretariat.members.changes.insertion import ADDED_BY_HAND, PROSPECT_ADDED
 from secretariat.members.records import (
     Category,
     College,
@@ -146,7 +146,8 @@ def _typed_first(session: Session) -> Iterator[tuple[int, str, Any]]:
     """The addresses, numbers and headcount of members who were made in the form, as far as no list changed it since."""
     entry, change = journal_entry.c, journal_change.c
     joined = journal_change.join(journal_entry, entry.id == change.entry_id)
-    made = select(change.first_id).select_from(joined).where(entry.message == ADDED_BY_HAND, entry.kind == "do")
+    by_hand = entry.message.in_((ADDED_BY_HAND, PROSPECT_ADDED))
+    made = select(change.first_id).select_from(joined).where(by_hand, entry.kind == "do")
     of_party = change.table_name == Party.__tablename__
     later = select(change.first_id, change.after).where(of_party, change.operation == "update")
     parties = made.where(of_party)

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.base.dates import Tense, WrongDate, add_months, parse_date
+from secretariat.base.dates import Tense, WrongDate, add_months, is_working_day, parse_date
 
 _WEEKDAY = r"(?:lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|(?:mon|tues|wednes|thurs|fri|satur|sun)day)"
 _MONTH = (
@@ -92,7 +92,23 @@ def _in_month(said: re.Match[str], today: date) -> date:
     first = parse_date(f"1 {said[2]} {today.year}", Tense.COMING, today)
     first = add_months(first, 12 * (first.month < today.month))
     last = add_months(first, 1) - timedelta(days=1)
-    return max(today, {"fin": last, "mi": first.replace(day=15)}.get(said[1], first))
+    day = {"fin": last, "mi": first.replace(day=15)}.get(said[1], first)
+    return max(today, _at_work(day, -1 if said[1] == "fin" else 1))
+
+
+def _next_month(_said: re.Match[str], today: date) -> date:
+    return _at_work(add_months(today.replace(day=1), 1), 1)
+
+
+def _end_of_month(_said: re.Match[str], today: date) -> date:
+    return max(today, _at_work(add_months(today.replace(day=1), 1) - timedelta(days=1), -1))
+
+
+def _at_work(day: date, step: int) -> date:
+    """Who names no very day means one on which the office works: the next one, or the one before."""
+    while not is_working_day(day):
+        day += timedelta(days=step)
+    return day
 
 
 _READINGS: tuple[tuple[str, Callable[[re.Match[str], date], date | None]], ...] = (
@@ -106,8 +122,8 @@ _READINGS: tuple[tuple[str, Callable[[re.Match[str], date], date | None]], ...] 
     (rf"(?:dans|ds|sous|d'ici|in) (\d\d?|{'|'.join(_COUNTS)}) ({_UNIT})", _later),
     (r"(?:(?:en )?debut de |la )?semaine prochaine|next week", _monday),
     (r"(?:en |la )?fin de (?:la )?semaine", lambda _said, today: today + timedelta(days=(4 - today.weekday()) % 7)),
-    (r"le mois prochain", lambda _said, today: add_months(today.replace(day=1), 1)),
-    (r"(?:en |a la |la )?fin d[eu] mois", lambda _said, today: add_months(today.replace(day=1), 1) - timedelta(1)),
+    (r"le mois prochain", _next_month),
+    (r"(?:en |a la |la )?fin d[eu] mois", _end_of_month),
     (rf"(?:a la |la )?(en|debut|courant|mi|fin)[- ]({_MONTH})", _in_month),
 )
 _WAYS = tuple((re.compile(rf"\b{_BEFORE}(?:{words})\b{_AFTER}"), read) for words, read in _READINGS)

@@ -42,6 +42,8 @@ _THEIRS = re.compile(
 # « devis à envoyer », but not « s’engage à envoyer », « rien à faire ».
 _WAITING = re.compile(rf"\b(\w+) a {_VERB}")
 _NOT_WAITING = re.compile(r"engagee?|hesite|pense|prete?|arrive|cherche|commence|continue|tarde|demande|tient|mal")
+# « rdv le 12/01 à 10h »: no verb, but a day to keep.
+_APPOINTMENT = re.compile(r"\W*(?:rdv|rendez[- ]vous)\b(?: (?:pris|fixe|prevu))?(?!.*\b(?:annule|reporte|pas\b))")
 _DENIED = re.compile(r"\b(?:pas|plus|rien|jamais|inutile|deja)\b(?! oublier| tard)")
 _SENTENCE = re.compile(r"(?<!\bM)(?<!\bMme)[.!?…]+(?:\s+|$)|[;\n]")
 _CLAUSE = re.compile(r"(,\s+|\s*:\s+|\s+[-–—]\s+|\s+(?:et )?puis\s+|\s+et\s+)")
@@ -79,6 +81,9 @@ def _task(words: str, today: date, who: str) -> SaidTask | None:
         order = None if _THEIRS.search(hurried["before"]) else hurried
     if order is not None and not _DENIED.search(plain[: order.start("verb")]):
         text = _said(order, text, who)
+    elif day is not None and (met := _APPOINTMENT.match(plain)):
+        said = _("Appointment with {name}", name=who) if who and "avec" not in plain.split() else _("Appointment")
+        text = squeeze(f"{said} {text[met.end() :]}")
     else:
         waiting = _WAITING.search(plain)
         if waiting is None or _NOT_WAITING.fullmatch(waiting[1]) or _DENIED.search(plain[: waiting.end()]):

@@ -180,6 +180,9 @@ def _line(wish: Wish, ground: Ground, planned: Sequence[Line]) -> Line:
         day = next((each for each in weeks if is_free(wish, each, ground, planned)), weeks[0])
         remarks.append(replace(holiday, trouble=Trouble.MOVED))
     remarks += _of_the_day(wish, day, calendar)
+    if _holiday(wish, day, calendar) is None:  # that of its model: it stays there, and it is said before it is made
+        named = ((each, calendar.holiday(each)) for each in wish.on(day).days)
+        remarks += [Remark(Trouble.HOLIDAY, each, name) for each, name in named if name][:1]
     room = None
     clashes = {each.trouble: each for each in _clashes(wish, wish.on(day), ground, planned)}
     if Trouble.PLANNED in clashes or any(each.trouble is Trouble.PLANNED for each in remarks):

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt
-from PySide6.QtGui import QHideEvent, QPainter, QPaintEvent, QPen, QResizeEvent, QShowEvent
+from PySide6.QtGui import QHideEvent, QKeySequence, QPainter, QPaintEvent, QPen, QResizeEvent, QShortcut, QShowEvent
 from PySide6.QtWidgets import QDialog, QPushButton, QWidget
 
 from secretariat.base.i18n import _
@@ -97,6 +97,14 @@ class SheetDialog(QDialog):
         set_shown(drop, not pill.isHidden())
         form.changed.connect(lambda _key: drop.setVisible(not pill.isHidden()))
         self.accepted.connect(pill.forget)
+        if (find := getattr(self.parentWidget(), "find_everywhere", None)) is not None:
+
+            def answer_call() -> None:
+                """The telephone does not wait, and nothing is lost by closing."""
+                self.reject()
+                find()
+
+            QShortcut(QKeySequence("Ctrl+K"), self, autoRepeat=False).activated.connect(answer_call)
 
     def set_subtitle(self, text: str) -> None:
         """Say more below the title."""

@@ -61,6 +61,10 @@ class PresenceModel(QAbstractTableModel):
         (people, half_days), attended = self.meant(index), self.sheet.attended
         return bool(people and half_days) and all(hours in attended[each] for each in people for hours in half_days)
 
+    def _everybody(self) -> str:
+        is_whole = all(each.state is not RegistrationState.ABSENT for each in self.people)
+        return _("Everybody") if is_whole else _("All but the absent")
+
     def rowCount(self, parent: Index = QModelIndex()) -> int:
         return 0 if parent.isValid() or self.sheet is None else len(self.people) + 1
 
@@ -82,7 +86,7 @@ class PresenceModel(QAbstractTableModel):
         if self.sheet is None or not index.isValid():
             return None
         person = self.person(index)
-        name = person.name if person else _("Everybody")
+        name = person.name if person else self._everybody()
         if index.column() == 1:
             attended = self.sheet.attended[person.id] if person else self.sheet.half_days
             said = duration_text(attended) if attended else ""

@@ -15,6 +15,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
 from secretariat.directory.places import OneMember, PageBefore, Place, Rewording, Writing, WritingToMembers
 from secretariat.mailing.printing import Correspondence
+from secretariat.members.rules import Channel
 from secretariat.ui.context import UiContext
 from secretariat.ui.live import Live
 from secretariat.ui.mailing import desk_drafts
@@ -176,6 +177,8 @@ class WritingPage(LettersPage):
         if before is None or before.kind != text.kind:
             self.rewriting.restore(text, kept.get("text", ()))
         if before is None:
+            if isinstance(self.place, WritingToMembers) and self.place.by_email:
+                kept["ways"] = {each: [Channel.EMAIL] for each in self.place.party_ids}
             self.readers.restore(kept)
             for path in kept.get("files", ()):
                 self.choices.join(Path(path))

@@ -81,8 +81,10 @@ class MemberActions(QObject):
         """The actions that make sense for these rows."""
         menu = self.page.view.menu_for(rows)
 
-        def offer(text: str, name: str, call: Call) -> None:
-            menu.addAction(icon(name), text).triggered.connect(lambda _checked=False: call())
+        def offer(text: str, name: str, call: Call, words: str = "") -> None:
+            action = menu.addAction(icon(name), text)
+            action.setData(words)  # others that the search finds it by
+            action.triggered.connect(lambda _checked=False: call())
 
         if len(rows) == 1:
             self._offer_one(offer, menu, rows[0])
@@ -95,13 +97,16 @@ class MemberActions(QObject):
         offer(_("Copy for a spreadsheet"), "table", self.page.view.copy_selection)
         return menu
 
-    def _offer_one(self, offer: Callable[[str, str, Call], None], menu: QMenu, row: MemberRow) -> None:
+    def _offer_one(self, offer: Callable[..., None], menu: QMenu, row: MemberRow) -> None:
         offer(_("Edit"), "edit", self.page.edit_record)
         offer(pgettext("mail", "Write"), "mail", lambda: self.write_to((row,)))
         if row.standing is Standing.LATE:
             offer(pgettext("dues", "Remind"), "send", lambda: self.page.context.go_to(Reminding((row.id,))))
         if not self.page.context.opened.store.is_read_only:
             offer(_("Record a payment"), "euro", self.record_payment)
+            if not self.page.filtering.is_archived:
+                offer(_("Add a file…"), "upload", self.page.noting.choose_file,
+                      _("attach attachment document scan keep"))
         menu.addSeparator()
         if row.kind is PartyKind.ORGANISATION:
             offer(_("Add a contact…"), "user", self.add_contact)
@@ -110,16 +115,17 @@ class MemberActions(QObject):
         if row.state in (State.PROSPECT, State.CANDIDATE):
             offer(_("Admit…"), "usercheck", lambda: self.admit((row,)))
         if row.state in ENDED:
-            offer(_("Readmit…"), "undo", self.readmit)
+            offer(_("Readmit…"), "undo", self.readmit, _("comes back joins again"))
         else:
-            offer(_("Change state…"), "usercheck", self.change_state)
+            offer(_("Change state…"), "usercheck", self.change_state,
+                  _("resignation resigns death deceased dissolution liquidation strike off exclusion suspension"))
         is_person = row.kind is PartyKind.PERSON
         offer(_("It is an organisation") if is_person else _("It is a person"), "building" if is_person else "user",
               lambda: self.turn(row))
         if not self.page.app.store.is_read_only:
             if is_person:
                 offer(_("Becomes the contact of an organisation…"), "building", lambda: self.attach(row))
-            offer(_("Merge with…"), "link", lambda: self.merge_with(row))
+            offer(_("Merge with…"), "link", lambda: self.merge_with(row), _("merging duplicates twins twice"))
         menu.addSeparator()
         offer(_("Make a card…"), "card", lambda: self.make_cards((row,)))
         offer(_("Label…"), "tag", lambda: self.make_labels((row,)))
@@ -271,9 +277,9 @@ class MemberActions(QObject):
 
         LabelsDialog(self.page, rows).begin()
 
-    def write_to(self, rows: Sequence[MemberRow]) -> None:
+    def write_to(self, rows: Sequence[MemberRow], *, by_email: bool = False) -> None:
         """Write to members, each in his own name."""
-        self.page.context.go_to(WritingToMembers(tuple(row.id for row in rows)))
+        self.page.context.go_to(WritingToMembers(tuple(row.id for row in rows), by_email=by_email))
 
     def export(self, rows: Sequence[MemberRow]) -> None:
         """Write rows with the columns of the screen."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject
@@ -83,6 +84,7 @@ class Editing(QObject):
             self._reduce_columns()
         names = {row.id: row.name for row in page.model.rows
                  if row.kind is PartyKind.ORGANISATION and (data.detail is None or row.id != data.detail.id)}
+        data = replace(data, is_prospect=data.is_new and (self._typed or {}).get("state") == State.PROSPECT)
         editor = MemberEditor(page.context, data, names, extras=self._extras(data))
         self.editor = editor
         editor.recorded.connect(self._record)

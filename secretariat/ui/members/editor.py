@@ -13,7 +13,7 @@ from secretariat.base.addresses import country_code
 from secretariat.base.geography import departement_label
 from secretariat.base.i18n import _
 from secretariat.members.rows import SimilarRow
-from secretariat.members.rules import PartyKind, division
+from secretariat.members.rules import PartyKind, State, division
 from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -67,8 +67,20 @@ class MemberEditor(Editor):
             self.form.set_typed(typed)
         self._say_place("")
         self._say_dues()
+        self._say_standing()
 
     # Words
+
+    def _say_standing(self) -> None:
+        """A new record is called what it will be."""
+        if not self.data.is_new:
+            return
+        if self.form.value("state") == State.PROSPECT:
+            said = _("New prospect"), _("Who only asks: neither called for dues nor convened"), _("Create the prospect")
+        else:
+            said = self._title(), self._subtitle(), _("Create the member")
+        for part, text in zip((self.title, self.subtitle, self.record), said, strict=True):
+            part.setText(text)
 
     def _title(self) -> str:
         return _("New member") if self.data.detail is None else self.data.detail.name
@@ -121,6 +133,8 @@ class MemberEditor(Editor):
             field.set_state(*(self._dues_check() or ("", "")))
 
     def _typed(self, key: str) -> None:
+        if key == "state":
+            self._say_standing()
         if key == "headcount":
             self._date_headcount()
             self._say_dues()

@@ -62,6 +62,9 @@ class MemberForm(Form):
         self._territory = data.setting.territory.value
         is_person = data.kind is PartyKind.PERSON
         self._extra("kinds")
+        self._has_caller = data.is_prospect and not is_person
+        if self._has_caller:
+            self._caller()
         if is_person:
             self._person()
         else:
@@ -76,10 +79,19 @@ class MemberForm(Form):
 
     # Sections
 
+    def _caller(self) -> None:
+        """All that is known of a prospect after one call."""
+        self.section(_("Who asks"), rule=False)
+        self.add("name", _("Legal name"), QLineEdit(), 8, required=True)
+        self.add("phone", _("Phone"), self._phone(), 4)
+        self._contact("rep_")
+        self.add("notes", _("Notes"), QPlainTextEdit(), 12)
+
     def _organisation(self, names: Mapping[int, str]) -> None:
         data = self.data
-        self.section(_("Identity"), rule=False)
-        self.add("name", _("Legal name"), QLineEdit(), 9, required=True)
+        self.section(_("Identity"), rule=self._has_caller)
+        if not self._has_caller:
+            self.add("name", _("Legal name"), QLineEdit(), 9, required=True)
         self.add("legal_form", _("Legal form"), legal_form_field(), 3)
         if self._territory == "caledonie":
             self.add("ridet", "RIDET", CodeEdit(check_ridet, formats.ridet), 6)
@@ -129,8 +141,9 @@ class MemberForm(Form):
         if not self.data.is_new:
             self._extra("contacts")
             return
-        self.section(_("Titular representative"))
-        self._contact("rep_")
+        if not self._has_caller:
+            self.section(_("Titular representative"))
+            self._contact("rep_")
         self.section(_("Alternate"))
         self._contact("alt_")
 
@@ -179,7 +192,8 @@ class MemberForm(Form):
         self.section(_("Contact details"))
         self.add("email", _("E-mail"), CodeEdit(check_email), 6)
         self.add("website", _("Website"), QLineEdit(), 6)
-        self.add("phone", _("Phone"), self._phone(), 4)
+        if not self._has_caller:
+            self.add("phone", _("Phone"), self._phone(), 4)
         self.add("mobile", _("Mobile"), self._phone(), 4)
         channels = [(each, _(CHANNEL_LABELS[each])) for each in Channel]
         self.add("channel", _("Written to by"), ComboField(channels), 4)
@@ -196,8 +210,9 @@ class MemberForm(Form):
             self._address(prefix)
 
     def _rest(self) -> None:
-        self.section(_("Notes"))
-        self.add("notes", _("Notes"), QPlainTextEdit(), 12)
+        if not self._has_caller:
+            self.section(_("Notes"))
+            self.add("notes", _("Notes"), QPlainTextEdit(), 12)
         self.section(_("Consents"))
         if self.data.is_new:
             self.add(Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_(AGREEMENTS[Purpose.NEWSLETTER])), 12)

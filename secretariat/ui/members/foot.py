@@ -34,15 +34,16 @@ def count_text(rows: Sequence[MemberRow], shown: Sequence[MemberRow]) -> str:
 
 
 def _people(rows: Sequence[MemberRow]) -> str:
-    """« 184 adhérents et 4 candidats »: who only asked to join is not counted as a member."""
-    waiting = sum(1 for row in rows if state_of(row) == CANDIDATES)
-    members = words.members_text(len(rows) - waiting)
-    if not waiting:
-        return members
-    candidates = ngettext("{count} candidate", "{count} candidates", waiting)
-    if waiting == len(rows):
-        return candidates
-    return _("{members} and {candidates}", members=members, candidates=candidates)
+    """« 184 adhérents et 4 candidats »: who only asked to join is no member, and a prospect no candidate."""
+    waiting = [row for row in rows if state_of(row) == CANDIDATES]
+    prospects = sum(row.state is State.PROSPECT for row in waiting)
+    members, candidates = len(rows) - len(waiting), len(waiting) - prospects
+    *first, last = filter(None, (
+        words.members_text(members) if members or not waiting else "",
+        ngettext("{count} candidate", "{count} candidates", candidates) if candidates else "",
+        ngettext("{count} prospect", "{count} prospects", prospects) if prospects else "",
+    ))  # fmt: skip
+    return _("{members} and {candidates}", members=", ".join(first), candidates=last) if first else last
 
 
 def _jobs(rows: Sequence[MemberRow]) -> str:

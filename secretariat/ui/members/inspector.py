@@ -57,6 +57,7 @@ class MemberInspector(Inspector):
 
     edit_asked = Signal()
     email_asked = Signal()
+    address_clicked = Signal()
     payment_asked = Signal()
     menu_asked = Signal(QPoint)
     contact_asked = Signal(object)
@@ -143,7 +144,7 @@ class MemberInspector(Inspector):
         self._mail, self._identifier, self._represents = Fact("mail"), Fact("building"), Fact("people")
         for fact in (self._address, self._phone, self._identifier, self._website):
             fact.clicked.connect(self._copy(fact))
-        self._mail.clicked.connect(lambda _checked=False: self.email_asked.emit())
+        self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
         section = Section(_("Contact details"))
         self._nothing = label(_("No address, phone or e-mail yet."), "small")
         self._phone.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)

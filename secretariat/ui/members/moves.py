@@ -34,7 +34,7 @@ def open_state(page: MembersPage, row: MemberRow, then: Then = None) -> FormDial
     membership = page.sheet.detail.membership if page.sheet is not None and page.sheet.detail.id == row.id else None
     if membership is not None and membership.coming is not None:
         possible.append((row.state, _("{state}: nothing changes any more", state=_(STATE_LABELS[row.state]))))
-    states = ComboField(possible)
+    states = ComboField([(None, _("To choose")), *possible])
     form.add("state", _("New state"), states, 6, required=True)
     form.add("since", _("From"), DateEdit(Tense.EITHER, today=lambda: today), 6, required=True)
     form.add("decided_by", _("Decided by"), QLineEdit(), 12,
@@ -53,7 +53,7 @@ def open_state(page: MembersPage, row: MemberRow, then: Then = None) -> FormDial
         make=lambda values: ChangeState(party_id=row.id, **values), send=app.members.change_state, then=then,
         draft_name=f"state:{row.id}",
     )
-    dialog.begin({"since": today, "state": possible[0][0] if possible else None})
+    dialog.begin({"since": today, "state": None})
     ask_dues()
     return dialog
 

@@ -150,6 +150,7 @@ class MembersPage(Page):
         inspector.closed.connect(self.arrangement.close_panel)
         inspector.edit_asked.connect(self.edit_record)
         inspector.email_asked.connect(lambda: acts.write_to(self.current_rows()))
+        inspector.address_clicked.connect(lambda: acts.write_to(self.current_rows(), by_email=True))
         inspector.payment_asked.connect(acts.record_payment)
         inspector.menu_asked.connect(lambda at: acts.show_menu(at, self.current_rows()))
         inspector.add_contact_asked.connect(acts.add_contact)
@@ -203,6 +204,7 @@ class MembersPage(Page):
             self.arrangement.set_large(False)
         match place:
             case OneMember(party_id):
+                self.inspector.composer.recall_unless(party_id)
                 self.show_record(party_id)
                 self.noting.go_to(place)
             case NewMember():

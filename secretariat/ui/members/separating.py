@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize
+from PySide6.QtGui import QKeyEvent
 
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text
@@ -16,6 +17,7 @@ from secretariat.ui.members.merging_follows import ConsequenceLine
 from secretariat.ui.widgets.basics import label
 from secretariat.ui.widgets.editor import Problems
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.recording import records
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
@@ -47,6 +49,12 @@ class SeparationDialog(SheetDialog):
         """Separate them."""
         context, lives, merge_id = self._page.context, self._page.app.lives, self._merge.id
         act(context, lambda _progress: lives.separate(merge_id), on_done=self._done, on_refused=self._refused)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if records(event):
+            self.record.click()
+        else:
+            super().keyPressEvent(event)
 
     def _done(self, _result: object) -> None:
         self.accept()

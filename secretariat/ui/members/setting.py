@@ -86,6 +86,7 @@ class EditorData:
     detail: MemberDetail | None = None
     next_number: str = ""
     scale: ScaleRow | None = None
+    is_prospect: bool = False  # somebody is on the telephone: what he says comes first
 
     @property
     def is_new(self) -> bool:

@@ -37,7 +37,7 @@ _DUES: Mapping[Status, tuple[str, str, str]] = {
     Status.LATE: (N_("{amount} left"), "alert", "bad"),
     Status.NOT_CALLED: (N_("not called"), "clock", "text2"),
     Status.EXEMPT: (N_("nothing to pay"), "checkcircle", "text2"),
-    Status.PROSPECT: (N_("after the board’s decision"), "clock", "text2"),
+    Status.PROSPECT: (N_("has not asked to join"), "minus", "text2"),
     Status.CANDIDATE: (N_("after the board’s decision"), "clock", "text2"),
 }
 

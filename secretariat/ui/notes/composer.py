@@ -13,6 +13,7 @@ from secretariat.base import formats
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import _, pgettext
 from secretariat.base.text import fold, words
+from secretariat.directory.places import NotingCall
 from secretariat.members.rows import ContactRow
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.notes.phrases import task_sentence
@@ -158,6 +159,13 @@ class Composer(Panel):
             self.party_id, self._contacts = party_id, ()
             self.person.set_options(())
             self._fill(self._context.drafts.get(self._draft(party_id)) or {})
+
+    def recall_unless(self, party_id: int) -> None:
+        """Another record is gone to: a call that is typed and not noted is told, with the way back to it."""
+        left, context = self.party_id, self._context
+        if left is not None and left != party_id and self.sending.job is None and self.text.toPlainText().strip():
+            context.notify(_("What you typed for {name} is kept, but not noted yet.", name=self._name),
+                           action=_("Resume"), on_action=lambda: context.go_to(NotingCall(left)))  # fmt: skip
 
     def set_contacts(self, contacts: Sequence[ContactRow]) -> None:
         """Who may be the one who calls."""

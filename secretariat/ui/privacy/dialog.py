@@ -25,6 +25,12 @@ class PrivacyDialog(SectionsDialog):
 
     def __init__(self, window: Any, context: UiContext, section: str) -> None:
         super().__init__(window, context, _("Personal data"), SECTIONS, section)
+        self._group.buttonClicked.connect(self._begin_section)
+
+    def _begin_section(self, _button: object) -> None:
+        """Who clicks a section types in it."""
+        current: Any = self.stack.currentWidget()
+        current.take_focus()
 
     def show_person(self, person_id: int) -> None:
         """Show everything that is held on somebody."""

@@ -177,7 +177,8 @@ def of_record(name: str, menu: QMenu, above: str = "") -> Iterator[Offer]:
         if isinstance(below := action.menu(), QMenu):
             yield from of_record(name, below, title)
         elif action.isEnabled() and not action.isSeparator():
-            yield Offer(title=title, detail=name, action=action, menu=None if action.text().endswith("…") else menu)
+            yield Offer(title=title, detail=name, words=action.data() or "", action=action,
+                        menu=None if action.text().endswith("…") else menu)  # fmt: skip
 
 
 def _plain(text: str) -> str:

@@ -27,6 +27,7 @@ from secretariat.ui.widgets.panels import Panel
 
 WIDTH = 376
 _MARGIN, _INSIDE = 20, 16
+_LONGEST_FACT = 80  # letters: three lines at most
 _TOP = Qt.AlignmentFlag.AlignTop
 
 
@@ -57,6 +58,8 @@ class Reading(Panel):
         self.text = QTextEdit()
         self.text.setProperty("bare", True)
         self.text.setReadOnly(True)
+        self.text.setLineWrapMode(QTextEdit.LineWrapMode.FixedPixelWidth)
+        self.text.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.text.setAccessibleName(_("Passage"))
         self.text.document().setDocumentMargin(0)
         self.text.setMinimumHeight(18)
@@ -153,7 +156,10 @@ class Reading(Panel):
         measured = self.text.document().clone()
         QTextCursor(measured).setBlockFormat(self.text.document().firstBlock().blockFormat())  # a copy loses that one
         measured.setDefaultFont(theme.current().font("body"))
-        measured.setTextWidth(width - 2 * (_MARGIN + _INSIDE + 2))
+        # Lines are cut as if the scroll bar were there: else, once there, it makes the line for which it stays.
+        room = width - 2 * (_MARGIN + _INSIDE + 2) - self.text.verticalScrollBar().sizeHint().width()
+        self.text.setLineWrapColumnOrWidth(room)
+        measured.setTextWidth(room)
         self.text.setMaximumHeight(max(18, int(measured.size().height()) + 2))
         self._card.setMaximumHeight(self.text.maximumHeight() + 26)
 
@@ -178,7 +184,9 @@ class Reading(Panel):
 
 
 def _fact(fact: ToKnow) -> QWidget:
-    return boxed(row(Picture(fact.icon, fact.tone), (ElidedLabel(fact.text), 1), label(fact.when, "small"), spacing=10))
+    said = label(fact.text if len(fact.text) <= _LONGEST_FACT else f"{fact.text[:_LONGEST_FACT]}…", wrap=True)
+    said.setMinimumWidth(40)  # a long word widens nothing
+    return boxed(row((Picture(fact.icon, fact.tone), _TOP), (said, 1), (label(fact.when, "small"), _TOP), spacing=10))
 
 
 def _write(cursor: QTextCursor, said: Marked, *, is_strong: bool) -> None:

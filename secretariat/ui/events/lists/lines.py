@@ -10,7 +10,7 @@ from PySide6.QtGui import QKeyEvent
 from secretariat.base.formats import money
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.events.rules.lists import words
-from secretariat.events.rules.lists.steps import Deed, Plan, Step
+from secretariat.events.rules.lists.steps import ADDING, Deed, Plan, Step
 from secretariat.ui.draw import BarPart
 from secretariat.ui.sitting.digits import typed_digit
 from secretariat.ui.widgets.basics import label, row
@@ -70,6 +70,8 @@ class StepsTable(TickedRowsView):
         return (tick_column(_is_ticked), person, *[by] * shows_by, *[price] * shows_price, deed)
 
     def _deed(self, step: Step) -> str:
+        if not step.is_ticked and step.deed in (*ADDING, Deed.UPDATE, Deed.WITHDRAW):
+            return _("Nothing: not ticked")
         return words.deed_text(step, self.currency)
 
     def _price(self, step: Step) -> str:

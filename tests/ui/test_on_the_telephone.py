@@ -1,0 +1,130 @@
+"""Somebody is calling: what is needed is in sight, in the caller's words, and the next call loses nothing."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLabel
+
+from secretariat.directory.places import DataRequests, NewMember, NotingCall, OneEvent, OneMember
+from secretariat.members.commands import EditMember
+from secretariat.members.rules import Channel, State
+from secretariat.search.rules import Group
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.members import words
+from secretariat.ui.members.foot import counted
+from tests.ui.hands import Hands
+from tests.ui.screens import an_app
+from tests.ui.test_search_everywhere import ask, titles
+from tests.ui.windows import settle
+
+pytestmark = pytest.mark.leaves_home
+
+
+def shown_member(window: MainWindow) -> int:
+    row = next(each for each in an_app(window).directory.rows() if each.state is State.ACTIVE and each.email)
+    window.go_to(OneMember(row.id))
+    settle(window)
+    return row.id
+
+
+def test_a_prospect_is_typed_on_the_first_screen_and_called_so(opened: MainWindow, hands: Hands) -> None:
+    opened.go_to(NewMember(phone="04 65 71 00 99", is_prospect=True))
+    settle(opened)
+    page = opened.current_page()
+    editor = page.editing.editor
+    assert (editor.title.text(), editor.record.text()) == ("Nouveau prospect", "Créer le prospect")
+    for key in ("name", "phone", "rep_last_name", "notes"):
+        assert not editor.form.fields[key].control.visibleRegion().isEmpty(), key
+    hands.type("Verrerie Lumen")
+    editor.form.fields["rep_last_name"].control.setText("Roy")
+    hands.press("Ctrl+Return")
+    settle(opened)
+    row = page.view.current_row()
+    assert (row.name, row.state, row.phone) == ("Verrerie Lumen", State.PROSPECT, "+33465710099")
+    assert [each.last_name for each in page.app.members.member(row.id).contacts] == ["Roy"]
+    assert "Prospect Verrerie Lumen ajouté" in [each.text() for each in opened.overlay.notice.findChildren(QLabel)]
+    assert " candidats et 1 prospect" in " ".join(counted(page.view.shown_rows())[0].split())
+    assert words.dues_text(row, "EUR") == "pas de demande"
+
+
+def test_the_record_in_hand_answers_the_words_of_users(opened: MainWindow, hands: Hands, tmp_path: Path) -> None:
+    assert titles(ask(opened, "deces"), Group.ACTIONS) == ["Changer le statut d’un adhérent"]
+    opened.search_sheet.leave()
+    party_id = shown_member(opened)
+    for text in ("deces", "demission", "radier"):
+        assert ask(opened, text).lines.hits[0].title.text == "Changer le statut", text
+    hands.press("Return")
+    state = QApplication.activeModalWidget().form.fields["state"].control
+    assert (state.value(), state.hasFocus()) == (None, True), "nothing grave is chosen for the user"
+    before = an_app(opened).history()
+    hands.press("Ctrl+Return")
+    assert (QApplication.activeModalWidget().form.wrong_keys(), an_app(opened).history()) == (("state",), before)
+    hands.press("Escape")
+    (file := tmp_path / "plan.txt").write_text("Stand 12", encoding="utf-8")
+    opened.context.ask_open = lambda *_asked: file
+    ask(opened, "joindre")
+    hands.press("Return")
+    settle(opened)
+    journal = an_app(opened).directory.record(party_id).journal
+    assert "plan.txt" in [each.name for line in journal for each in line.files]
+
+
+def test_no_passage_scrolls_above_an_empty_panel(opened: MainWindow, hands: Hands) -> None:
+    sheet = ask(opened, "demission")
+    for _hit in sheet.lines.hits:
+        text = sheet.reading.text
+        assert not text.isVisible() or text.height() < text.maximumHeight() or not text.verticalScrollBar().maximum()
+        hands.press("Down")
+
+
+def test_the_next_call_loses_neither_a_form_nor_the_call_before(opened: MainWindow, hands: Hands) -> None:
+    first = shown_member(opened)
+    page = opened.current_page()
+    page.actions_.record_headcount()
+    hands.wait()
+    hands.type("37")
+    hands.press("Ctrl+K")
+    assert (QApplication.activeModalWidget(), opened.search_sheet.isVisible()) == (None, True)
+    assert f"headcount:{first}" in opened.context.drafts.names()
+    opened.search_sheet.leave()
+    opened.go_to(NotingCall(first))
+    opened.activateWindow()
+    hands.wait()
+    hands.type("Rappeler jeudi")
+    opened.go_to(OneMember(next(row.id for row in page.view.shown_rows() if row.id != first)))
+    settle(opened)
+    assert any("pas encore notée" in each.text() for each in opened.overlay.notice.findChildren(QLabel))
+
+
+def test_a_click_on_an_address_writes_to_that_address(opened: MainWindow) -> None:
+    app, party_id = an_app(opened), shown_member(opened)
+    version = app.members.member(party_id).version
+    app.members.edit_member(EditMember(party_id=party_id, version=version, channel=Channel.PAPER))
+    settle(opened)
+    opened.current_page().inspector._mail.click()
+    settle(opened)
+    desk = opened.current_page()
+    assert [desk.readers.ways(each) for each in desk.text.readers.values()] == [(Channel.EMAIL,)]
+
+
+def test_one_who_is_registered_does_not_hide_his_namesakes(opened: MainWindow) -> None:
+    app = an_app(opened)
+    coming = app.events.rows(app.today, app.today.replace(year=app.today.year + 1, day=1))
+    opened.go_to(OneEvent(next(each.id for each in coming if each.starts_on > app.today and each.counts.taken > 1)))
+    settle(opened)
+    door = opened.current_page().panel.door
+    assert not door.others.isVisible()
+    door.field.setText(door.model.rows[0].name)
+    assert door.others.isVisible()
+
+
+def test_who_clicks_the_section_of_one_person_types_the_name(opened: MainWindow, hands: Hands) -> None:
+    opened.go_to(DataRequests())
+    hands.wait()
+    dialog = QApplication.activeModalWidget()
+    hands.click(dialog._buttons["people"])
+    hands.type("roy")
+    assert dialog.section("people").search.text() == "roy"
+    dialog.reject()
