@@ -30,7 +30,6 @@ GROUP, SEARCH = "group", "search"
 YES, NO = "yes", "no"
 
 Keeps = Callable[[MemberRow], bool]
-_WAITING = frozenset({Status.CANDIDATE, Status.PROSPECT})
 _EXTRA = "extra."
 _MOST_DAYS = 36_500
 _SIMPLE = ("str", "date | None")
@@ -68,7 +67,7 @@ def state_of(row: MemberRow) -> str:
         return UP_TO_DATE
     if row.status is Status.LATE:
         return LATE
-    return CANDIDATES if row.status in _WAITING else ""
+    return CANDIDATES if row.status is Status.CANDIDATE else ""
 
 
 def lacking(row: MemberRow) -> tuple[str, ...]:

@@ -54,7 +54,8 @@ def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(p
     hands.click(dialog.apart)
     assert not page.app.members.twins()
     page.go_to(Separating(merge.id))
-    hands.click(front(hands).record)
+    assert front(hands).record.isEnabled()
+    hands.press("Ctrl+Return")
     hands.wait(200)
     assert page.view.current_row().id == merge.absorbed_id
 

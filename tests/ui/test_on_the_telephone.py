@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from secretariat.directory.places import DataRequests, NewMember, NotingCall, OneEvent, OneMember
+from secretariat.directory.places import Candidates, DataRequests, NewMember, NotingCall, OneEvent, OneMember
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import Channel, State
 from secretariat.search.rules import Group
@@ -37,16 +37,20 @@ def test_a_prospect_is_typed_on_the_first_screen_and_called_so(opened: MainWindo
     assert (editor.title.text(), editor.record.text()) == ("Nouveau prospect", "Créer le prospect")
     for key in ("name", "phone", "rep_last_name", "notes"):
         assert not editor.form.fields[key].control.visibleRegion().isEmpty(), key
-    hands.type("Verrerie Lumen")
+    hands.type("Lumen")
     editor.form.fields["rep_last_name"].control.setText("Roy")
     hands.press("Ctrl+Return")
     settle(opened)
     row = page.view.current_row()
-    assert (row.name, row.state, row.phone) == ("Verrerie Lumen", State.PROSPECT, "+33465710099")
+    assert (row.name, row.state, row.phone) == ("Lumen", State.PROSPECT, "+33465710099")
     assert [each.last_name for each in page.app.members.member(row.id).contacts] == ["Roy"]
-    assert "Prospect Verrerie Lumen ajouté" in [each.text() for each in opened.overlay.notice.findChildren(QLabel)]
+    assert "Prospect Lumen ajouté" in [each.text() for each in opened.overlay.notice.findChildren(QLabel)]
     assert " candidats et 1 prospect" in " ".join(counted(page.view.shown_rows())[0].split())
     assert words.dues_text(row, "EUR") == "pas de demande"
+    assert page.view.visualRect(page.view.currentIndex()).bottom() < page.view.height() * 2 / 3, "not under the message"
+    page.go_to(Candidates())
+    settle(opened)
+    assert {each.state for each in page.view.shown_rows()} == {State.CANDIDATE}
 
 
 def test_the_record_in_hand_answers_the_words_of_users(opened: MainWindow, hands: Hands, tmp_path: Path) -> None:
@@ -106,7 +110,7 @@ def test_a_click_on_an_address_writes_to_that_address(opened: MainWindow) -> Non
     opened.current_page().inspector._mail.click()
     settle(opened)
     desk = opened.current_page()
-    assert [desk.readers.ways(each) for each in desk.text.readers.values()] == [(Channel.EMAIL,)]
+    assert [desk.readers.ways(each) for each in desk.list.table.shown_rows()] == [(Channel.EMAIL,)]
 
 
 def test_one_who_is_registered_does_not_hide_his_namesakes(opened: MainWindow) -> None:

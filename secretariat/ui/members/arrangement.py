@@ -78,6 +78,15 @@ class Arrangement(QObject):
         if focus and not self._page.editing.is_open:
             self._page.inspector.edit.setFocus(Qt.FocusReason.OtherFocusReason)
 
+    def open_on_current(self) -> None:
+        """Show the record that was gone to, its row clear of the foot of the list, where messages come."""
+        self.open_panel()
+        view = self._page.view
+        if (place := view.visualRect(view.currentIndex())).bottom() > view.viewport().height() - 2 * place.height():
+            bar, across = view.horizontalScrollBar(), view.horizontalScrollBar().value()
+            view.scrollTo(view.currentIndex(), view.ScrollHint.PositionAtCenter)
+            bar.setValue(across)
+
     def close_panel(self) -> None:
         """Leave the room to the list."""
         self.set_large(False)

@@ -84,7 +84,7 @@ class MemberForm(Form):
         self.section(_("Who asks"), rule=False)
         self.add("name", _("Legal name"), QLineEdit(), 8, required=True)
         self.add("phone", _("Phone"), self._phone(), 4)
-        self._contact("rep_")
+        self._contact("rep_", _("Direct line"))
         self.add("notes", _("Notes"), QPlainTextEdit(), 12)
 
     def _organisation(self, names: Mapping[int, str]) -> None:
@@ -147,12 +147,12 @@ class MemberForm(Form):
         self.section(_("Alternate"))
         self._contact("alt_")
 
-    def _contact(self, prefix: str) -> None:
+    def _contact(self, prefix: str, phone: str = "") -> None:
         self.add(f"{prefix}civility", _("Civility"), UsualWordField(CIVILITIES), 2)
         self.add(f"{prefix}first_name", _("First name"), QLineEdit(), 3)
         self.add(f"{prefix}last_name", _("Family name"), QLineEdit(), 3)
         self.add(f"{prefix}email", _("E-mail"), CodeEdit(check_email), 4)
-        self.add(f"{prefix}phone", _("Phone"), self._phone(), 4)
+        self.add(f"{prefix}phone", phone or _("Phone"), self._phone(), 4)
         self.add(f"{prefix}function", _("Function"), QLineEdit(), 8)
 
     def _membership(self) -> None:

@@ -35,11 +35,11 @@ def count_text(rows: Sequence[MemberRow], shown: Sequence[MemberRow]) -> str:
 
 def _people(rows: Sequence[MemberRow]) -> str:
     """« 184 adhérents et 4 candidats »: who only asked to join is no member, and a prospect no candidate."""
-    waiting = [row for row in rows if state_of(row) == CANDIDATES]
-    prospects = sum(row.state is State.PROSPECT for row in waiting)
-    members, candidates = len(rows) - len(waiting), len(waiting) - prospects
+    candidates = sum(1 for row in rows if state_of(row) == CANDIDATES)
+    prospects = sum(1 for row in rows if row.state is State.PROSPECT)
+    members = len(rows) - candidates - prospects
     *first, last = filter(None, (
-        words.members_text(members) if members or not waiting else "",
+        words.members_text(members) if members or not rows else "",
         ngettext("{count} candidate", "{count} candidates", candidates) if candidates else "",
         ngettext("{count} prospect", "{count} prospects", prospects) if prospects else "",
     ))  # fmt: skip

@@ -239,7 +239,7 @@ class MembersPage(Page):
             self._wanted_id = record_id
             return
         if self.view.select_id(record_id):
-            self.arrangement.open_panel()
+            self.arrangement.open_on_current()
             return
         self.filtering.clear()
         row = next((each for each in self.model.rows if each.id == record_id), None)
@@ -250,7 +250,7 @@ class MembersPage(Page):
         if not self.view.select_id(record_id):
             self.toolbar.chips.choose(FORMER)
             self.view.select_id(record_id)
-        self.arrangement.open_panel()
+        self.arrangement.open_on_current()
 
     def step_back(self) -> None:
         """Échap: leave the editor, the enlarged record, the search, the selection; put the panel aside."""
