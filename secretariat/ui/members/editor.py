@@ -79,8 +79,9 @@ class MemberEditor(Editor):
             said = _("New prospect"), _("Who only asks: neither called for dues nor convened"), _("Create the prospect")
         else:
             said = self._title(), self._subtitle(), _("Create the member")
-        for part, text in zip((self.title, self.subtitle, self.record), said, strict=True):
-            part.setText(text)
+        self.title.setText(said[0])
+        self.subtitle.setText(said[1])
+        self.record.setText(said[2])
 
     def _title(self) -> str:
         return _("New member") if self.data.detail is None else self.data.detail.name
