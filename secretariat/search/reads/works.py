@@ -35,7 +35,7 @@ def works(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
     for row in subsidies(session, today):
         facts = joined(row.funder, row.reference)
         yield _work(Subsidies(row.id), row.title, _("Subsidy of a funder"), row.funder, facts=facts)
-    aims = {}
+    aims: dict[int | None, str] = {}
     for id_, title, details in session.execute(select(Objective.id, Objective.title, Objective.details)):
         aims[id_] = title
         yield _work(Objectives(objective_id=id_), title, _("Objective"), text=details)
