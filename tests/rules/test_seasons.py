@@ -121,6 +121,13 @@ def test_a_holiday_moves_to_the_next_week_or_to_the_one_before_and_says_so() -> 
     assert series(ground(held(date(2027, 11, 18), "Jury")))[11].day == date(2027, 11, 4)
 
 
+def test_what_leaves_the_first_of_may_never_lands_on_the_eighth() -> None:
+    wish = replace(series(ground())[11].wish, asked=date(2028, 5, 1))
+    for taken in ((), [held(day, "Jury") for day in (date(2028, 4, 24), date(2028, 5, 15))]):
+        (line,) = judge([wish], ground(*taken))
+        assert line.day == date(2028, 4, 24)
+
+
 def test_who_chooses_the_holiday_has_it_and_is_told() -> None:
     (line,) = judge([replace(series(ground())[11].wish, chosen=date(2027, 11, 11))], ground())
     assert (line.day.day, troubles(line), line.is_ticked) == (11, [Trouble.HOLIDAY], True)

@@ -32,6 +32,25 @@ def an_evening(app: Application) -> int:
     return app.events.create_event(draft("Soirée", date(2027, 6, 22)))
 
 
+def test_an_absorbed_firm_is_found_by_the_number_that_was_not_kept(app: Application) -> None:
+    both = twins(app)
+    edit(app, both.old, phone="05 36 49 00 01")
+    edit(app, both.new, phone="05 36 49 92 82")
+    merge(app, both.old, both.new, sources={"phone": both.old})
+    assert app.members.member(both.old).phone == "+33536490001"
+    assert app.search.find("05 36 49 92 82").sections[0].answers[0].place.party_id == both.old
+
+
+def test_a_separation_is_one_line_of_the_journal_and_no_change_of_fields(app: Application) -> None:
+    both = twins(app)
+    before = {each: app.directory.record(each).journal for each in (both.old, both.new)}
+    app.lives.separate(merge(app, both.old, both.new))
+    for party_id, lines in before.items():
+        added = [line for line in app.directory.record(party_id).journal if line not in lines]
+        assert [line.key.partition(":")[0] for line in added] == ["act", "act"]
+        assert any("sépar" in line.title for line in added)
+
+
 def test_of_two_records_that_one_absorbed_the_later_is_separated_first(app: Application) -> None:
     """Else it kept the name of the first for good: that is what the second merge had written over."""
     both = twins(app)

@@ -122,6 +122,7 @@ def test_one_who_is_registered_does_not_hide_his_namesakes(opened: MainWindow) -
     assert not door.others.isVisible()
     door.field.setText(door.model.rows[0].name)
     assert door.others.isVisible()
+    assert ask(opened, "helloasso").lines.hits[0].detail.text == opened.current_page().panel.sheet.row.title
 
 
 def test_who_clicks_the_section_of_one_person_types_the_name(opened: MainWindow, hands: Hands) -> None:

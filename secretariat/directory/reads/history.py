@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from functools import cache
 from typing import Any
@@ -68,11 +68,16 @@ def history_of(session: Session, party_id: int) -> tuple[HistoryLine, ...]:
     entry_ids = list(session.scalars(lately))
     if not entry_ids:
         return ()
-    makers = select(change.entry_id, change.table_name).where(or_(touching[0], change.table_name == _MERGES))
-    made = session.execute(makers.where(change.entry_id.in_(entry_ids), change.operation.in_(_MAKING))).all()
+    makers = select(change.entry_id, change.table_name, change.first_id, change.operation).order_by(change.id)
+    makers = makers.where(or_(touching[0], change.table_name == _MERGES), change.entry_id.in_(entry_ids))
+    written = session.execute(makers.where(change.operation.in_((*_MAKING, "delete")))).all()
+    made = [(id_, table) for id_, table, _row, how in written if how in _MAKING]
     merges = {id_ for id_, table in made if table == _MERGES}
     made_by = min((id_ for id_, table in made if table != _MERGES), default=None)
     details = _details(session, entry_ids, party_id, merges)
+    for id_ in _separated(written):  # the two acts are told by their names: nothing is left of their writes
+        details.pop(id_, None)
+        merges.discard(id_)
     query = select(journal_entry).where(entry.id.in_(entry_ids)).order_by(entry.id.desc())
     return tuple(
         HistoryLine(
@@ -86,6 +91,16 @@ def history_of(session: Session, party_id: int) -> tuple[HistoryLine, ...]:
         )
         for row in session.execute(query)
     )
+
+
+def _separated(written: Sequence[Any]) -> Iterator[int]:
+    """Of these changes in their order, the actions that separated two records and the merges that they took back."""
+    made: dict[int, int] = {}
+    for id_, table, row_id, how in written:
+        if table == _MERGES and how in _MAKING:
+            made[row_id] = id_
+        elif table == _MERGES:
+            yield from (id_, made.get(row_id, id_))
 
 
 def changes_of(session: Session, entry_ids: list[int]) -> dict[int, list[str]]:

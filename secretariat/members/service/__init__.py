@@ -8,6 +8,7 @@ from datetime import date
 from secretariat.association.actions import reading
 from secretariat.association.reads import statutes_on
 from secretariat.association.rules import MeetingKind
+from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_, _
 from secretariat.members import reads
 from secretariat.members.changes import states
@@ -135,6 +136,9 @@ class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions)
                 decided = command.decided_by or membership.admitted_by or membership.admitted_on
                 self._refuse_undecided(unit, decided)
             today = self._today(unit)
+            if command.since > today:
+                unit.label(N_("{name}: “{state}” from {day}; the state stays until then"), name=party.name,
+                           state=_(command.state.label), day=short_date(command.since))  # fmt: skip
             states.move_state(
                 unit, membership, command.state, command.since, command.decided_by, command.reason, today=today
             )

@@ -46,6 +46,9 @@ def parties(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
     merged = select(PartyMerge.kept_id, Membership.number).where(Membership.party_id == PartyMerge.absorbed_id)
     for party_id, number in session.execute(merged):
         numbers[party_id].append(number)
+    absorbed: defaultdict[int, list[Any]] = defaultdict(list)  # it still rings from the numbers that were not kept
+    for party_id, absorbed_id in session.execute(select(PartyMerge.kept_id, PartyMerge.absorbed_id)):
+        absorbed[party_id] += filter(None, [known.get(absorbed_id)])
     domains: defaultdict[int, list[str]] = defaultdict(list)
     for party_id, name in session.execute(select(PartyDomain.party_id, CompetenceDomain.name).join(CompetenceDomain)):
         domains[party_id].append(name)
@@ -60,12 +63,16 @@ def parties(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
         members[party_id] = said, standing
         is_now = _("Record put away") if row.is_archived else "" if state is State.ACTIVE else _(state.label)
         detail = joined(said, row.city, is_now)
-        codes = (number, *numbers.get(party_id, ()), row.siret, row.ridet)
+        rows = (row, *absorbed.get(party_id, ()))
+        codes = (number, *numbers.get(party_id, ()), *(code for each in rows for code in (each.siret, each.ridet)))
+        phones = dict(phone for each in rows for phone in _phones(each))
+        emails = "".join(f" {each.email}" for each in rows[1:] if each.email)
         yield Passage(
             Group.PEOPLE, OneMember(party_id), Source(row.name, detail), row.name, detail=detail,
-            names=tuple(names.get(party_id, ())), codes=tuple(filter(None, codes)),
-            text=joined(*sorted(domains.get(party_id, ()))), facts=f"{row.short_name} {towns[row.city]} {row.postcode}",
-            about=about, phones=_phones(row), email=row.email, standing=standing,
+            names=tuple(names.get(party_id, ())), codes=tuple(dict.fromkeys(filter(None, codes))),
+            text=joined(*sorted(domains.get(party_id, ()))),
+            facts=f"{row.short_name} {towns[row.city]} {row.postcode}{emails}",
+            about=about, phones=tuple(phones.items()), email=row.email, standing=standing,
         )  # fmt: skip
     contact = Contact.__table__.c
     ties = select(contact.organisation_id, contact.person_id, contact.function, contact.email, contact.phone,

@@ -176,7 +176,8 @@ def _line(wish: Wish, ground: Ground, planned: Sequence[Line]) -> Line:
         return Line(wish=wish, day=day, remarks=(Remark(Trouble.ASSEMBLY, day),))
     remarks = [] if wish.known is None or wish.chosen is not None else [wish.known]
     if _has_to_move(wish, calendar) and (holiday := _holiday(wish, day, calendar)) is not None:
-        weeks = (day + WEEK, day - WEEK)
+        near = (day + WEEK, day - WEEK, day + 2 * WEEK)  # 1 and 8 May are a week apart
+        weeks = [each for each in near if not any(map(calendar.holiday, wish.on(each).days))][:2] or [near[0]]
         day = next((each for each in weeks if is_free(wish, each, ground, planned)), weeks[0])
         remarks.append(replace(holiday, trouble=Trouble.MOVED))
     remarks += _of_the_day(wish, day, calendar)

@@ -48,8 +48,14 @@ class EventActions(QObject):
         menu = PlainMenu(self._page)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
 
+        words = {  # others that the search finds them by
+            _("Import participants…"): _("list tickets HelloAsso Eventbrite file registrations"),
+            _("Export the people…"): _("registered Excel meals"),
+        }
+
         def offer(text: str, name: str, call: Callable[[], object]) -> None:
             action = menu.addAction(icon(name), text)
+            action.setData(words.get(text))
             action.triggered.connect(lambda _checked=False: call())
 
         offer(_("Edit"), "edit", edit)

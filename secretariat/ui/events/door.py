@@ -136,7 +136,7 @@ class Door(QWidget):
         if self.is_door and since is not None and sheet.row.status is EventStatus.RUNNING:
             return _("running since {time}", time=formats.time_text(since.time()))
         if self._is_over() and sheet.registrations:
-            return _("↓ then Space: who signed")
+            return _("↓ passes, Space: has signed")
         free = sheet.row.free_count
         if free is None or self.is_door:
             return ""

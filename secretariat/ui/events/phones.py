@@ -220,7 +220,7 @@ class PhonesWindow(QWidget, TakesScans):
         trouble = self._trouble(is_reached)
         self.title.setText(_("The door is closed") if trouble and not door else _("The door is open"))
         closes = door and time_text(self._context.local(door.closes_at).time())
-        until = _("until this window is closed, at {time} at the latest", time=closes) if door else ""
+        until = _("until “Close the door”, at {time} at the latest", time=closes) if door else ""
         self.until.setText(" · ".join(filter(None, (self._event.title, until))))
         self.code.set_link(door.link if door and is_reached else "")
         self.trouble.setText(trouble)

@@ -42,6 +42,7 @@ class TwinPicker(SheetDialog):
         self.view = RowsView(self.model, name=_("Members"))
         self.search = SearchField(_("Name, SIRET, town…"))
         self.search.serve(self.view)
+        self.search.left_down.connect(self._take_the_only_one)
         self.problems = Problems()
         self.body.addWidget(self.search)
         self.body.addWidget(framed(self.view), 1)
@@ -58,6 +59,11 @@ class TwinPicker(SheetDialog):
         self.problems.show_points({})
         if self.model.rowCount():
             self.view.selectRow(0)
+
+    def _take_the_only_one(self) -> None:
+        """Entrée or ↓ in the search: there is nothing left to choose."""
+        if self.model.rowCount() == 1 and self.search.text():
+            self.compare()
 
     def compare(self) -> None:
         """Go on with the record that is chosen."""

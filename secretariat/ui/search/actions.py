@@ -58,6 +58,7 @@ class Offer:
     place: Place | None = None
     action: QAction | None = None
     menu: QMenu | None = None
+    way: str = ""  # what is left to do at its place
 
     @cached_property
     def said(self) -> tuple[_Said, _Said, _Said]:
@@ -141,13 +142,15 @@ def all_offers(menus: Menus, today: Today, in_hand: Sequence[Offer] = ()) -> Off
     """Those of today first; those of the record ``in_hand`` before what only tells the way to them."""
     known = [
         Offer(title=_(each.title), words=_(each.words), icon=each.icon, key=each.title, place=each.place,
+              way=_(each.way) if each.way else "",
               detail=_(each.way) if each.way else today.details.get(each.place) or _where(each.place),
               about=_("meeting assembly board") if isinstance(each.place, Meetings) else _where(each.place))
         for each in KNOWN
     ]  # fmt: skip
     ways = {each.title for each in KNOWN if each.way}
     found, hints = ([each for each in known if (each.key in ways) is is_way] for is_way in (False, True))
-    return Offers((*today.offers, *found, *today.lists, *_of_menus(menus), *in_hand, *hints))
+    worded, others = ([each for each in in_hand if bool(each.words) is has_words] for has_words in (True, False))
+    return Offers((*today.offers, *worded, *found, *today.lists, *_of_menus(menus), *others, *hints))
 
 
 def _where(place: Place) -> str:

@@ -257,6 +257,8 @@ class SearchSheet(QWidget):
             open_document(self._context, self._window, found.passage.file, found.passage.source.title)
         elif found.place is not None:
             self._context.go_to(found.place)
+            if isinstance(found, Offer) and found.way:
+                self._context.notify(found.way)
 
     def note_call(self) -> None:
         """Open the record of who is chosen, with the cursor where the call is noted."""

@@ -70,7 +70,9 @@ class StepsTable(TickedRowsView):
         return (tick_column(_is_ticked), person, *[by] * shows_by, *[price] * shows_price, deed)
 
     def _deed(self, step: Step) -> str:
-        if not step.is_ticked and step.deed in (*ADDING, Deed.UPDATE, Deed.WITHDRAW):
+        if not step.is_ticked and step.deed is Deed.WITHDRAW:
+            return _("Tick to withdraw")
+        if not step.is_ticked and step.deed in (*ADDING, Deed.UPDATE):
             return _("Nothing: not ticked")
         return words.deed_text(step, self.currency)
 
@@ -96,7 +98,7 @@ def _look(step: Step) -> tuple[str, str]:
     """The tone and the sign of a pill."""
     if step.deed is Deed.CHOOSE:
         return "warn", "act"
-    if not step.is_ticked:
+    if not step.is_ticked and step.deed is not Deed.WITHDRAW:
         return "neutral", "none"
     return ("warn", "part") if words.has_balance(step) or step.deed is Deed.WITHDRAW else ("info", "wait")
 
