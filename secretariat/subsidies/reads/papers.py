@@ -22,14 +22,25 @@ from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.subsidies import phrases
 from secretariat.subsidies.reads import financial_year, subsidies, year_holding, year_total
 from secretariat.subsidies.reads.sheets import accounts_votes
-from secretariat.subsidies.records import Funder
+from secretariat.subsidies.records import Funder, SubsidyFile
 from secretariat.subsidies.rows import Activity, SubsidySheet
 from secretariat.subsidies.rows.papers import Dossier, PaperRow
 from secretariat.subsidies.rules import StepKind
-from secretariat.subsidies.rules.papers import GAP, PAPERS, QUESTIONS, STORY, Paper, Readiness, form_number
+from secretariat.subsidies.rules.papers import (
+    GAP,
+    PAPERS,
+    PROPOSED,
+    QUESTIONS,
+    READ_AT,
+    STORY,
+    Paper,
+    Readiness,
+    form_number,
+)
 
 ActivityOf = Callable[[Session, int], Activity]
 _AUDITOR_WORDS = ("commissaire", "auditor")
+_COMMON = (Paper.ACCOUNTS, Paper.AUDITOR, Paper.BUDGET)
 _BUDGET_DAYS = 400  # an older one is that of another year
 
 
@@ -58,7 +69,8 @@ class _Finding:
         self._votes = accounts_votes(session)
         self._vote = next((each for each in self._votes if each.is_approved), None) if self._is_request else sheet.vote
         self._activity = activity_of(session, self.year)
-        self.story = sheet.answers.get(STORY) or phrases.proposed_story(sheet, self._activity)
+        own = "" if sheet.answers.get(READ_AT) == PROPOSED else sheet.answers.get(STORY)
+        self.story = own or phrases.proposed_story(sheet, self._activity)
         first = self._officers[0] if self._officers else None
         self._first = f"{first.first_name} {first.last_name}".strip() if first else ""
         self.representative = ", ".join((self._first, *first.functions[:1])) if first else ""
@@ -74,7 +86,21 @@ class _Finding:
                                detail=", ".join(each.name for each in own),
                                kept=tuple((each.name, each.digest) for each in own))  # fmt: skip
             elif row is not None:
-                yield row
+                yield self._given_before(row) if self._is_request and row.readiness is Readiness.MISSING else row
+
+    def _given_before(self, row: PaperRow) -> PaperRow:
+        """A paper of the association is given once: that of another request of this year, if no vote came since."""
+        if row.paper not in _COMMON:
+            return row
+        since = year_holding(self._session, self._today).starts_on
+        if self._vote is not None and row.paper in (Paper.ACCOUNTS, Paper.AUDITOR):
+            since = max(since, self._vote.held_on)
+        query = select(SubsidyFile).filter_by(step=StepKind.REQUEST, paper=row.paper)
+        file = self._session.scalar(query.where(SubsidyFile.added_on >= since).order_by(SubsidyFile.id.desc()).limit(1))
+        if file is None:
+            return row
+        return replace(row, readiness=Readiness.READY, kept=((file.name, file.digest),),
+                       detail=_("{name}, taken from another request", name=file.name))  # fmt: skip
 
     def remark(self) -> str:
         """That newer accounts are about to be voted."""
@@ -95,6 +121,9 @@ class _Finding:
             _("Seat, in the settings"): association.city, _("Legal representative, in the bodies"): self._first,
             _("Expenses of the action"): "yes" if (sheet.planned if self._is_request else sheet.kept) else "",
         }  # fmt: skip
+        for each in sheet.costs if self._is_request and sheet.planned else ():
+            if not each.own.planned:
+                given[_("Forecast of “{label}”, in the expenses", label=each.label)] = ""
         for each in () if self._is_request else sheet.gaps:
             given[_("Gap of “{label}”", label=each.label)] = sheet.answers.get(f"{GAP}{each.id}")
         lacks = tuple(label for label, answer in given.items() if not answer)
@@ -202,6 +231,8 @@ class _Finding:
         sheet = self._sheet
         if not sheet.answers.get(STORY):
             return self._row(Paper.STORY, _("proposed from the figures"), Readiness.TO_READ)
+        if sheet.answers.get(READ_AT, PROPOSED) not in (PROPOSED, f"{sheet.kept:.2f}"):
+            return self._row(Paper.STORY, _("the expenses have changed since"), Readiness.TO_READ)
         if lacks := tuple(each.label for each in sheet.gaps if not sheet.answers.get(f"{GAP}{each.id}")):
             detail = _("gap to explain: {lines}", lines=", ".join(lacks))
             return self._row(Paper.STORY, detail, Readiness.TO_COMPLETE, lacks=lacks)
