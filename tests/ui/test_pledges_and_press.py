@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QMenu
+from pytestqt.qtbot import QtBot
 
 from secretariat.directory.agenda import TodayLine
 from secretariat.directory.places import Members, NewRelease, OneMember, PageBefore, Pledges
@@ -17,7 +18,7 @@ from secretariat.ui.pledges.page import PledgesPage
 from secretariat.ui.widgets.form import write
 from tests.ui.forms import members, open_form, pledges, press
 from tests.ui.hands import Hands
-from tests.ui.windows import preview_shown, settle
+from tests.ui.windows import preview_shown, settle, until
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
 
@@ -105,7 +106,7 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
     assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
 
 
-def test_the_list_of_members_and_a_record_lead_to_the_pledges(opened: MainWindow, hands: Hands) -> None:
+def test_the_list_of_members_and_a_record_lead_to_the_pledges(opened: MainWindow, qtbot: QtBot) -> None:
     app = opened.context.opened
     line = next(each for each in app.pledges.sheet(app.pledges.pledges()[1].id).signatories if each.is_member)
     opened.go_to(Members())
@@ -113,8 +114,9 @@ def test_the_list_of_members_and_a_record_lead_to_the_pledges(opened: MainWindow
     members(opened).toolbar.pledges.click()
     assert isinstance(opened.current_page(), PledgesPage)
     opened.go_to(OneMember(line.id))
-    settle(opened)
-    members(opened).inspector.pledges.entries.lines()[1].click()
+    part = members(opened).inspector.pledges
+    until(opened, lambda: part._party_id == line.id and bool(part.entries.lines()), qtbot)  # read after a pause
+    part.entries.lines()[1].click()
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, PledgesPage)
