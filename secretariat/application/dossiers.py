@@ -7,7 +7,8 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from secretariat.reports.reads.participations import held_events, participations, span_of
+from secretariat.reports.reads.participations import held_events, members_on, participations, span_of, stays
+from secretariat.reports.reads.versions import day_of
 from secretariat.reports.service.given import frozen_figures
 
 
@@ -17,5 +18,6 @@ def year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapp
         return True, frozen
     span = span_of(session, year)
     came = participations(session, span, now)
-    members = {each.member_id for each in came} - {None}
+    last_on = min(span.last_on, day_of(session, now))  # as in the report: the members of the last day
+    members = {each.member_id for each in came} & members_on(stays(session), last_on).keys()
     return False, {"came": len(members), "events": len(held_events(session, span, now)), "participations": len(came)}

@@ -40,7 +40,7 @@ def _sheet(report: Report, card: Card) -> Sheet:
     rows = [[*_cells(report, figure), each, _(figure.indicator.definition)]
             for figure, each in zip(figures, small, strict=True)]  # fmt: skip
     headers[0] = phrases.card_title(report, card)
-    used = [at for at in range(len(headers)) if any(row[at] not in (None, "") for row in rows)]
+    used = [at for at in range(len(headers)) if headers[at] and any(row[at] not in (None, "") for row in rows)]
     return Sheet(headers[0], [headers[at] for at in used], [[row[at] for at in used] for row in rows])
 
 

@@ -20,6 +20,7 @@ from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.voting.service.base import NoQuorum
 from secretariat.members.rules import Channel
 from secretariat.projects.commands import Schedule
+from secretariat.projects.phrases import voted_parts
 from secretariat.projects.reads import opinions_between
 from secretariat.projects.rules import Opinion, Stage
 from secretariat.projects.service.base import ProjectStep
@@ -243,3 +244,12 @@ def test_the_search_tells_the_opinion_that_was_adopted(app: Application, committ
     committee.vote(project)
     (found,) = app.search.find("hydra", group=Group.DECISIONS).answers
     assert "refusé" in found.passage.detail.lower()
+
+
+def test_the_reasons_and_reserves_of_an_amended_text_are_those_that_were_voted(committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()), Opinion.RESERVES, "Revoir le RGPD.")
+    amended = committee.current(project).voted_text + "\nUn client pilote : à trouver."
+    assert voted_parts(amended) == {
+        "reasons": f"Motif {project}.", "advice": "Revoir le RGPD.\nUn client pilote : à trouver.",
+    }  # fmt: skip
+    assert voted_parts("Le comité ajourne le projet.") == {"reasons": "", "advice": ""}

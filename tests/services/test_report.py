@@ -12,6 +12,7 @@ import pytest
 from python_calamine import CalamineWorkbook
 
 from secretariat.application import Application
+from secretariat.application.dossiers import year_figures
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind, YearKind
 from secretariat.base.clock import FixedClock
@@ -332,6 +333,7 @@ def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
         (date(2026, 3, 5), "Mona", "Mona Roy", "Deux-Sèvres"), (date(2026, 3, 5), "Gil", "", "Invités"),
     ]  # fmt: skip
     assert len(rows) == 5
+    assert all(book.get_sheet_by_index(0).to_python()[0])
 
 
 def test_a_part_of_a_year_is_never_taken_for_the_year(app: Application, clock: FixedClock, firms: list[int]) -> None:
@@ -371,3 +373,11 @@ def test_guests_who_were_made_anonymous_are_still_several(app: Application, firm
     before = app.reports.report(2026).value("people")
     app.anonymise([known(app, name).id for name in ("Gil", "Bob")])
     assert app.reports.report(2026).value("people") == before
+
+
+def test_a_funder_is_told_as_many_members_who_came_as_the_report_tells(app: Application) -> None:
+    made = found(app, {}, {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)})
+    hold(app, date(2026, 3, 5), [person(f"P{each}", each) for each in made])
+    with app.store.read() as unit:
+        _is_frozen, told = year_figures(unit.session, 2026, app.store.clock.now())
+    assert told["came"] == app.reports.report(2026).value("came") == 1

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from datetime import timedelta
+
 import pytest
 from PySide6.QtWidgets import QApplication
 
@@ -13,7 +16,7 @@ from secretariat.ui.dues.payer import payer_words
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.projects.page import ProjectsPage
-from secretariat.ui.projects.words import Ask
+from secretariat.ui.projects.words import Ask, next_of
 from secretariat.ui.widgets.rows_view import RowsView
 from tests.ui.hands import Hands
 from tests.ui.project_ways import objectives, project
@@ -161,3 +164,11 @@ def test_the_search_finds_a_project_a_pledge_and_an_action_and_goes_there(opened
                       if isinstance(each.place, Objectives)))
     settle(opened)
     assert page.table.current_row() == action
+
+
+def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened: MainWindow) -> None:
+    (row,) = (each for each in opened.context.opened.projects.projects()
+              if each.current and each.current.is_given and each.current.opinion is Opinion.ADJOURNED)
+    assert row.current is not None
+    row = replace(row, opinions=(replace(row.current, is_written=True),))
+    assert [next_of(row, row.closes_on + timedelta(days=days)) for days in (0, 1)] == [Ask.SCHEDULE, Ask.AGAIN]

@@ -51,6 +51,19 @@ def resolution_text(project: ProjectRow, opinion: Opinion | None, reasons: str, 
     return "\n\n".join(said)
 
 
+def voted_parts(text: str) -> dict[str, str]:
+    """The ``reasons`` and the ``advice`` of a resolution as it reads after an amendment; empty where it has none."""
+    titles = {_("Reasons"): "reasons", **{advice_title(each): "advice" for each in (Opinion.RESERVES, None)}}
+    found: dict[str, list[str]] = {"reasons": [], "advice": []}
+    lines: list[str] = []
+    for line in text.splitlines():
+        title, colon, rest = line.partition(":")
+        if colon and title.strip() in titles:
+            lines, line = found[titles[title.strip()]], rest.strip()
+        lines.append(line)
+    return {key: "\n".join(said).strip() for key, said in found.items()}
+
+
 def tie_text(name: str, carries: bool) -> str:
     """Why somebody steps aside."""
     if carries:

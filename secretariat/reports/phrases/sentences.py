@@ -125,6 +125,11 @@ def _network(report: Report, _figures: Sequence[Figure]) -> str:
         said += ", " + _("{count} fewer than in {year}", count=number(-gain), year=report.compared_label)
     if not jobs.value:
         return f"{said}."
+    if jobs.aside == members.value:
+        return f"{said}. " + ngettext(
+            "They employ {count} person (on {day}).", "They employ {count} people (on {day}).", jobs.value,
+            shown=number(jobs.value), day=formats.date_text(report.span.last_on),
+        )  # fmt: skip
     return f"{said}. " + ngettext(
         "They employ {count} person ({basis}, on {day}).", "They employ {count} people ({basis}, on {day}).",
         jobs.value, shown=number(jobs.value), basis=basis_text(report, jobs),

@@ -220,6 +220,8 @@ class Forms:
         form.add("reasons", _("Reasons"), QPlainTextEdit(), required=True)
         form.add("advice", _("Reserves, or what to improve"), QPlainTextEdit())
         values = {key: getattr(current, key) for key in form.fields}
+        if current.is_amended:  # the carrier is told what was voted
+            values |= phrases.voted_parts(current.voted_text)
         if not current.is_given and (current.figures is not None or current.is_amended):
             values["opinion"] = None  # the one that was written here is not the one that counts
         self._page.edit(

@@ -101,6 +101,8 @@ def next_of(project: ProjectRow, today: date) -> Ask:
             return Ask.OPINION if not current.reasons else Ask.SITTING if current.given_on == today else Ask.MEETING
     if stage in (Stage.REVIEW, Stage.SCHEDULED):
         return Ask.MARKS if len(project.reviews) >= RAPPORTEURS else Ask.RAPPORTEURS
+    if stage is Stage.READY and current is not None and current.is_voted and project.closes_on < today:
+        return Ask.AGAIN  # adjourned, and its call has closed
     return {Stage.RECEIVED: Ask.ADMIT, Stage.READY: Ask.SCHEDULE, Stage.FOLLOWED: Ask.NEWS}.get(stage, Ask.AGAIN)
 
 
