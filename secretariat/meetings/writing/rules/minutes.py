@@ -177,9 +177,7 @@ def _item_blocks(item: ItemFact, is_again: bool) -> tuple[str, ...]:
         return (heading(_("{title} (continued)", title=title)),)
     blocks = [heading(title)]
     if item.presenter:
-        are_several = _("{first} and {last}", first="", last="") in item.presenter
-        said = _("Presented together by: {name}.") if are_several else _("Presented by: {name}.")
-        blocks.append(said.format(name=inline(item.presenter)))
+        blocks.append(_("Presented by: {name}.", name=inline(item.presenter)))
     if item.is_late:
         blocks.append(_late(item))
     return (*blocks, *literal_lines(own_words(item.details)))
