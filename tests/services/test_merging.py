@@ -14,6 +14,7 @@ from secretariat.base.errors import NotFound, StaleRecord
 from secretariat.base.text import is_found
 from secretariat.books.rules.periods import Span
 from secretariat.dues.commands import IssueInvoices
+from secretariat.dues.records import Due
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.events.commands import CreateEvent, Register
 from secretariat.lives.rules import CannotMerge, CannotSeparate, OtherKinds
@@ -137,6 +138,19 @@ def test_nothing_moves_in_locked_accounts_whether_they_were_locked_before_or_sin
     app.lives.separate(made)
     assert app.books.accounts(half).figures == locked.figures
     assert [(due.is_cancelled, due.paid) for due in app.dues.dues_of(both.new)] == [(True, 0)]
+
+
+def test_nor_where_a_due_was_paid_in_locked_days_and_only_called_since(app: Application) -> None:
+    both = twins(app)
+    pay(app, both.new, 100, date(2027, 3, 10))
+    with app.store.write("Called after it was paid") as unit:
+        unit.session.query(Due).filter_by(party_id=both.new).one().called_on = date(2027, 4, 2)
+    app.books.lock(SPRING.last_on)
+    locked = app.books.accounts(SPRING).figures
+    made = merge(app, both.old, both.new)
+    assert app.books.accounts(SPRING).figures == locked
+    app.lives.separate(made)
+    assert app.books.accounts(SPRING).figures == locked
 
 
 def test_a_frozen_roll_keeps_both_lines_and_one_vote_and_the_pouvoir_follows(app: Application) -> None:

@@ -13,7 +13,7 @@ from typing import Any
 from sqlalchemy import Column, select
 
 from secretariat.association.reads import first_open_day
-from secretariat.dues.records import Due, Payment
+from secretariat.dues.records import Allocation, Due, Payment
 from secretariat.lives.changes import doubles
 from secretariat.lives.reads.fates import Fate, fates
 from secretariat.lives.reads.meetings import is_of_held
@@ -52,9 +52,12 @@ def absorb(unit: WriteUnit, merge: PartyMerge, taken: Collection[str]) -> None:
     unit.session.flush()
 
 
-def rebook(row: Due | Payment, party_id: int, open_on: date) -> None:
+def rebook(unit: WriteUnit, row: Due | Payment, party_id: int, open_on: date) -> None:
     """Give a due or a payment to another party; locked accounts go on holding it under the one that they name."""
     is_locked = (row.called_on if isinstance(row, Due) else row.paid_on) < open_on
+    if isinstance(row, Due) and not is_locked and open_on > date.min:  # it may have been paid before it was called
+        early = select(Allocation.id).where(Allocation.due_id == row.id, Allocation.begins_on < open_on)
+        is_locked = unit.session.scalar(early.limit(1)) is not None
     booked_to = row.booked_to or (row.party_id if is_locked else None)
     row.party_id, row.booked_to = party_id, None if booked_to == party_id else booked_to
 
@@ -135,10 +138,10 @@ def _move_money(unit: WriteUnit, absorbed_id: int, kept_id: int, membership: Mem
     open_on = first_open_day(unit.session)
     for due in unit.session.query(Due).filter_by(party_id=absorbed_id).all():
         assert membership is not None
-        rebook(due, kept_id, open_on)
+        rebook(unit, due, kept_id, open_on)
         due.membership_id = membership.id
     for payment in unit.session.query(Payment).filter_by(party_id=absorbed_id).all():
-        rebook(payment, kept_id, open_on)
+        rebook(unit, payment, kept_id, open_on)
     unit.session.flush()
 
 

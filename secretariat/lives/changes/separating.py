@@ -27,7 +27,7 @@ def separate(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
         if not isinstance(row, Due | Payment) or "party_id" not in image.after:
             put_back(unit, image)
         elif row.party_id == image.after["party_id"]:  # its day may have been locked since
-            rebook(row, image.before["party_id"], open_on)
+            rebook(unit, row, image.before["party_id"], open_on)
             if isinstance(row, Due):
                 row.membership_id = image.before["membership_id"]
             session.flush()
