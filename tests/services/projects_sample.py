@@ -127,9 +127,9 @@ class Committee:
         self.app.outbox.record_left(mailing)
         return mailing
 
-    def labelled(self) -> int:
+    def labelled(self, **changes: Any) -> int:
         """A project whose label was notified."""
-        project = self.write(self.schedule(self.read()))
+        project = self.write(self.schedule(self.read(**changes)))
         self.open()
         self.vote(project)
         assert self.meeting is not None

@@ -90,6 +90,14 @@ def test_other_rules_hold_for_the_projects_without_marks(app: Application, commi
     assert app.projects.project(marked).proposal is Opinion.LABELLED
 
 
+def test_an_aid_is_no_more_than_the_project_costs(app: Application, committee: Committee) -> None:
+    committee.labelled(budget=Decimal(120_000))
+    news = replace(NEWS, noted_on=app.today, aid=Decimal(540_000), aid_on=app.today)
+    with pytest.raises(Invalid, match="dépasse le coût"):
+        app.projects.save_follow_up(news)
+    app.projects.save_follow_up(replace(news, aid=Decimal(120_000)))
+
+
 def test_news_are_asked_each_year_until_the_project_is_over(app: Application, committee: Committee) -> None:
     project = committee.labelled()
     assert app.projects.project(project).follow_up_on == date(2028, 6, 4)

@@ -146,6 +146,8 @@ class FileActions(Actions):
             if row.label is None:
                 raise ProjectStep(N_("“{title}” is not labelled: there is nothing to follow up."), title=row.title)
             _refuse_amounts(unit, command, "aid")
+            if command.aid is not None and project.budget is not None and command.aid > project.budget:
+                raise Invalid({"aid": Refusal(N_("The aid is more than the project costs: check the two amounts."))})
             said = Refusal(N_("Give a day between the opinion of {date} and today."),
                            date=date_text(row.label.given_on))  # fmt: skip
             days, today = {"noted_on": command.noted_on, "aid_on": command.aid_on}, self._today(unit)

@@ -71,7 +71,6 @@ class ProjectView(QFrame):
             self._scroller.verticalScrollBar().setValue(0)
         self.project, self._shown = project, (project, loaded.rules, loaded.today)
         self.heading.title.setText(project.title)
-        self.heading.subtitle.setText(f"{project.carrier} · {phrases.call_text(project)}")
         self._say_state()
         self.rail.set_steps(words.steps_of(project, loaded.today))
         self._next = words.next_of(project, loaded.today)
@@ -96,12 +95,14 @@ class ProjectView(QFrame):
         self.asked.emit(ask.name, about)
 
     def _say_state(self) -> None:
-        """On a small window the title needs the room."""
+        """On a small window the title needs the room: the state is said below it."""
         is_narrow = self.width() < _STACKED_BELOW
         self.papers.setText("" if is_narrow else _("Documents"))
         self.papers.setToolTip(_("Documents") if is_narrow else "")
-        if self.project is not None:
-            self.pill.set_state(*(("",) if is_narrow else words.state_look(self.project)))
+        if (project := self.project) is not None:
+            self.pill.set_state(*(("",) if is_narrow else words.state_look(project)))
+            said = (phrases.state_text(project) if is_narrow else "", project.carrier, phrases.call_text(project))
+            self.heading.subtitle.setText(" · ".join(filter(None, said)))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
