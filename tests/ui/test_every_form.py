@@ -519,13 +519,16 @@ def written(field: QWidget) -> str:
     return field.toPlainText() if isinstance(field, QPlainTextEdit) else str(getattr(field, "text", str)())
 
 
-def refused(window: MainWindow, hands: Hands, form: Form) -> None:
-    """Send a form with all that it asks for, to a file that takes nothing."""
-    app = window.context.app
-    assert app is not None
+def complete(window: MainWindow, form: Form) -> None:
+    """Give a form all that it asks for, and tell it so, as typing does."""
     form.validate_all()
     for key in form.wrong_keys():
-        fill(form.fields[key].control, app.clock.today(str(app.zone)), 1)
+        fill(form.fields[key].control, window.context.opened.today, 1)
+        form.changed.emit(key)
+
+
+def refused(window: MainWindow, hands: Hands, form: Form) -> None:
+    """Send a form to a file that takes nothing."""
     write = Mock(side_effect=Refusal("Refusé"))
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Store, "write", write)
@@ -560,6 +563,8 @@ def test_what_is_typed_in_a_form_outlives_echap(
         typed = written(field)
         assert "37" in typed, f"{made_in}: nothing typed in {field}"
         if is_refused:
+            complete(opened, form)
+            typed = written(field)  # a day with two figures more had to be corrected
             refused(opened, hands, form)
         questions.clear()
         hands.press("Esc")
@@ -593,9 +598,7 @@ def test_what_is_recorded_once_its_form_was_left_is_no_draft(opened: MainWindow,
         typing_in(form).setFocus()
         hands.press("End")
         hands.type("3")
-        form.validate_all()
-        for key in form.wrong_keys():
-            fill(form.fields[key].control, app.clock.today(str(app.zone)), 1)
+        complete(opened, form)
         last = app.history(limit=1)[0].id
         with hands.slow_computer():
             hands.press("Ctrl+Return", "Esc")
