@@ -41,6 +41,7 @@ class PersonRow:
     until: date | None = None
     reprieve: str | None = None  # why he is kept longer, where he is
     obstacle: Reason | None = None
+    other_obstacles: tuple[Reason, ...] = ()
     is_officer: bool = False  # he was: his name is kept
 
     @property

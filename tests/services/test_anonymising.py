@@ -173,6 +173,23 @@ def test_a_namesake_and_a_shared_telephone_are_left_to_who_else_bears_them(app: 
 
 
 @on_a_file
+def test_a_family_name_that_stays_because_another_bears_it_is_told_before(app: Application) -> None:
+    dues_sample.prepare(app)
+    leave(app, gone := a_person(app, "Zoé", "Saulnier"))
+    assert not app.privacy.plan_erasure([gone]).shared
+    a_person(app, "Yves", "Saulnier")
+    (told,) = app.privacy.plan_erasure([gone]).shared
+    assert "nom de famille de Zoé Saulnier" in told
+
+
+@on_a_file
+def test_all_that_is_to_be_done_first_is_told_at_once(app: Application, sample: Sample) -> None:
+    app.events.register(Register(event_id=an_event(app, date(2027, 9, 7), "Rentrée"), person_id=sample.contact))
+    first, second = app.privacy.plan_erasure([sample.contact]).obstacles
+    assert ("encore un contact" in first, "Rentrée" in second) == (True, True)
+
+
+@on_a_file
 def test_who_sat_on_the_board_keeps_the_name_alone(app: Application, sample: Sample) -> None:
     with app.store.write("") as unit:
         board = unit.add(Body(kind=BodyKind.BOARD, name="Conseil"))

@@ -204,3 +204,13 @@ def test_his_leaving_has_a_line_of_its_own_in_the_journal_and_so_has_the_making_
     titles = [each.title for each in app.directory.record(he.members["Abeille"]).journal]
     assert "Marc Fontanel quitte Abeille Data pour Atelier Brume" in titles
     assert titles.count("Fiche créée") == 1
+
+
+def test_a_change_that_lies_ahead_is_told_with_its_day_and_the_present_firm_is_found_first(app: Application) -> None:
+    he = marc(app)
+    move(app, he)
+    assert app.history(limit=1)[0].label == "Marc Fontanel quittera Abeille Data pour Atelier Brume le 10/06/2027"
+    found = app.search.find("fontanel marc").sections[0].answers
+    now, later = (" ".join(each.passage.detail.split()) for each in found)
+    assert now.endswith("Abeille Data · jusqu’au 9 juin")
+    assert later.endswith("Atelier Brume · à partir du 10 juin")

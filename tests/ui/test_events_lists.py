@@ -28,6 +28,7 @@ from secretariat.ui.members.import_wizard import open_import
 from secretariat.ui.shown_list import write_list_of, write_table_of
 from secretariat.ui.theme import Theme
 from tests.helpers.reading import pages_of
+from tests.services.test_events import draft
 from tests.services.tickets_sample import HELLOASSO, TWELVE, of_file, people, planned, workshop, written
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
@@ -118,6 +119,29 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(scre
     dialog.pasted.edit.clear()
     hands.wait(200)
     assert (dialog.empty.title.text(), dialog.record.isEnabled()) == ("Aucune personne dans ce texte", False)
+    hands.press("Esc")
+
+
+def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, hands: Hands, app: Application) -> None:
+    hands.type("Paul Ravel, Caillou")
+    hands.press("Return")
+    assert standing().record.text() == "Inscrire 1 personne"
+    hands.press("Ctrl+Return")
+    row = people(app, 1)["Paul Ravel"]
+    assert row.person_id in [each.person_id for each in app.members.member(row.organisation_id).contacts]
+
+
+def test_tickets_that_another_event_has_and_a_refund_left_unticked_are_told(
+    screen: Screen, hands: Hands, app: Application, tmp_path: Path
+) -> None:
+    app.events.register(Register(event_id=1, name="Yves Lebrun", email="yves@courriel.example"))
+    other = app.events.create_event(draft("Soirée", date(2027, 6, 22)))
+    app.tickets.take_list(of_file(other, HELLOASSO, TWELVE[2]))
+    assert not app.tickets.examine(of_file(other, HELLOASSO, TWELVE[2])).elsewhere
+    screen.settle()
+    dialog = drop(written(tmp_path, HELLOASSO, TWELVE[2], TWELVE[9]), screen.page.panel, hands)
+    assert any("Soirée" in each.text() for each in dialog.problem.findChildren(QLabel) if each.isVisible())
+    assert dialog.beside.whole_text().startswith("1 personne désistée reste inscrite")
     hands.press("Esc")
 
 

@@ -7,13 +7,22 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from secretariat.directory.places import Candidates, DataRequests, NewMember, NotingCall, OneEvent, OneMember
-from secretariat.members.commands import EditMember
+from secretariat.directory.places import (
+    Candidates,
+    DataRequests,
+    NewMember,
+    NotingCall,
+    OneEvent,
+    OneMember,
+    WritingToMembers,
+)
+from secretariat.members.commands import AddMember, EditMember
 from secretariat.members.rules import Channel, State
 from secretariat.search.rules import Group
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members import words
 from secretariat.ui.members.foot import counted
+from secretariat.ui.widgets.fields import FieldRow
 from tests.ui.hands import Hands
 from tests.ui.screens import an_app
 from tests.ui.test_search_everywhere import ask, titles
@@ -111,6 +120,23 @@ def test_a_click_on_an_address_writes_to_that_address(opened: MainWindow) -> Non
     settle(opened)
     desk = opened.current_page()
     assert [desk.readers.ways(each) for each in desk.list.table.shown_rows()] == [(Channel.EMAIL,)]
+
+
+def test_an_address_that_would_get_two_messages_is_told(opened: MainWindow) -> None:
+    app = an_app(opened)
+    ids = tuple(
+        app.members.add_member(AddMember(name=name, email="accueil@zinc.example", state=State.PROSPECT,
+                                         category_id=app.members.categories()[0].id))
+        for name in ("Zinc", "Plomb")
+    )  # fmt: skip
+    for chosen, said in ((ids, "1 adresse reçoit plusieurs messages"), (ids[:1], "Un message par personne")):
+        opened.go_to(WritingToMembers(chosen))
+        settle(opened)
+        assert opened.current_page().options.alone.text.text() == said
+
+
+def test_an_ampersand_in_the_title_of_a_field_is_no_mark_of_a_key(opened: MainWindow) -> None:
+    assert [FieldRow(text, QLabel(), parent=opened).title.buddy() is None for text in ("R&D", "Nom")] == [True, False]
 
 
 def test_one_who_is_registered_does_not_hide_his_namesakes(opened: MainWindow) -> None:

@@ -14,6 +14,7 @@ from sqlalchemy import and_, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.base.money import currency
+from secretariat.base.text import bare
 from secretariat.events import reads
 from secretariat.events.commands.tickets import TakeList
 from secretariat.events.reads.tickets import footings, prices_of
@@ -86,6 +87,16 @@ def ground(session: Session, event: Event, command: TakeList, now: datetime) -> 
     )
     visits: dict[int | None, int] = dict(session.execute(came).all())
     return replace(read, lines=[_likeliest_first(each, visits) for each in found], footings=stood, visits=visits)
+
+
+def taken_elsewhere(session: Session, event_id: int, found: Ground) -> str:
+    """The title of another event where a ticket of a list that is new here stands under the same name; else ""."""
+    here = {seat.ticket for seat in found.seats} | {""}
+    new = {(each.line.ticket, bare(each.line.name)) for each in found.lines if each.line.ticket not in here}
+    held = select(Registration.ticket, Registration.folded_name, Event.title).join(Event)
+    held = held.where(Event.id != event_id, Registration.ticket != "")
+    rows = session.execute(held.where(Registration.state != RegistrationState.CANCELLED)).all() if new else ()
+    return next((title for ticket, name, title in rows if (ticket, name) in new), "")
 
 
 def _likeliest_first(found: Recognised, visits: Mapping[int | None, int]) -> Recognised:

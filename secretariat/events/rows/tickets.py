@@ -15,6 +15,7 @@ class ListSheet:
     event: EventRow
     currency: str
     ground: Ground
+    elsewhere: str = ""  # the title of another event that has tickets of this list already
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -17,7 +17,7 @@ from secretariat.base.progress import Progress
 from secretariat.base.text import bare
 from secretariat.events import reads
 from secretariat.events.commands.tickets import ListFile, TakeList
-from secretariat.events.reads.lists import ground
+from secretariat.events.reads.lists import ground, taken_elsewhere
 from secretariat.events.records import Event, Registration, RegistrationPayment
 from secretariat.events.rows import EventRow
 from secretariat.events.rows.tickets import ListSheet, ListTaken
@@ -79,7 +79,8 @@ class ListActions(Actions):
             session, now = unit.session, self._store.clock.now()
             row = reads.event_row(session, command.event_id, now=now)
             found = ground(session, _not_cancelled(unit.get(Event, row.id)), command, now)
-            return ListSheet(event=row, currency=reads.zone_and_currency(session)[1], ground=found)
+            return ListSheet(event=row, currency=reads.zone_and_currency(session)[1], ground=found,
+                             elsewhere=taken_elsewhere(session, row.id, found))  # fmt: skip
 
     @collector_paused()
     def take_list(self, command: TakeList) -> ListTaken:

@@ -60,6 +60,9 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date, add_item: Add
     had = departure(unit.session, contact.id, since, today, command.organisation_id)
     firm = join(unit, person, command)
     unit.label(N_("{person} goes from {former} to {name}"), person=person.name, former=had.leaves.name, name=firm.name)
+    if since > today:
+        unit.label(N_("{person} will go from {former} to {name} on {day}"), person=person.name, former=had.leaves.name,
+                   name=firm.name, day=short_date(since))  # fmt: skip
     if contact.email and person.email.lower() == contact.email.lower():
         # Until a day that lies ahead, and from then on, letters go where the contact of their day says.
         person.email = command.email if since <= today else ""

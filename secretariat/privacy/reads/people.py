@@ -62,7 +62,7 @@ class _Known:
     other_rows: set[tuple[str, int]] = field(default_factory=set)
     ties: dict[Tie, date] = field(default_factory=dict)
     is_still: str = ""
-    obstacle: Reason | None = None
+    obstacles: list[Reason] = field(default_factory=list)
     is_officer: bool = False
     reprieve: Reprieve | None = None
 
@@ -71,7 +71,8 @@ class _Known:
 
     def still(self, what: str, obstacle: str = "", **values: str) -> None:
         self.is_still = self.is_still or what
-        self.obstacle = self.obstacle or ((obstacle, {"name": self.name, **values}) if obstacle else None)
+        if obstacle:
+            self.obstacles.append((obstacle, {"name": self.name, **values}))
 
 
 def people(session: Session, today: date) -> tuple[PersonRow, ...]:
@@ -320,6 +321,7 @@ def _row(known: _Known, years: dict[Tie, int]) -> PersonRow:
         organisation=known.organisation, party_ids=frozenset(known.party_ids),
         registration_ids=frozenset(known.registration_ids), is_still=known.is_still, tie=tie,
         since=known.ties[tie] if tie else None, until=reprieve.until if is_reprieved and reprieve else until,
-        reprieve=reprieve.reason if is_reprieved and reprieve else None, obstacle=known.obstacle,
+        reprieve=reprieve.reason if is_reprieved and reprieve else None,
+        obstacle=next(iter(known.obstacles), None), other_obstacles=tuple(known.obstacles[1:]),
         is_officer=known.is_officer, other_rows=frozenset(known.other_rows),
     )  # fmt: skip

@@ -47,7 +47,8 @@ def plan_of(found: Finding, papers: Papers) -> ErasurePlan:
 def obstacles(found: Finding) -> Iterator[str]:
     """What is to be done first."""
     names = {each.id: each.name for each in found.people}
-    yield from (_(each.obstacle[0], **each.obstacle[1]) for each in found.people if each.obstacle)
+    reasons = (reason for each in found.people for reason in filter(None, (each.obstacle, *each.other_obstacles)))
+    yield from dict.fromkeys(_(said, **values) for said, values in reasons)
     for key in _owners_of(found, Message, lambda row: row["state"] in ON_THE_WAY):
         yield _("An e-mail to {name} has not left yet: let it leave, or hold it back, first.", name=names[key])
     for key in _owners_of(found, DataRequest, lambda row: row["kind"] is Right.ACCESS and not row["answered_on"]):
@@ -101,6 +102,11 @@ def _shared(found: Finding) -> Iterator[str]:
         yield _(
             "Somebody else is called {names} too: where a free text does not tell which of them is meant, the name "
             "stays.", names=_some(names),
+        )  # fmt: skip
+    if kin := [each for each in found.traces.shared(Form.POLITE) if each not in names]:
+        yield _(
+            "Others bear the family name of {names}: after a mere “Mr” or “Ms” it stays in free texts. Read the notes "
+            "and tasks of their organisation again.", names=_some(kin),
         )  # fmt: skip
     if values := found.traces.shared(Form.VALUE):
         yield _("What others use too stays on their own records: {values}.", values=_some(values))

@@ -12,6 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import time_zone
+from secretariat.base.formats import day_month
 from secretariat.base.i18n import _, pgettext
 from secretariat.base.text import fold, town_key
 from secretariat.directory.places import OneEvent, OneMember
@@ -76,20 +77,23 @@ def parties(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
         )  # fmt: skip
     contact = Contact.__table__.c
     ties = select(contact.organisation_id, contact.person_id, contact.function, contact.email, contact.phone,
-                  contact.until)  # fmt: skip
-    for firm_id, person_id, function, email, phone, until in sorted(
+                  contact.since, contact.until)  # fmt: skip
+    for firm_id, person_id, function, email, phone, since, until in sorted(
         session.execute(ties), key=lambda each: (ranks[each[1]], ranks[each[0]])
     ):
         if firm_id not in members:
             continue
         row, firm, (number, standing) = known[person_id], known[firm_id], members[firm_id]
         has_left = until is not None and until < today
-        detail = joined(function, firm.name, _("former contact") if has_left else "")
+        is_coming = since is not None and since > today
+        when = _("former contact") if has_left else until and _("until {day}", day=day_month(until, today))
+        when = _("from {day} on", day=day_month(since, today)) if is_coming else when
+        detail = joined(function, firm.name, when)
         yield Passage(
             Group.PEOPLE, OneMember(firm_id, person_id), Source(row.name, joined(detail, number)), row.name,
             detail=detail, names=tuple(names.get(person_id, ())), facts=f"{function} {row.email if email else ''}",
             about=f"{firm.name} {towns[firm.city]} contact", phones=_phones(row, phone), email=email or row.email,
-            standing=max(standing, Standing.FORMER) if has_left else standing,
+            standing=max(standing, Standing.FORMER) if has_left or is_coming else standing,
         )  # fmt: skip
 
 

@@ -51,6 +51,7 @@ class EventActions(QObject):
         words = {  # others that the search finds them by
             _("Import participants…"): _("list tickets HelloAsso Eventbrite file registrations"),
             _("Export the people…"): _("registered Excel meals"),
+            _("Half-days and attendance…"): _("attestation of attendance half-days trainees"),
         }
 
         def offer(text: str, name: str, call: Callable[[], object]) -> None:

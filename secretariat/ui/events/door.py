@@ -15,9 +15,11 @@ from secretariat.base import formats
 from secretariat.base.i18n import _
 from secretariat.base.near import near_names
 from secretariat.events.commands import Register
+from secretariat.events.commands.tickets import TakeList
 from secretariat.events.rows import Bearer, EventSheet, PersonChoice, RegistrationRow
 from secretariat.events.rules import EventState, EventStatus, RegistrationState
 from secretariat.events.rules.lists.lines import is_list
+from secretariat.events.rules.lists.recognising import Sort
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.events import said, words
@@ -163,6 +165,7 @@ class Door(QWidget):
     def take(self, source: Path | str) -> None:
         """Show what a file or a pasted text would do to the list."""
         if self._sheet is not None and self.takes_lists:
+            self.result.hide()  # its « Annuler » is of somebody else
             self.of_people.take(self._sheet, source)
 
     def _edit(self, chosen: RegistrationRow) -> None:
@@ -218,10 +221,24 @@ class Door(QWidget):
         if app is None:
             return
         self._typed = text
-        act(self._context, lambda _progress: app.events.people(text.split(",")[0]), on_done=self._offer)
+        is_read = "," in text and not self.is_door and self.takes_lists  # at the door there is no time for a sheet
+        asked = TakeList(event_id=self._sheet.row.id, text=text) if is_read and self._sheet is not None else None
 
-    def _offer(self, choices: Sequence[PersonChoice]) -> None:
-        if self.field.text().strip() == self._typed:
+        def look(_progress: object) -> Sequence[PersonChoice] | None:
+            lines = app.tickets.examine(asked).ground.lines if asked is not None else ()
+            is_new_contact = any(who.sort is Sort.NEW_CONTACT for each in lines for who in each.choices[:1])
+            return None if is_new_contact else app.events.people(text.split(",")[0])
+
+        act(self._context, look, on_done=self._offer)
+
+    def _offer(self, choices: Sequence[PersonChoice] | None) -> None:
+        """``None`` for somebody new of a known organisation: typed, the line does what it does pasted."""
+        if self.field.text().strip() != self._typed:
+            return
+        if choices is None:
+            self._send_off()
+            self.take(self._typed)
+        else:
             self._offers.offer(self._typed, choices)
 
     def _search_again(self, text: str) -> None:

@@ -274,6 +274,7 @@ class WritingPage(LettersPage):
         self.options.show_ways(*(self.readers.open_ways(alone), self.readers.ways(alone)) if alone else ((), ()))
         if not self.rewriting.is_open:
             self.header.show_standing(*text.standing([each.addressee for each in chosen]))
+        self.options.say_shared(self.readers.shared_addresses())
         self.options.say_checked(self.checked, len(chosen), self._tried_at)
         super().chosen_changed()
 

@@ -71,6 +71,7 @@ class DeskOptions(QFrame):
         self._boxes: dict[str, QCheckBox] = {}
         self._enclosures = column(spacing=6)
         self.alone, self.full, self.tried, self.refused, self.longer = (Assurance() for _each in range(5))
+        self.say_shared(())
         proof = SectionTitle(_("Before it leaves"), link=_("Proof"), on_link=self.proof_asked.emit, icon="printer")
         if proof.link is not None:
             proof.link.setToolTip(_("All letters on paper, to read over; nothing is recorded as sent"))
@@ -134,9 +135,18 @@ class DeskOptions(QFrame):
         """What goes with the text."""
         return tuple(key for key, box in self._boxes.items() if box.isChecked())
 
+    def say_shared(self, addresses: Sequence[str]) -> None:
+        """Whether some e-mail addresses stand for several readers."""
+        self.alone.setToolTip("\n".join(addresses[:20]))
+        if not addresses:
+            self.alone.say("ok", _("One message for each person"), _("No duplicate, nobody sees other addresses."))
+            return
+        count = len(addresses)
+        said = ngettext("{count} address gets several messages", "{count} addresses get several messages", count)
+        self.alone.say("warn", said, _("One for each person who has it. Untick those who need none."))
+
     def say_checked(self, checked: Checked | None, count: int, tried_at: str) -> None:
-        """What was made sure of for ``count`` readers: nobody gets two, nobody a gap, and a trial was read."""
-        self.alone.say("ok", _("One message for each person"), _("No duplicate, nobody sees other addresses."))
+        """What was made sure of for ``count`` readers: nobody gets a gap, and a trial was read."""
         if checked is None:
             self.full.say("wait", _("Reading every text"), _("Nothing leaves before."))
         elif checked.fault:

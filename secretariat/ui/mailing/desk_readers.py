@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
@@ -195,6 +196,11 @@ class Readers:
 
     def by_email(self, reader: Reader) -> bool:
         return Channel.EMAIL in self.ways(reader)
+
+    def shared_addresses(self) -> list[str]:
+        """The e-mail addresses that get the text for several of those who are chosen."""
+        counts = Counter(each.addressee.email.lower() for each in self.chosen() if self.by_email(each))
+        return [address for address, count in counts.items() if count > 1]
 
     def on_paper(self, reader: Reader) -> bool:
         return any(way is not Channel.EMAIL for way in self.ways(reader))

@@ -33,7 +33,8 @@ class FieldRow(QWidget):
         self._help = help
         self._state = ""
         self.title = label(text, "field")
-        self.title.setBuddy(control)
+        if "&" not in text:  # of a name, « R&D »: Qt would hide it, as the mark of a key
+            self.title.setBuddy(control)
         if not control.accessibleName():
             control.setAccessibleName(text.replace("&", ""))
         self._heads = row(self.title)

@@ -125,7 +125,11 @@ class ListDialog(ListFrame):
         is_first = self.sheet is None or (self.is_of_file and asked is not self._shown)
         self.sheet, self._shown, self.table.currency = sheet, asked, sheet.currency
         self.busy.hide()
-        self.say_problem(" ".join(asked.file.table.warnings) if asked.file and asked.file.is_told else "", "warn")
+        warnings = list(asked.file.table.warnings) if asked.file and asked.file.is_told else []
+        if sheet.elsewhere:
+            warnings.append(_("Tickets of this list are registered for “{title}” already: is this the right event? "
+                              "Their money would count twice.", title=sheet.elsewhere))  # fmt: skip
+        self.say_problem(" ".join(warnings), "warn")
         self.say_event(sheet, asked.file)
         self.plan = plan(sheet.ground, self._asked.answers)
         if not self.is_of_file:

@@ -99,6 +99,8 @@ class ListFrame(SheetDialog):
             taken = ngettext("{count} person registered", "{count} people registered", event.counts.registered)
             places = ngettext("{count} place", "{count} places", event.capacity) if event.capacity else ""
             parts += ["" if prices.member or prices.guest else _("free of charge"), taken, places]
+        if file is not None and not (prices.member or prices.guest):
+            parts.append(_("free of charge"))
         parts.append(_("registrations closed") if event.state is EventState.CLOSED else "")
         self.set_subtitle(" · ".join(filter(None, parts)))
 
@@ -118,6 +120,7 @@ class ListFrame(SheetDialog):
         """The main button says what it does; beside it stands what is left out, or why it does nothing."""
         plan, is_over = self.plan, self.sheet is not None and self.sheet.ground.is_over
         added, asked = plan.count(*ADDING), plan.count(Deed.CHOOSE)
+        staying = sum(step.deed is Deed.WITHDRAW and not step.is_ticked for step in plan.steps)
         if not added:
             verb = _("Bring the list up to date") if plan.ticked else _("Register people")
         elif plan.count(Deed.PRESENT) == added:
@@ -131,10 +134,13 @@ class ListFrame(SheetDialog):
             said = ngettext(
                 "{count} line to choose will be left out", "{count} lines to choose will be left out", asked
             )
+        elif staying:
+            said = ngettext("{count} person who gave up stays registered unless ticked",
+                            "{count} people who gave up stay registered unless ticked", staying)  # fmt: skip
         elif plan.steps and not plan.ticked:
             said = _("Nothing is ticked: there is nothing to record")
         self.beside.setText(said)
-        theme.set_prop(self.beside, tone="warn" if asked else "")
+        theme.set_prop(self.beside, tone="warn" if asked or staying else "")
 
     def current(self) -> Step | None:
         """The line in hand."""
