@@ -213,4 +213,4 @@ def test_a_change_that_lies_ahead_is_told_with_its_day_and_the_present_firm_is_f
     found = app.search.find("fontanel marc").sections[0].answers
     now, later = (" ".join(each.passage.detail.split()) for each in found)
     assert now.endswith("Abeille Data · jusqu’au 9 juin")
-    assert later.endswith("Atelier Brume · à partir du 10 juin")
+    assert later.endswith("Atelier Brume · dès le 10 juin")

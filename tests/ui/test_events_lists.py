@@ -123,7 +123,7 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(scre
 
 
 def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, hands: Hands, app: Application) -> None:
-    hands.type("Paul Ravel, Caillou")
+    hands.type("Paul Ravel, Corail Interactive")
     hands.press("Return")
     assert standing().record.text() == "Inscrire 1 personne"
     hands.press("Ctrl+Return")
