@@ -599,3 +599,10 @@ def test_once_its_account_is_sent_a_subsidy_is_judged_by_what_was_paid(app: Appl
     assert cautions(app, id_) == ""
     render(app, id_)
     assert cautions(app, id_).startswith("1 500 € seraient à rendre")
+
+
+def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Application) -> None:
+    id_ = granted(app, year_from=2027)
+    app.reports.freeze(2027)
+    (paper,) = (each for each in app.subsidies.dossier(id_).papers if each.paper is Paper.ACTIVITY)
+    assert (paper.is_there, plain(paper.detail)) == (False, "l’exercice entier, après le 31 décembre")

@@ -179,7 +179,10 @@ class _Finding:
     def _activity_paper(self) -> PaperRow:
         title = _("Activity report of {year}", year=self._activity.label)
         readiness = Readiness.READY if self._activity.is_frozen else Readiness.TO_FREEZE
-        return self._row(Paper.ACTIVITY, _("from the report of the year"), readiness, title)
+        detail, ends_on = _("from the report of the year"), financial_year(self._session, self.year).ends_on
+        if not self._activity.is_frozen and self._today < ends_on:  # a part of the year, even frozen, does not do
+            detail = _("the whole year, after {day}", day=phrases.day_text(ends_on, self._today))
+        return self._row(Paper.ACTIVITY, detail, readiness, title)
 
     def _budget_paper(self) -> PaperRow:
         since = date.fromordinal(self._today.toordinal() - _BUDGET_DAYS)
