@@ -29,6 +29,7 @@ from secretariat.members.rules import Purpose, State
 from secretariat.reports import phrases
 from secretariat.reports.changes import Frozen
 from secretariat.reports.commands import SaveSentence
+from secretariat.reports.phrases.sentences import is_outdated
 from secretariat.reports.rows import Report
 from secretariat.reports.rules import Card
 from secretariat.reports.service import given
@@ -381,3 +382,13 @@ def test_a_funder_is_told_as_many_members_who_came_as_the_report_tells(app: Appl
     with app.store.read() as unit:
         _is_frozen, told = year_figures(unit.session, 2026, app.store.clock.now())
     assert told["came"] == app.reports.report(2026).value("came") == 1
+
+
+def test_a_corrected_sentence_is_known_to_be_outdated_once_its_figure_moves(app: Application, firms: list[int]) -> None:
+    own = sentence(app.reports.report(2026), Card.AUDIENCE) + " Merci aux 3 bénévoles."
+    app.reports.save_sentence(SaveSentence(year=2026, card=Card.AUDIENCE, text=own))
+    assert not is_outdated(app.reports.report(2026), Card.AUDIENCE)
+    hold(app, date(2026, 11, 5), [person("Zoé")])
+    assert is_outdated(app.reports.report(2026), Card.AUDIENCE)
+    app.reports.save_sentence(SaveSentence(year=2026, card=Card.AUDIENCE, text="Merci aux 3 bénévoles."))
+    assert not is_outdated(app.reports.report(2026), Card.AUDIENCE)

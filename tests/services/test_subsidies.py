@@ -606,3 +606,12 @@ def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Appli
     app.reports.freeze(2027)
     (paper,) = (each for each in app.subsidies.dossier(id_).papers if each.paper is Paper.ACTIVITY)
     assert (paper.is_there, plain(paper.detail)) == (False, "l’exercice entier, après le 31 décembre")
+
+
+def test_millions_of_francs_stay_on_one_line_in_the_account(app: Application) -> None:
+    settings(app, currency="XPF")
+    id_ = granted(app, 12_000_000)
+    spend(app, id_, "Salaires", 24_000_000, 25_000_000)
+    text = plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content))
+    assert "Total 25 000 000 FCFP 24 000 000 FCFP 96 %" in text
+    assert "Salaires 24 000 000 FCFP" in text

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
 from fractions import Fraction
 
@@ -13,6 +14,7 @@ from secretariat.reports.rows import Figure, Report
 from secretariat.reports.rules import SHARED_OUT, Card
 
 _NO_PLACE = (":guests", ":outside", ":unknown")
+_NUMBER = re.compile(r"\d+(?:[ ,.]\d+)*(?: h(?: \d\d)?\b)?")
 _MOST_PRESENT, _MOST_LEVEL = 10, 3
 
 
@@ -23,6 +25,16 @@ def proposed(report: Report, card: Card) -> str:
         return ""
     said = _OWN.get(card, _largest)(report, figures)
     return said[:1].upper() + said[1:]
+
+
+def is_outdated(report: Report, card: Card) -> bool:
+    """Whether a draft's typed sentence has the words of a proposed one, and other numbers than it has today."""
+    said = report.sentences.get(card)
+    if said is None or not said.is_typed or report.frozen_on is not None:
+        return False
+    typed, fresh = (" ".join(text.split()) for text in (said.text, proposed(report, card)))
+    return any(_NUMBER.sub("#", part) in _NUMBER.sub("#", typed) and part not in typed
+               for part in fresh.rstrip(".").split(". "))  # fmt: skip
 
 
 def _gain(figure: Figure) -> int:

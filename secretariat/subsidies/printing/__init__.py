@@ -10,6 +10,7 @@ from secretariat.association.printing import letterhead, seat_line
 from secretariat.association.rows import AssociationSheet
 from secretariat.base import formats
 from secretariat.base.i18n import _, pgettext
+from secretariat.base.money import EUR
 from secretariat.bodies.rows import OfficerRow
 from secretariat.documents.summary import Part, Summary, write_summary
 from secretariat.documents.tables import Align, Column
@@ -147,8 +148,10 @@ class Writer:
 
         lines = [cells(str(each.number), self._line(each), each.own.planned, each.own.kept)
                  for each in self._by_account()]
-        columns = (Column(title=_("No."), width=0.4), Column(title=_("Expense"), width=2.6), _right(_("Forecast")),
-                   _right(_("Spent in fact")), _right("%", 0.6), _right(_("Gap to the forecast"), 1.7))
+        wide = 1.1 if row.currency == EUR else 1.6  # francs come by millions
+        columns = (Column(title=_("No."), width=0.4), Column(title=_("Expense"), width=3.7 - wide),
+                   _right(_("Forecast"), wide), _right(_("Spent in fact"), wide),
+                   _right("%", 0.6 if row.currency == EUR else 0.7), _right(_("Gap to the forecast"), 1.7))
         key = [(str(each.number), each.label, self._sum(each.paid),
                 ", ".join(f"{share.action} {phrases.percent_text(share.percent)}" for share in each.shares))
                for each in sheet.costs]
@@ -160,7 +163,7 @@ class Writer:
                  rows=[*lines, cells("", _("Total"), sheet.planned, sheet.kept)]),
             self._products(sheet.kept),
             Part(title=_("How the expenses are shared"), rows=key,
-                 columns=(*columns[:2], _right(_("Paid in all")),
+                 columns=(*columns[:2], _right(_("Paid in all"), wide),
                           Column(title=_("Shared between the actions"), width=3.3))),
             self._gaps(),
             self._signature(_("Signature")),

@@ -17,6 +17,7 @@ from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
 from secretariat.directory.places import Home, OneMeeting, Place, YearPortrait, YearReport
 from secretariat.reports import phrases
+from secretariat.reports.phrases.sentences import is_outdated
 from secretariat.reports.rows import Report, ReportSheet
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -223,7 +224,12 @@ class ReportPage(Page):
             on_done=lambda _done: self.choose(then_latest_of) if then_latest_of else None)  # fmt: skip
 
     def _may_freeze(self, report: Report, verb: str) -> bool:
-        """A year that runs is frozen on purpose only."""
+        """A year that runs, or a sentence with former figures, is frozen on purpose only."""
+        old = [said.text for card, said in report.sentences.items() if is_outdated(report, card)]
+        if old and not self.context.ask(
+            self, _("The figures have changed since this was written"), "\n".join(old), verb=verb, is_final=False
+        ):
+            return False
         if report.is_whole or report.frozen_on is not None:
             return True
         said = _("Its figures will stop on {day}. “Make the report again” will take in the rest of the year.",

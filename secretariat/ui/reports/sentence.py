@@ -12,6 +12,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.base.text import squeeze
 from secretariat.reports.commands import SaveSentence
+from secretariat.reports.phrases.sentences import is_outdated, proposed
 from secretariat.reports.rows import Report, Sentence
 from secretariat.reports.rules import Card
 from secretariat.ui.act import act, send
@@ -81,7 +82,9 @@ class SentenceBox(QWidget):
         self.pencil = icon_button("edit", _("Correct the sentence"), on=self.open, key="F2")
         rule = line()
         rule.setFixedHeight(1)
-        self._whole = column(rule, row((self.words, 1), self.pencil), spacing=6, margins=(6, 0, 0, 0))
+        self.doubt = label("", "small", tone="warn", wrap=True)
+        self.doubt.hide()
+        self._whole = column(rule, row((self.words, 1), self.pencil), self.doubt, spacing=6, margins=(6, 0, 0, 0))
         self.setLayout(self._whole)
 
     @cached_property
@@ -109,6 +112,10 @@ class SentenceBox(QWidget):
         self.words.setText(self._said.text or ("" if self.is_frozen else _("No sentence.")))
         set_prop(self.words, role="" if self._said.text else "faint")
         self.setVisible(bool(self.words.text()))
+        is_old = is_outdated(report, self._card)
+        self.doubt.setText(_("To read over. The figures now say: {sentence}", sentence=proposed(report, self._card))
+                           if is_old else "")  # fmt: skip
+        self.doubt.setVisible(is_old)
         self.pencil.setVisible(not self.is_frozen and not self.is_open)
         if not self.is_open and not self.is_frozen and self._context.drafts.get(self._name()):
             self._begin()
