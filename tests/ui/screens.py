@@ -179,8 +179,10 @@ def search(window: MainWindow) -> Iterator[None]:
     """Ctrl+K with nothing, a word, a number and what is nowhere; not among the others: it is asked, not kept fresh."""
     for text in ("", "conseil", "05 36", "xyzzy"):
         window.find_everywhere(text)
-        yield
+        settle(window)
         assert window.search_sheet is not None
+        window.search_sheet._read()  # the panel follows after a pause: it is looked at on a quick computer too
+        yield
         window.search_sheet.leave()
 
 

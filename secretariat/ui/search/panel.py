@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QFont, QTextBlockFormat, QTextCharFormat, QTextCursor
+from PySide6.QtGui import QFont, QResizeEvent, QTextBlockFormat, QTextCharFormat, QTextCursor
 from PySide6.QtWidgets import QSizePolicy, QTextEdit, QWidget
 
 from secretariat.base.formats import day_month
@@ -23,7 +23,7 @@ from secretariat.ui.meetings.words import minutes_line
 from secretariat.ui.search.hits import Hit
 from secretariat.ui.widgets.basics import Avatar, Picture, Pill, boxed, button, clear, column, label, row, show_added
 from secretariat.ui.widgets.elided import ElidedLabel
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.panels import Panel, ScrollColumn
 
 WIDTH = 376
 _MARGIN, _INSIDE = 20, 16
@@ -67,7 +67,12 @@ class Reading(Panel):
         self._card.add(self.text)
         self._facts = column(spacing=9)
         self.to_know = Panel("card", margins=(_INSIDE, 12), spacing=9)
-        self.to_know.add(label(_("To know"), "strong"), self._facts)
+        facts = Panel("surface", margins=(0,))
+        facts.add(self._facts)
+        self._known = ScrollColumn(facts)  # a low window has no room for all that is known of some
+        self._known.setMinimumHeight(18)
+        self._title = label(_("To know"), "strong")
+        self.to_know.add(self._title, self._known)
         self.note = button(_("Note the call"), "primary", icon="phone", on=self.noted.emit)
         self.open = button("", "primary", on=self.opened.emit)
         self.copy = button(_("Copy the sentence"), icon="note", on=self.copied.emit)
@@ -76,8 +81,8 @@ class Reading(Panel):
             control.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         head = row(self._avatar, (column(self.title, self.subtitle, spacing=2), 1), (self.pill, _TOP), spacing=12)
         self._whole = boxed(column(
-            head, self._reach, (self._card, 1_000), self.to_know, row(self.note, self.open, self.copy, None), None,
-            row(self.sequel, None), spacing=10,
+            head, self._reach, (self._card, 1_000), (self.to_know, 1_000), row(self.note, self.open, self.copy, None),
+            None, row(self.sequel, None), spacing=10,
         ))  # fmt: skip
         self.add(self._whole)
         self._whole.hide()
@@ -89,8 +94,13 @@ class Reading(Panel):
         inner = self._whole.layout()
         if inner is None or self._whole.isHidden():
             return 0
-        text = self.text.maximumHeight() - self.text.minimumHeight() if self._card.isVisibleTo(self) else 0
-        return inner.minimumHeightForWidth(theme.current().px(WIDTH) - 2 * _MARGIN) + text + 32
+        more = sum(each.maximumHeight() - each.minimumHeight() for each in (self.text, self._known)
+                   if each.isVisibleTo(self))  # fmt: skip
+        return inner.minimumHeightForWidth(theme.current().px(WIDTH) - 2 * _MARGIN) + more + 32
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fit_facts()
 
     def show_hit(self, hit: Hit | None) -> None:
         """Show what a line is; nothing without one."""
@@ -180,7 +190,13 @@ class Reading(Panel):
             self._facts.addWidget(_fact(fact))
         show_added(self._facts)
         self.to_know.setVisible(bool(facts))
+        self._fit_facts()
         self.grown.emit()
+
+    def _fit_facts(self) -> None:
+        room = self.width() - 2 * (_MARGIN + _INSIDE + 2) - self._known.verticalScrollBar().sizeHint().width()
+        self._known.setMaximumHeight(max(18, self._facts.heightForWidth(room)))
+        self.to_know.setMaximumHeight(self._known.maximumHeight() + self._title.sizeHint().height() + 35)
 
 
 def _fact(fact: ToKnow) -> QWidget:
