@@ -9,13 +9,14 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton
 
+from secretariat.base.formats import money
 from secretariat.directory.places import Separating, Twins
 from secretariat.directory.rows import MemberRow
 from secretariat.members.commands import AddMember
 from secretariat.members.rules import PartyKind
 from secretariat.ui.members.contact import open_contact
 from secretariat.ui.members.firms import open_change
-from secretariat.ui.members.merging import open_merge
+from secretariat.ui.members.merging import MergeDialog, open_merge
 from secretariat.ui.members.page import MembersPage
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_no_cut_text, assert_within_reach
@@ -58,6 +59,29 @@ def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(p
     hands.press("Ctrl+Return")
     hands.wait(200)
     assert page.view.current_row().id == merge.absorbed_id
+
+
+def test_the_call_that_stays_follows_the_kept_record_until_one_is_chosen(page: MembersPage, qtbot: Any) -> None:
+    app = page.app
+    latest = [due for row in firms(page)[:20] for due in app.directory.sheet(row.id).dues[:1]]
+    by_amount = {due.called: due for due in latest if due.year == max(each.year for each in latest)}
+    calls = {due.party_id: due for due in [*by_amount.values()][:2]}
+    one, other = calls
+    dialog = MergeDialog(page, app.lives.compare(one, other, kept_id=one))
+    dialog.open()
+
+    def swap() -> int:
+        absorbed = dialog.seen.absorbed.id
+        dialog.swap.click()
+        qtbot.waitUntil(lambda: dialog.seen.kept.id == absorbed)
+        return dialog.doubles[0].staying
+
+    assert [dialog.doubles[0].staying, swap()] == [calls[one].id, calls[other].id]
+    said = dialog.doubles[0].choices[calls[other].id].accessibleName()
+    assert said.startswith(f"{money(calls[other].called, 'EUR')} · {dialog.seen.kept.name}")
+    dialog.doubles[0].choices[calls[one].id].click()
+    assert [swap(), swap()] == [calls[one].id] * 2
+    dialog.reject()
 
 
 def test_a_person_and_a_firm_are_not_merged_but_attached(page: MembersPage, hands: Hands) -> None:

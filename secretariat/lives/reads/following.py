@@ -70,7 +70,10 @@ def obstacle(session: Session, party_ids: Sequence[int]) -> UnderWay | None:
 
 
 def doubles(session: Session, kept_id: int, absorbed_id: int) -> tuple[Double, ...]:
-    """The years for which both were called. The kept record's call is proposed, unless only the other is invoiced."""
+    """The years for which both were called.
+
+    The kept record's call is proposed; of two equal amounts, the only one that is invoiced, which spares a credit note.
+    """
     dues = dues_where(session, LATEST, Due.party_id.in_((kept_id, absorbed_id)), Due.cancelled_on.is_(None))
     invoices = {row.due_id: row.number for row in invoice_rows(session, due_ids=[due.id for due in dues]) if row.stands}
     ours, theirs = ({due.year: due for due in dues if due.party_id == id_} for id_ in (kept_id, absorbed_id))
@@ -80,7 +83,7 @@ def doubles(session: Session, kept_id: int, absorbed_id: int) -> tuple[Double, .
             Call(id=due.id, reference=due.reference, amount=due.called, paid=due.paid, invoice=invoices.get(due.id, ""))
             for due in (ours[year], theirs[year])
         )
-        staying = other if other.invoice and not one.invoice else one
+        staying = other if other.invoice and not one.invoice and other.amount == one.amount else one
         found.append(Double(year=ours[year].label, calls=(one, other), staying=staying.id))
     return tuple(found)
 

@@ -111,9 +111,9 @@ class MergeDialog(SheetDialog):
 
     def _show(self, seen: Comparison) -> None:
         self.seen, before, had_keyboard = seen, self.sides, self.focusWidget() is not self.swap
-        staying = {each.staying for each in self.doubles}
+        chosen = {each.staying for each in self.doubles if each.is_chosen}
         self.sides = Sides(seen, before.chosen, shows_same=not before.same.isHidden())
-        self.doubles = [DoubleBox(each, seen.currency, staying) for each in seen.doubles]
+        self.doubles = [DoubleBox(each, seen, chosen) for each in seen.doubles]
         before.deleteLater()
         for layout, parts in (
             (self._heads, (heads(seen, is_narrow=self._page.window().width() < theme.current().px(_NARROW)),)),

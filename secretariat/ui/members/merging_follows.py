@@ -5,17 +5,18 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
+from PySide6.QtWidgets import QLabel, QRadioButton, QSizePolicy, QWidget
 
 from secretariat.base.formats import money
 from secretariat.base.i18n import _, ngettext
 from secretariat.dues.rules import ZERO
-from secretariat.lives.rows import Consequence, Double
+from secretariat.lives.rows import Comparison, Consequence, Double
+from secretariat.ui import theme
 from secretariat.ui.widgets.basics import Picture, button, column, label, row
-from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.panels import Panel
 
 _MOST_ROWS = 30
+_NAME, _INDENT = 140, 26  # pixels for the name beside an amount; those of a round button
 _TOP = Qt.AlignmentFlag.AlignTop
 
 
@@ -53,29 +54,48 @@ class ConsequenceLine(QWidget):
 
 
 class DoubleBox(Panel):
-    """Two calls for one year: which one stays, and what becomes of the other and of its money."""
+    """Two calls for one year: which one stays, and what becomes of the other and of its money.
 
-    def __init__(self, double: Double, currency: str, chosen: Collection[int]) -> None:
+    ``is_chosen`` once somebody has said which; until then it is the proposal, which follows the kept record.
+    """
+
+    def __init__(self, double: Double, seen: Comparison, chosen: Collection[int]) -> None:
         super().__init__("soft", margins=(12, 10, 12, 10), spacing=6)
-        self._double, self._currency = double, currency
-        one, other = (money(each.amount, currency) for each in double.calls)
+        self._double, self._currency = double, seen.currency
+        self.is_chosen = any(each.id in chosen for each in double.calls)
+        one, other = (money(each.amount, seen.currency) for each in double.calls)
         if one == other:
             title = _("Two calls of {amount} for {year}", amount=one, year=double.year)
         else:
             title = _("Two calls for {year}: {one} and {other}", one=one, other=other, year=double.year)
-        self.calls = Segment([(str(each.id), each.reference) for each in double.calls], name=title, stretch=True)
-        self.calls.choose(str(double.ordered(chosen)[0].id))
-        self.calls.chosen.connect(self._say)
+        self.add(row((Picture("alert", "warn"), _TOP), (wrapped(title, "strong"), 1)))
+        self.choices: dict[int, QRadioButton] = {}
+        for call, amount, card in zip(double.calls, (one, other), (seen.kept, seen.absorbed), strict=True):
+            name = self.fontMetrics().elidedText(card.name, Qt.TextElideMode.ElideMiddle, theme.current().px(_NAME))
+            whose = " · ".join(filter(None, (card.number and _("No. {number}", number=card.number), call.reference)))
+            choice = self.choices[call.id] = QRadioButton(f"{amount} · {name}".replace("&", "&&"), self)
+            choice.setAccessibleName(f"{amount} · {card.name} · {whose}")
+            choice.setChecked(call is double.ordered(chosen)[0])
+            below = label(whose, "small")
+            below.setIndent(theme.current().px(_INDENT))
+            self.add(column(choice, below, spacing=0))
         self.said = wrapped("", "small")
-        self.add(row((Picture("alert", "warn"), _TOP), (wrapped(title, "strong"), 1)), self.calls, self.said)
+        self.add(self.said)
+        for choice in self.choices.values():
+            choice.clicked.connect(self._choose)
+            choice.toggled.connect(lambda is_on: self._choose() if is_on else None)  # by the arrows
         self._say()
 
     @property
     def staying(self) -> int:
         """The id of the due that stays."""
-        return int(self.calls.current())
+        return next(id_ for id_, each in self.choices.items() if each.isChecked())
 
-    def _say(self, _key: str = "") -> None:
+    def _choose(self) -> None:
+        self.is_chosen = True
+        self._say()
+
+    def _say(self) -> None:
         staying, other = self._double.ordered({self.staying})
         if other.invoice:
             parts = [_("The other is cancelled, its invoice {number} by a credit note.", number=other.invoice)]
