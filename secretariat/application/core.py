@@ -78,7 +78,9 @@ class Application:
         followed="meetings.statutes.service:followed",
     )
     members: MembersService = _service(
-        "members.service:MembersService", cancel_dues="dues.service.single:cancel_dues"
+        "members.service:MembersService",
+        cancel_dues="dues.service.single:cancel_dues",
+        add_tasks="notes.changes:add_tasks",
     )
     imports: ImportsService = _service(
         "members.transfer.service:ImportsService",
@@ -168,6 +170,7 @@ class Application:
         "lives.service:LivesService",
         join_dues="dues.service.joining:join_dues",
         add_item="meetings.service.agenda:add_item",
+        give_places="events.service.desk:promote_waiting",
     )
     search: SearchService = _service("search.service:SearchService")
     member_letters: MemberLettersService = _service("directory.service.letters:MemberLettersService")

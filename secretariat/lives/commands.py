@@ -1,4 +1,4 @@
-"""Merge two records; let a person change firm, or become the contact of one."""
+"""Merge two records; let a person change firm, or become the contact of one; record a death."""
 
 from __future__ import annotations
 
@@ -61,6 +61,22 @@ class BecomeContact:
 
     def __post_init__(self) -> None:
         _check_arrival(self)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordDeath:
+    """The person of a contact has died; ``successor_id`` is the contact who represents its organisation since."""
+
+    contact_id: int
+    version: int | None = None
+    died_on: date
+    successor_id: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldCheck(self)
+        check.require("died_on")
+        check.years()
+        check.finish()
 
 
 def _check_arrival(command: ChangeFirm | BecomeContact) -> None:

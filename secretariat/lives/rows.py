@@ -151,7 +151,7 @@ class Departure:
     """What a person has through an organisation on the day of leaving it.
 
     ``colleagues`` may follow one who ``is_representative``, alternates first. ``assembly`` is the next general meeting,
-    and ``is_convened`` whether the convocation to it has left.
+    and ``is_convened`` whether the convocation to it has left. ``others`` are what a death ends beside this contact.
     """
 
     contact_id: int
@@ -166,6 +166,7 @@ class Departure:
     registrations: tuple[Belonging, ...]
     clubs: tuple[Belonging, ...]
     seats: tuple[Belonging, ...]
+    others: tuple[Belonging, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

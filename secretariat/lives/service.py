@@ -14,9 +14,11 @@ from secretariat.dues.records import Due, Invoice
 from secretariat.lives import reads
 from secretariat.lives.changes import moving
 from secretariat.lives.changes.absorbing import absorb
+from secretariat.lives.changes.deaths import GivePlaces, record_death
 from secretariat.lives.changes.separating import separate
-from secretariat.lives.commands import BecomeContact, ChangeFirm, Merge
+from secretariat.lives.commands import BecomeContact, ChangeFirm, Merge, RecordDeath
 from secretariat.lives.reads import departures, following, separation
+from secretariat.lives.reads.deaths import bereavement
 from secretariat.lives.reads.points import points
 from secretariat.lives.rows import Comparison, Departure, Namesake
 from secretariat.lives.rules import CannotMerge, CannotMove
@@ -33,17 +35,20 @@ SEPARATION = "separation"
 
 
 class LivesService(Actions):
-    """``join_dues`` cancels the second of two dues of one year on a day; ``add_item`` puts an item on an agenda."""
+    """``join_dues`` cancels the second of two dues of one year on a day; ``add_item`` puts an item on an agenda;
+    ``give_places`` gives those that are free at an event to the people who wait.
+    """
 
     merges = reading(reads.merges)
     numbered = reading(reads.numbered)
     separation = reading(separation.separation)
 
     def __init__(
-        self, store: Store, *, join_dues: Callable[[WriteUnit, Due, Due, date], None], add_item: moving.AddItem
-    ) -> None:
+        self, store: Store, *, join_dues: Callable[[WriteUnit, Due, Due, date], None], add_item: moving.AddItem,
+        give_places: GivePlaces,
+    ) -> None:  # fmt: skip
         super().__init__(store)
-        self._join_dues, self._add_item = join_dues, add_item
+        self._join_dues, self._add_item, self._give_places = join_dues, add_item, give_places
 
     def compare(self, one_id: int, other_id: int, *, kept_id: int | None = None) -> Comparison:
         """Two records side by side; the older membership is kept unless ``kept_id`` says which. Nothing is changed.
@@ -121,6 +126,17 @@ class LivesService(Actions):
         """Let a person leave an organisation for another. Raises ``Invalid``, ``CannotMove``, ``StaleRecord``."""
         with self._store.write(N_("Changed organisation")) as unit:
             moving.change_firm(unit, command, self._today(unit), self._add_item)
+
+    def bereavement(self, contact_id: int, on: date | None = None) -> Departure:
+        """What is to be settled when the person of a contact died on a day (today). Raises ``NotFound``."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            return bereavement(unit.session, contact_id, on or today, today)
+
+    def record_death(self, command: RecordDeath) -> None:
+        """End all that :meth:`bereavement` lists. Raises ``Invalid``, ``CannotMove``, ``StaleRecord``."""
+        with self._store.write("") as unit:
+            record_death(unit, command, self._today(unit), self._add_item, self._give_places)
 
     def become_contact(self, command: BecomeContact) -> None:
         """Tie a person who has a record to an organisation. Raises ``Invalid``, ``WrongState``, ``CannotMove``."""

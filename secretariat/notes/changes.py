@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from datetime import date
+
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.members.reads import survivor
 from secretariat.members.records import Party
+from secretariat.notes.commands import SaveTask
+from secretariat.notes.records import Task
 from secretariat.store.units import WriteUnit
 
 
@@ -19,3 +24,10 @@ def open_record(unit: WriteUnit, party_id: int) -> Party:
     if party.is_archived:
         raise Archived(N_("“{name}” is archived: bring the record back first."), name=party.name)
     return party
+
+
+def add_tasks(unit: WriteUnit, party_id: int, tasks: Sequence[tuple[str, date | None]]) -> None:
+    """Give who is acting things to do for a party, each with its day if it has one. Raises ``Invalid``."""
+    for text, due_on in tasks:
+        task = SaveTask(party_id=party_id, text=text, due_on=due_on, assignee=unit.actor)
+        unit.save(Task, None, task, author=unit.actor)

@@ -39,7 +39,7 @@ MEANING = {
     **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), Tense.PAST),
     **dict.fromkeys(("embargo_on",), Tense.COMING),
     "noted_on": Tense.PAST, "aid_on": Tense.PAST, "voted_on": Tense.PAST, "closes_on": Tense.COMING,
-    "done_on": Tense.PAST,
+    "done_on": Tense.PAST, "died_on": Tense.PAST,
     **dict.fromkeys(("born_on", "founded_on", "admitted_on"), Tense.ORIGIN),
     **dict.fromkeys(
         ("held_on", "ends_on", "due_on", "answer_by", "promised_on", "planned_end_on", "proxies_due_on", "roll_on",

@@ -65,7 +65,7 @@ from secretariat.ui.members.bulk import BulkDialog
 from secretariat.ui.members.cards import CardsDialog
 from secretariat.ui.members.contact import open_contact
 from secretariat.ui.members.controls import MemberField
-from secretariat.ui.members.firms import open_change
+from secretariat.ui.members.firms import open_change, open_death
 from secretariat.ui.members.lists import open_list
 from secretariat.ui.notes.forms import open_note
 from secretariat.ui.notes.tasks import ask_task
@@ -226,6 +226,12 @@ def a_change_of_firm(window: MainWindow) -> None:
     open_change(page, page.app.members.member(left.id).contacts[0].id, {"organisation_id": joined.id})
 
 
+def a_death(window: MainWindow) -> None:
+    page = members(window)
+    firm = next(row for row in page.view.shown_rows() if row.kind == "organisation" and row.representative)
+    open_death(page, page.app.members.member(firm.id).contacts[0].id)
+
+
 def a_list(window: MainWindow) -> None:
     members(window).toolbar.chips.choose("late")
     open_list(members(window))
@@ -357,6 +363,7 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("notes/forms.py", a_note),
     ],
     "members, lives": [("members/firms.py", a_change_of_firm), ("members/lists.py", a_list)],
+    "members, death": [("members/firms.py", a_death)],
     "dues": [
         ("dues/payment.py", lambda window: window.current_page().debts.collect()),
     ],

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
@@ -17,7 +18,7 @@ from secretariat.directory.places import (
     WritingToMembers,
 )
 from secretariat.members.commands import AddMember, EditMember
-from secretariat.members.rules import Channel, State
+from secretariat.members.rules import Channel, PartyKind, State
 from secretariat.search.rules import Group
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members import words
@@ -26,7 +27,7 @@ from secretariat.ui.widgets.fields import FieldRow
 from tests.ui.hands import Hands
 from tests.ui.screens import an_app
 from tests.ui.test_search_everywhere import ask, titles
-from tests.ui.windows import settle
+from tests.ui.windows import settle, until
 
 pytestmark = pytest.mark.leaves_home
 
@@ -63,10 +64,10 @@ def test_a_prospect_is_typed_on_the_first_screen_and_called_so(opened: MainWindo
 
 
 def test_the_record_in_hand_answers_the_words_of_users(opened: MainWindow, hands: Hands, tmp_path: Path) -> None:
-    assert titles(ask(opened, "deces"), Group.ACTIONS) == ["Changer le statut d’un adhérent"]
+    assert titles(ask(opened, "deces"), Group.ACTIONS) == ["Décès d’un contact", "Changer le statut d’un adhérent"]
     opened.search_sheet.leave()
     party_id = shown_member(opened)
-    for text in ("deces", "demission", "radier"):
+    for text in ("demission", "radier"):
         assert ask(opened, text).lines.hits[0].title.text == "Changer le statut", text
     hands.press("Return")
     state = QApplication.activeModalWidget().form.fields["state"].control
@@ -82,6 +83,45 @@ def test_the_record_in_hand_answers_the_words_of_users(opened: MainWindow, hands
     settle(opened)
     journal = an_app(opened).directory.record(party_id).journal
     assert "plan.txt" in [each.name for line in journal for each in line.files]
+
+
+def test_a_death_at_a_firm_is_that_of_a_contact(opened: MainWindow, hands: Hands, qtbot: Any) -> None:
+    app = an_app(opened)
+    firm = next(each for each in app.directory.rows() if each.kind is PartyKind.ORGANISATION and each.representative)
+    opened.go_to(OneMember(firm.id))
+    page = opened.current_page()
+    until(opened, lambda: page.sheet is not None and page.sheet.detail.id == firm.id, qtbot)
+    she = next(each for each in page.sheet.detail.contacts if each.is_present(app.today))
+    for text in ("mort", "deces"):
+        found = titles(ask(opened, text), Group.ACTIONS)
+        assert (found[0], "Changer le statut" in found) == (f"Décès d’un contact\xa0: {she.name}", False)
+    hands.press("Return")
+    until(opened, lambda: QApplication.activeModalWidget() is not None, qtbot)
+    hands.press("Ctrl+Return")
+    until(opened, lambda: app.history(limit=1)[0].label == f"Décès de {she.name} noté", qtbot)
+    assert she.id not in [each.id for each in app.members.member(firm.id).contacts if each.is_present(app.today)]
+
+
+@pytest.mark.parametrize("is_wanted", [True, False])
+def test_what_is_promised_in_the_notes_of_a_record_is_a_task(opened: MainWindow, qtbot: Any, is_wanted: bool) -> None:
+    opened.go_to(NewMember(is_prospect=True))
+    app, page = an_app(opened), opened.current_page()
+
+    def record(notes: str) -> list[str]:
+        until(opened, lambda: page.editing.is_open, qtbot)
+        editor = page.editing.editor
+        editor.form.fields["name"].control.setText("Lumen")
+        editor.form.fields["notes"].control.setPlainText(notes)
+        assert editor.form.fields["notes"].message.count("À faire") == 1
+        if not is_wanted:
+            editor.promises.leave_out.click()
+        editor.submit()
+        until(opened, lambda: not page.editing.is_open and page.view.current_row().name == "Lumen", qtbot)
+        return sorted(each.text for each in app.directory.record(page.view.current_row().id).tasks)
+
+    assert record("Rappeler mercredi") == ["Rappeler Lumen"] * is_wanted
+    page.edit_record()
+    assert record("Rappeler mercredi. Envoyer le plan demain") == ["Envoyer le plan", "Rappeler Lumen"] * is_wanted
 
 
 def test_no_passage_scrolls_above_an_empty_panel(opened: MainWindow, hands: Hands) -> None:

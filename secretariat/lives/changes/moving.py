@@ -68,41 +68,45 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date, add_item: Add
         person.email = command.email if since <= today else ""
     end_contact(unit, contact, since)
     if had.is_representative:
-        _hand_over(unit, had, command, today)
+        hand_over(unit, had, command.successor_id, since, today)
     for each in had.registrations:
         if each.id in command.registrations:
             place = unit.get(Registration, each.id)
             place.organisation_id, place.organisation_name, place.email = firm.id, firm.name, command.email
         else:
             said = _("Ask who comes in place of {person}: {event}", person=had.name, event=each.title)
-            _remind(unit, had, since, said)
+            remind(unit, had, since, said)
     for each in had.clubs:
         follows = each.is_open and each.id in command.clubs
         _leave_club(unit, unit.get(Mandate, each.id), since, firm if follows else None)
     if had.seats:
         title = _("Mandate of {person}, who leaves {name}", person=had.name, name=had.leaves.name)
-        if (board := next_board(unit.session, today)) is None:
-            _remind(unit, had, since, _("To put before the board: {subject}", subject=title))
-        else:
-            add_item(unit, board, AgendaItem(title=title, details="\n".join(each.title for each in had.seats)))
+        tell_board(unit, had, title, since, today, add_item)
 
 
-def _hand_over(unit: WriteUnit, had: Departure, command: ChangeFirm, today: date) -> None:
+def tell_board(unit: WriteUnit, had: Departure, title: str, since: date, today: date, add_item: AddItem) -> None:
+    """The seats go on the agenda of the board's next meeting; without one, that is a task."""
+    if (board := next_board(unit.session, today)) is None:
+        remind(unit, had, since, _("To put before the board: {subject}", subject=title))
+    else:
+        add_item(unit, board, AgendaItem(title=title, details="\n".join(each.title for each in had.seats)))
+
+
+def hand_over(unit: WriteUnit, had: Departure, successor_id: int | None, since: date, today: date) -> None:
     """The organisation gets another representative, on the roll of its next assembly too; else that is a task."""
-    since = command.since
-    successor = next((each for each in had.colleagues if each.id == command.successor_id), None)
+    successor = next((each for each in had.colleagues if each.id == successor_id), None)
     if successor is not None:
         held = members.contacts(unit.session, max(since, today), organisation_ids=[had.leaves.id])
         roles = (role for each in held if each.id == successor.id for role in each.roles if role is not Role.ALTERNATE)
         set_roles(unit, unit.get(Contact, successor.id), [Role.REPRESENTATIVE, *roles], since)
-    elif command.successor_id is not None:
+    elif successor_id is not None:
         raise CannotMove(N_("This person is no contact of {name} any more: choose another."), name=had.leaves.name)
     else:
-        _remind(unit, had, since, _("Seat to fill: ask who represents {name} after {person}", name=had.leaves.name,
-                                    person=had.name))  # fmt: skip
+        remind(unit, had, since, _("Seat to fill: ask who represents {name} after {person}", name=had.leaves.name,
+                                   person=had.name))  # fmt: skip
     if successor is not None and had.is_convened:
-        _remind(unit, had, today, _("Send the convocation to {person}: {title}", person=successor.name,
-                                    title=had.assembly))  # fmt: skip
+        remind(unit, had, today, _("Send the convocation to {person}: {title}", person=successor.name,
+                                   title=had.assembly))  # fmt: skip
     assembly = next_meeting(unit.session, max(since, today), Meeting.kind.in_(ASSEMBLIES))
     if (roll := assembly and roll_record(unit.session, assembly.id)) is not None:
         for line in unit.session.query(RollLine).filter_by(roll_id=roll.id, party_id=had.leaves.id):
@@ -120,7 +124,8 @@ def _leave_club(unit: WriteUnit, mandate: Mandate, since: date, follows_to: Part
     mandate.ended_on, mandate.end_reason = max(since - timedelta(days=1), mandate.starts_on), _("Changed organisation")
 
 
-def _remind(unit: WriteUnit, had: Departure, on: date, text: str) -> None:
+def remind(unit: WriteUnit, had: Departure, on: date, text: str) -> None:
+    """A task on the record of the organisation that is left."""
     unit.add(Task(text=text[:_TASK_LETTERS], party_id=had.leaves.id, due_on=on, author=unit.actor))
 
 

@@ -50,7 +50,7 @@ def departure(session: Session, contact_id: int, on: date, today: date, joins_id
     sent = convocations(assembly.id if assembly else 0, Message.id).where(Message.party_id == firm.id)
     joins = members.present_memberships(Membership.state).where(Membership.party_id == joins_id)
     is_member = joins_id is None or session.scalar(joins) is State.ACTIVE
-    held = mandates(session, contact, on)
+    held = mandates(session, on, Mandate.person_id == own.person_id, Mandate.organisation_id == firm.id)
     return Departure(
         contact_id=contact_id, version=contact.version, name=own.name, function=own.function, leaves=card_of(firm),
         is_representative=Role.REPRESENTATIVE in own.roles,
@@ -88,32 +88,41 @@ def next_board(session: Session, today: date) -> Meeting | None:
     return next_meeting(session, today, Meeting.kind == MeetingKind.BOARD, Meeting.first_meeting_id.is_(None))
 
 
-def mandates(session: Session, contact: Contact, on: date) -> list[tuple[Mandate, Body]]:
-    """The mandates that the person of a contact holds in the name of its organisation on a day, or later."""
+def mandates(session: Session, on: date, *which: ColumnElement[bool]) -> list[tuple[Mandate, Body]]:
+    """The mandates of a sort that are held on a day, or later."""
     last = func.coalesce(Mandate.ended_on, Mandate.planned_end_on)
     query = select(Mandate, Body).join(Body, Body.id == Mandate.body_id).order_by(Body.position, Mandate.id)
-    query = query.where(Mandate.person_id == contact.person_id, Mandate.organisation_id == contact.organisation_id)
-    return [(mandate, body) for mandate, body in session.execute(query.where(last.is_(None) | (last >= on)))]
+    return [(mandate, body) for mandate, body in session.execute(query.where(*which, last.is_(None) | (last >= on)))]
 
 
-def _registrations(session: Session, contact: Contact, firm: str, on: date) -> Iterator[Belonging]:
+def places(session: Session, on: date, *which: ColumnElement[bool]) -> Iterator[tuple[Registration, str, str]]:
+    """The registrations of a sort for events from a day on: each with its event and day, and what was paid, if any."""
     zone = time_zone(session)
     paid = select(func.sum(RegistrationPayment.amount, type_=Cents))
     paid = paid.where(RegistrationPayment.registration_id == Registration.id)
     query = (
         select(Registration, Event, paid.scalar_subquery())
         .join(Event, Event.id == Registration.event_id)
-        .where(Registration.person_id == contact.person_id, Registration.organisation_id == contact.organisation_id)
         .where(Registration.state.in_((*EXPECTED, RegistrationState.WAITING)), Event.state != EventState.CANCELLED)
-        .where(Event.starts_at >= instant(on, time(), zone))
+        .where(Event.starts_at >= instant(on, time(), zone), *which)
     )
     for row, event, amount in session.execute(query.order_by(Event.starts_at)):
-        day, typed = (full_day_month(each.astimezone(ZoneInfo(zone)).date())
-                      for each in (event.starts_at, row.registered_at))  # fmt: skip
-        detail = _("Registered on {date}", date=typed)
-        if is_paid := bool(amount and amount > 0):
-            detail = _("{amount} paid by {name}", amount=money(amount, currency_of(session)), name=firm)
-        yield Belonging(id=row.id, title=f"{event.title}, {day}", detail=detail, follows=not is_paid)
+        day = full_day_month(event.starts_at.astimezone(ZoneInfo(zone)).date())
+        yield row, f"{event.title}, {day}", money(amount, currency_of(session)) if amount and amount > 0 else ""
+
+
+def seat_title(session: Session, mandate: Mandate, body: Body) -> str:
+    """« Trésorière · Bureau »."""
+    civility = session.get_one(Party, mandate.person_id).civility
+    return f"{printed_title(mandate.function, mandate.title, civility, body.kind)} · {body.name}"
+
+
+def _registrations(session: Session, contact: Contact, firm: str, on: date) -> Iterator[Belonging]:
+    own = Registration.person_id == contact.person_id, Registration.organisation_id == contact.organisation_id
+    for row, title, paid in places(session, on, *own):
+        typed = full_day_month(row.registered_at.astimezone(ZoneInfo(time_zone(session))).date())
+        detail = _("{amount} paid by {name}", amount=paid, name=firm) if paid else _("Registered on {date}", date=typed)
+        yield Belonging(id=row.id, title=title, detail=detail, follows=not paid)
 
 
 def _club(mandate: Mandate, body: Body, *, is_member: bool) -> Belonging:
@@ -126,9 +135,7 @@ def _club(mandate: Mandate, body: Body, *, is_member: bool) -> Belonging:
 
 
 def _seat(session: Session, mandate: Mandate, body: Body, firm: str, today: date) -> Belonging:
-    civility = session.get_one(Party, mandate.person_id).civility
-    title = printed_title(mandate.function, mandate.title, civility, body.kind)
-    what, board = f"{title} · {body.name}", next_board(session, today)
+    what, board = seat_title(session, mandate, body), next_board(session, today)
     if (end := mandate.ended_on or mandate.planned_end_on) is not None:
         what = _("{mandate}, until {year}", mandate=what, year=end.year)
     if board is None:

@@ -43,13 +43,15 @@ from secretariat.store.units import ReadUnit, WriteUnit
 _ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
 _RESTORED = (N_("Member {name} brought back"), N_("{count} members brought back"))
 _PERSON, _ORGANISATION = N_("“{name}” is now a person"), N_("“{name}” is now an organisation")
+Tasks = Sequence[tuple[str, date | None]]
+"""What is to be done, each with its day if it has one."""
 _DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
 
 
 class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions):
     """Adds, edits and ends members, their contacts, categories, colleges and tags.
 
-    ``cancel_dues`` lets go of what a party owes, for a reason, on a day.
+    ``cancel_dues`` lets go of what a party owes, for a reason, on a day; ``add_tasks`` gives it what is to do.
     """
 
     categories = reading(reads.categories)
@@ -58,10 +60,11 @@ class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions)
     twins = reading(twins)
 
     def __init__(
-        self, store: Store, *, cancel_dues: Callable[[WriteUnit, int, date, str], None] = lambda *_given: None
-    ) -> None:
+        self, store: Store, *, cancel_dues: Callable[[WriteUnit, int, date, str], None] = lambda *_given: None,
+        add_tasks: Callable[[WriteUnit, int, Tasks], None] = lambda *_given: None,
+    ) -> None:  # fmt: skip
         super().__init__(store)
-        self._cancel_dues = cancel_dues
+        self._cancel_dues, self._add_tasks = cancel_dues, add_tasks
 
     def member(self, party_id: int, on: date | None = None) -> MemberDetail:
         """Everything of one member, with the roles held on a day (today)."""
@@ -86,25 +89,30 @@ class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions)
             apart = told_apart(unit.session) if found and except_id else set()
             return tuple(each for each in found if {each.party_id, except_id} not in apart)
 
-    def add_member(self, command: AddMember) -> int:
+    def add_member(self, command: AddMember, tasks: Tasks = ()) -> int:
         """Add a member with its first contacts; the party's id. Raises ``NumberTaken``, ``NoCategory``."""
         name = party_name(command.kind, command.name, command.first_name, command.last_name)
         with self._store.write(PROSPECT_ADDED if command.state is State.PROSPECT else ADDED_BY_HAND, name=name) as unit:
             if command.state is State.ACTIVE:
                 self._refuse_undecided(unit, command.admitted_by and command.admitted_on)
-            return insert_members(unit, [command], self._today(unit))[0]
+            party_id = insert_members(unit, [command], self._today(unit))[0]
+            if tasks:
+                self._add_tasks(unit, party_id, tasks)
+            return party_id
 
     def add_members_in_bulk(self, members: Sequence[NewMember]) -> list[int]:
         """Add many members, whose fields have been checked, as one step; the parties' ids in the order given."""
         with self._store.write(N_("{count} members added"), count=len(members)) as unit:
             return insert_members(unit, members, self._today(unit))
 
-    def edit_member(self, command: EditMember, headcount: SetHeadcount | None = None) -> None:
+    def edit_member(self, command: EditMember, headcount: SetHeadcount | None = None, tasks: Tasks = ()) -> None:
         """Change the given fields, and the headcount in the same act. Raises ``StaleRecord``, ``NumberTaken``."""
         with self._store.write(N_("Member {name} changed"), name="") as unit:
             party = edit_party(unit, command)
             if headcount is not None:
                 set_headcount(unit, party.id, headcount.count, headcount.counted_on)
+            if tasks:
+                self._add_tasks(unit, party.id, tasks)
             unit.label(N_("Member {name} changed"), name=party.name)
 
     def turn_member(self, party_id: int, version: int | None = None) -> None:

@@ -49,6 +49,8 @@ _SENTENCE = re.compile(r"(?<!\bM)(?<!\bMme)[.!?…]+(?:\s+|$)|[;\n]")
 _CLAUSE = re.compile(r"(,\s+|\s*:\s+|\s+[-–—]\s+|\s+(?:et )?puis\s+|\s+et\s+)")
 _HALF_DAY = re.compile(r"^ (?=(matin|soir|apr[eè]s[- ]midi)\b)")  # « demain matin »
 _ALONE = re.compile(r"$|[,(:]|(?:avec|pour|au|a|si|s'il|sur|vers|(?:l')?apres|avant|en|le matin|le soir|about|with)\b")
+MOST_TASKS, READ_FOR_TASKS = 3, 2_000
+"""So many tasks are made of one text; of one that was pasted, so many letters are looked at."""
 
 
 def tasks_in(note: str, today: date, who: str = "") -> tuple[SaidTask, ...]:

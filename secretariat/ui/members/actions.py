@@ -114,12 +114,13 @@ class MemberActions(QObject):
             offer(_("Record a headcount…"), "people", self.record_headcount)
         if row.state in (State.PROSPECT, State.CANDIDATE):
             offer(_("Admit…"), "usercheck", lambda: self.admit((row,)))
+        is_person = row.kind is PartyKind.PERSON
         if row.state in ENDED:
             offer(_("Readmit…"), "undo", self.readmit, _("comes back joins again"))
         else:
-            offer(_("Change state…"), "usercheck", self.change_state,
-                  _("resignation resigns death deceased dissolution liquidation strike off exclusion suspension"))
-        is_person = row.kind is PartyKind.PERSON
+            words = _("resignation resigns dissolution liquidation strike off exclusion suspension")
+            died = _("death deceased died") if is_person else ""  # at a firm it is a contact who dies
+            offer(_("Change state…"), "usercheck", self.change_state, f"{words} {died}")
         offer(_("It is an organisation") if is_person else _("It is a person"), "building" if is_person else "user",
               lambda: self.turn(row))
         if not self.page.app.store.is_read_only:
@@ -140,14 +141,17 @@ class MemberActions(QObject):
         offer(_("Delete"), "trash", lambda: self.delete((row,)))
 
     def _offer_changes_of_firm(self, menu: QMenu, row: MemberRow) -> None:
-        from secretariat.ui.members.firms import open_change
+        from secretariat.ui.members.firms import open_change, open_death
 
         page, today = self.page, self.page.context.today()
         contacts = page.sheet.detail.contacts if page.sheet is not None and page.sheet.detail.id == row.id else ()
         if not page.app.store.is_read_only and (present := [each for each in contacts if each.is_present(today)]):
             who = menu.addMenu(icon("building"), _("A contact changes firm"))
+            died = menu.addMenu(icon("user"), _("Death of a contact"))
             for each in present:
-                who.addAction(f"{each.name.replace('&', '&&')}…", partial(open_change, page, each.id))
+                name = f"{each.name.replace('&', '&&')}…"
+                who.addAction(name, partial(open_change, page, each.id))
+                died.addAction(name, partial(open_death, page, each.id)).setData(_("death deceased died"))
 
     def show_year(self, row: MemberRow) -> None:
         from secretariat.ui.members.year_page import open_year

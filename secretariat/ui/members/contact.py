@@ -94,7 +94,7 @@ def open_contact(page: MembersPage, organisation_id: int, organisation: str, con
             raise Invalid({key.removeprefix("contact."): error for key, error in invalid.errors.items()}) from None
 
     dialog = FormDialog(
-        page, form, subtitle=organisation, size=QSize(720, 600),
+        page, form, subtitle=organisation, size=QSize(720 if contact is None else 850, 600),
         title=_("New contact") if contact is None else contact.name,
         verb=_("Add the contact") if contact is None else _("Save"),
         make=make, send=app.members.add_contact if contact is None else app.members.edit_contact, then=then,
@@ -107,6 +107,12 @@ def open_contact(page: MembersPage, organisation_id: int, organisation: str, con
             act(page.context, lambda _progress: app.members.remove_contact(contact_id),
                 on_done=dialog.finish, on_refused=dialog.show_refusal, owner=dialog)
 
+        def record_death() -> None:
+            from secretariat.ui.members.firms import open_death
+
+            dialog.reject()
+            open_death(page, contact_id, then)
+
         def show_data() -> None:
             dialog.reject()
             page.context.go_to(PersonalData(contact.person_id))
@@ -116,6 +122,7 @@ def open_contact(page: MembersPage, organisation_id: int, organisation: str, con
         if contact.until is None and not app.store.is_read_only:
             moves = button(_("Changes organisation…"), "quiet", on=lambda: _change(page, dialog, contact_id, {}, then))
             dialog.footer.insertWidget(1, moves)
+            dialog.footer.insertWidget(2, button(_("Death…"), "quiet", on=record_death))
     else:
         _watch_namesakes(page, dialog, organisation_id, then)
     dialog.begin({key: getattr(contact, key) for key in form.fields} if contact is not None else {})

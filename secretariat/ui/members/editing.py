@@ -162,11 +162,12 @@ class Editing(QObject):
         if editor is None:
             return
         headcount = headcount_command(editor.data, editor.form.values())
+        tasks = [(each.text, each.due_on) for each in editor.promises.tasks()]
 
         def work(command: AddMember | EditMember) -> int:
             if isinstance(command, AddMember):
-                return app.members.add_member(command)
-            app.members.edit_member(command, headcount)
+                return app.members.add_member(command, tasks)
+            app.members.edit_member(command, headcount, tasks)
             return command.party_id
 
         send(self.page.context, editor.form, command, work, on_done=self._recorded, on_refused=self._refused,

@@ -18,6 +18,7 @@ from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.members.editor_form import MemberForm
+from secretariat.ui.members.editor_promises import Promises
 from secretariat.ui.members.editor_values import add_command, edit_command, first_values, values_of
 from secretariat.ui.members.setting import EditorData, dues_sentence
 from secretariat.ui.pause import pause
@@ -57,6 +58,8 @@ class MemberEditor(Editor):
         self._open_twin.hide()
         self._name_field.add_action(self._open_twin)
         self.member_form.set_check(self._name_key, self._twin_check)
+        self.promises = Promises(self.form, lambda: self.data.detail.notes if self.data.detail else "", self._name,
+                                 data.setting.today)  # fmt: skip
         self.form.changed.connect(self._typed)
 
     def start(self, name: str = "", typed: Mapping[str, Any] | None = None) -> None:
@@ -68,6 +71,7 @@ class MemberEditor(Editor):
         self._say_place("")
         self._say_dues()
         self._say_standing()
+        self.promises.say()
 
     # Words
 
@@ -136,6 +140,8 @@ class MemberEditor(Editor):
     def _typed(self, key: str) -> None:
         if key == "state":
             self._say_standing()
+        if key in ("notes", self._name_key, "first_name"):
+            self.promises.say()
         if key == "headcount":
             self._date_headcount()
             self._say_dues()
@@ -152,10 +158,12 @@ class MemberEditor(Editor):
 
     # A record that looks the same
 
+    def _name(self) -> str:
+        form, person = self.form, self.data.kind is PartyKind.PERSON
+        return f"{form.value('first_name')} {form.value('last_name')}".strip() if person else str(form.value("name"))
+
     def _look_for_twin(self) -> None:
-        app, form = self._app, self.form
-        person = self.data.kind is PartyKind.PERSON
-        name = f"{form.value('first_name')} {form.value('last_name')}".strip() if person else str(form.value("name"))
+        app, form, name = self._app, self.form, self._name()
         siret = str(form.value("siret")) if "siret" in form.fields else ""
         postcode, email = str(form.value("postcode")), str(form.value("email"))
         except_id = self.data.detail.id if self.data.detail is not None else None

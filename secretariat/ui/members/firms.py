@@ -1,4 +1,4 @@
-"""A person changes firm, or one who is a member by himself becomes the contact of one."""
+"""A contact changes firm or has died; one who is a member by himself becomes the contact of one."""
 
 from __future__ import annotations
 
@@ -15,15 +15,16 @@ from secretariat.base.i18n import N_, _, pgettext
 from secretariat.base.identifiers import check_email
 from secretariat.base.text import bare
 from secretariat.directory.rows import MemberRow
-from secretariat.lives.commands import BecomeContact, ChangeFirm
+from secretariat.lives.commands import BecomeContact, ChangeFirm, RecordDeath
 from secretariat.lives.rows import Departure
 from secretariat.members.rules import PartyKind
+from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live import Live
 from secretariat.ui.members.controls import CodeEdit, MemberField
 from secretariat.ui.members.firms_belongings import Belongings
-from secretariat.ui.widgets.basics import Avatar, Picture, column, label, row
+from secretariat.ui.widgets.basics import Avatar, KeyCap, Picture, column, label, row
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.form import Form
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
 
 _SETTLED = "settled"
+_LINE = 52  # pixels for each thing to settle
 
 
 def open_change(
@@ -62,9 +64,10 @@ def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: C
     dialog = FormDialog(
         page, form, title=_("{name} changes organisation", name=had.name), verb=_("Change organisation"),
         subtitle=_("The past stays whole: attendances until then still count for {name}.", name=leaves.name),
-        size=QSize(880, 620), make=make, send=page.app.lives.change_firm, then=then,
+        size=_size(880, 344, belongings), make=make, send=page.app.lives.change_firm, then=then,
         draft_name=f"firm:{had.contact_id}",
     )  # fmt: skip
+    _promise(dialog)
     live = Live(dialog, page.context)
 
     def ask(key: str = "since") -> None:
@@ -78,6 +81,55 @@ def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: C
     if form.value("organisation_id"):
         form.validate("organisation_id")
     ask()
+
+
+def open_death(page: MembersPage, contact_id: int, then: Callable[[], Any] | None = None) -> None:
+    """Record that the person of a contact has died, with what is to be settled."""
+    lives = page.app.lives
+    act(page.context, lambda _progress: lives.bereavement(contact_id), owner=page,
+        on_done=lambda had: _death(page, had, then))  # fmt: skip
+
+
+def _death(page: MembersPage, had: Departure, then: Callable[[], Any] | None) -> None:
+    form, belongings = Form(), Belongings(is_death=True)
+    form.add("died_on", _("Date of death"), DateEdit(Tense.PAST, today=lambda: page.setting.today), 4, required=True)
+    form.add(_SETTLED, _("To settle at {name}", name=had.leaves.name), belongings)
+    belongings.set_departure(had)
+
+    def make(values: dict[str, Any]) -> RecordDeath:
+        return RecordDeath(contact_id=had.contact_id, version=(belongings.had or had).version,
+                           died_on=values["died_on"], successor_id=values[_SETTLED]["successor_id"])  # fmt: skip
+
+    dialog = FormDialog(
+        page, form, title=_("Death of {person}", person=had.name), verb=_("Record the death"),
+        subtitle=_("The past stays whole, and nothing changes in the membership of {name}.", name=had.leaves.name),
+        size=_size(780, 270, belongings), make=make, send=page.app.lives.record_death, then=then,
+        draft_name=f"death:{had.contact_id}",
+    )  # fmt: skip
+    _promise(dialog)
+    live = Live(dialog, page.context)
+
+    def ask(key: str = "died_on") -> None:
+        on = form.value("died_on")
+        if key == "died_on":
+            live.ask(lambda app: app.lives.bereavement(had.contact_id, on), belongings.set_departure,
+                     on_refused=_say_nothing)  # fmt: skip
+
+    form.changed.connect(ask)
+    dialog.begin({"died_on": page.setting.today})
+    ask()
+
+
+def _size(width: int, above: int, belongings: Belongings) -> QSize:
+    """As high as what there is to settle."""
+    return QSize(width, theme.current().px(above + _LINE * belongings.line_count))
+
+
+def _promise(dialog: FormDialog) -> None:
+    """The foot says that nothing is final, and the key that records."""
+    for at, part in enumerate((Picture("undo"), label(_("Can be undone"), "small"))):
+        dialog.footer.insertWidget(at, part)
+    dialog.footer.addWidget(KeyCap("Ctrl+Return"))
 
 
 def open_becoming(page: MembersPage, person: MemberRow, organisation_id: int | None = None) -> FormDialog:

@@ -22,8 +22,9 @@ _LONGEST = 18
 class Belongings(Card):
     """``value()`` holds the fields of a ``ChangeFirm`` that are chosen here; a choice outlasts another reading."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, is_death: bool = False) -> None:
         super().__init__(margins=(16, 2, 12, 2), spacing=0)
+        self._is_death, self.line_count = is_death, 0
         self.had: Departure | None = None
         self.successor: ComboField | None = None
         self.registrations: dict[int, Segment] = {}
@@ -47,6 +48,7 @@ class Belongings(Card):
         clear(self.content)
         for at, each in enumerate([*self._lines(had)] or [_line("check", _("Nothing else to settle"), None)]):
             self.add(*([line()] if at else []), each)
+            self.line_count = at + 1
         show_added(self.content)
         choices = (each.findChildren(QWidget)[0] for each in (*self.registrations.values(), *self.clubs.values()))
         self.setFocusProxy(self.successor or next(choices, None))  # type: ignore[arg-type]
@@ -61,7 +63,10 @@ class Belongings(Card):
         for each in had.clubs:
             yield self._choice("people", each, pgettext("firm", "Ends"), self.clubs)
         for each in had.seats:
-            yield _line("alert", each.title, wrapped(each.detail, "small"), label(_("to be decided"), "small"))
+            undecided = () if self._is_death else (label(_("to be decided"), "small"),)
+            yield _line("alert", each.title, wrapped(each.detail, "small"), *undecided)
+        for each in had.others:
+            yield _line("building", each.title, wrapped(each.detail, "small"))
 
     def _seat(self, had: Departure) -> QWidget:
         title = _("Representative of {name}", name=had.leaves.name)

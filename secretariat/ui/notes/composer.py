@@ -18,7 +18,7 @@ from secretariat.members.rows import ContactRow
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.notes.phrases import task_sentence
 from secretariat.notes.rules import LOOKS, WRITTEN_KINDS, NoteKind, SaidTask
-from secretariat.notes.rules.sentences import tasks_in
+from secretariat.notes.rules.sentences import MOST_TASKS, READ_FOR_TASKS, tasks_in
 from secretariat.ui import theme
 from secretariat.ui.act import send
 from secretariat.ui.context import UiContext
@@ -31,7 +31,7 @@ from secretariat.ui.widgets.panels import Panel
 from secretariat.ui.widgets.recording import records
 from secretariat.ui.widgets.sending import Sending
 
-_MOST_LINES, _MOST_TASKS, _READ = 4, 3, 2_000  # of a text that was pasted, so many letters are looked at for tasks
+_MOST_LINES = 4
 _BESIDE_SIGN, _MARGIN, _WITH_HOUR = 24, 2, 570
 
 
@@ -56,7 +56,8 @@ class NoteText(QPlainTextEdit):
     def line_count(self) -> int:
         """By its width of now, which the document learns later."""
         room, metrics = QRect(0, 0, self.viewport().width() - 2 * _MARGIN, 0), self.fontMetrics()
-        high = metrics.boundingRect(room, int(Qt.TextFlag.TextWordWrap), f"{self.toPlainText()[:_READ]} ").height()
+        text = f"{self.toPlainText()[:READ_FOR_TASKS]} "
+        high = metrics.boundingRect(room, int(Qt.TextFlag.TextWordWrap), text).height()
         return max(1, round(high / metrics.lineSpacing()))
 
     def set_large(self, is_large: bool) -> None:
@@ -113,7 +114,7 @@ class Composer(Panel):
         self.record = button(pgettext("verb", "Note"), "primary", icon="check", on=self.submit)
         self.problem, self._hour = label("", "small", tone="bad", wrap=True), label("", "small")
         self._with = label(_("with"), "muted")
-        self.tasks = [self._task_line(at) for at in range(_MOST_TASKS)]
+        self.tasks = [self._task_line(at) for at in range(MOST_TASKS)]
         self._said = boxed(column(*(line for line, _words in self.tasks), self.problem, spacing=0))
         self._send = boxed(row(self.record, KeyCap("Ctrl+Enter")))
         self._head, self._foot = row(self.kinds, self._with, (self.person, 100), None, self._hour), row()
@@ -274,8 +275,8 @@ class Composer(Panel):
         text, context = self.text.toPlainText(), self._context
         person = self._person(text)
         self.person.set_value(person.person_id if person else 0)
-        said = tasks_in(text[:_READ], context.today(), person.name if person else self._name)
-        self._shown = [(rank, task) for rank, task in enumerate(said) if rank not in self._left_out][:_MOST_TASKS]
+        said = tasks_in(text[:READ_FOR_TASKS], context.today(), person.name if person else self._name)
+        self._shown = [(rank, task) for rank, task in enumerate(said) if rank not in self._left_out][:MOST_TASKS]
         for at, (line, shown) in enumerate(self.tasks):
             line.setVisible(at < len(self._shown))
             shown.setText(task_sentence(self._shown[at][1], context.today()) if at < len(self._shown) else "")

@@ -96,6 +96,8 @@ KNOWN = (
           way=_OF_MEMBER),
     Known(title=N_("A contact changes firm"), words=N_("change employer company post leaves"), icon="building",
           place=Members(), way=_OF_MEMBER),
+    Known(title=N_("Death of a contact"), words=N_("death deceased died"), icon="user", place=Members(),
+          way=_OF_MEMBER),
     Known(title=N_("Change the state of a member"), icon="usercheck", place=Members(), way=_OF_MEMBER,
           words=N_("resignation resigns death deceased dissolution liquidation strike off exclusion suspension")),
     Known(title=N_("Add a file to a record"), words=N_("attach attachment document scan keep"), icon="upload",

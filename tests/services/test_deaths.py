@@ -1,0 +1,98 @@
+"""A contact has died: nothing is addressed to him any more, and what he held is settled in one step."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, time, timedelta
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.base.errors import Invalid
+from secretariat.events.commands import CreateEvent, Register
+from secretariat.events.rules import RegistrationState
+from secretariat.lives.commands import BecomeContact, RecordDeath
+from secretariat.lives.rules import CannotMove
+from secretariat.members.commands import AddConsent, AddMember
+from secretariat.members.records import Consent
+from secretariat.members.rules import PartyKind, Role, State
+from tests.helpers.tables import assert_undoable
+from tests.services.test_changing_firm import Marc, mandates, marc, move, tasks
+
+
+def dies(app: Application, he: Marc, **changes: Any) -> None:
+    values = {"died_on": app.today, "successor_id": he.alternate} | changes
+    app.lives.record_death(RecordDeath(contact_id=he.contact, **values))
+
+
+def present(app: Application, firm: int, on: date | None = None) -> dict[str, tuple[Role, ...]]:
+    return {each.name: each.roles for each in app.members.member(firm).contacts if each.is_present(on or app.today)}
+
+
+def test_what_was_listed_is_settled_in_one_step_and_the_firm_stays_a_member(app: Application) -> None:
+    he = marc(app)
+    firm = he.members["Abeille"]
+    app.members.add_consent(AddConsent(party_id=he.person, purpose="newsletter", given_on=date(2026, 1, 5)))
+    had = app.lives.bereavement(he.contact)
+    assert (had.is_representative, len(had.registrations), len(had.clubs), len(had.seats)) == (True, 3, 1, 1)
+    assert_undoable(app, lambda: dies(app, he))
+    assert app.history(limit=1)[0].label == "Décès de Marc Fontanel noté"
+    assert "Marc Fontanel" not in present(app, firm)
+    assert Role.REPRESENTATIVE in present(app, firm)["Lucas Perrin"]
+    assert app.members.member(firm).membership.state is State.ACTIVE
+    assert {each.state for id_ in he.events for each in app.events.sheet(id_).registrations} <= {
+        RegistrationState.CANCELLED
+    }
+    assert mandates(app) == [(firm, app.today)] * 2
+    assert "Siège vacant après le décès de Marc Fontanel" in [e.title for e in app.meetings.sheet(he.board).agenda]
+    assert [each.partition("\xa0:")[0] for each in tasks(app)] == ["Rendre ou reporter ce qui a été payé"]
+    with app.store.read() as unit:
+        assert [each.withdrawn_on for each in unit.session.query(Consent).filter_by(party_id=he.person)] == [app.today]
+
+
+def test_his_place_goes_to_who_waits_who_is_to_be_told(app: Application) -> None:
+    he, day = marc(app), date(2027, 9, 9)
+    hours = {"starts_on": day, "starts": time(9), "ends_on": day, "ends": time(12)}
+    event = app.events.create_event(CreateEvent(title="Atelier", capacity=1, **hours))
+    for who in ({"person_id": he.person}, {"name": "Anne Petit"}):
+        app.events.register(Register(event_id=event, **who))
+    dies(app, he)
+    states = {each.name: each.state for each in app.events.sheet(event).registrations}
+    assert states["Anne Petit"] is RegistrationState.REGISTERED
+    assert any("Anne Petit" in each for each in tasks(app))
+
+
+def test_he_leaves_every_firm_also_one_that_he_was_to_join(app: Application) -> None:
+    he = marc(app)
+    app.lives.become_contact(BecomeContact(person_id=he.person, organisation_id=he.members["Bocage"],
+                                           since=date(2025, 1, 1)))  # fmt: skip
+    move(app, he)
+    assert len(app.lives.bereavement(he.contact).others) == 2
+    assert_undoable(app, lambda: dies(app, he))
+    for name in ("Abeille", "Bocage", "Brume"):
+        assert "Marc Fontanel" not in present(app, he.members[name], date(2027, 7, 1)) | present(app, he.members[name])
+
+
+def test_who_was_a_member_in_person_too_is_one_no_more(app: Application) -> None:
+    he = marc(app)
+    category = app.members.categories()[0].id
+    person = app.members.add_member(AddMember(kind=PartyKind.PERSON, last_name="Vieux", category_id=category))
+    firm = he.members["Brume"]
+    app.lives.become_contact(BecomeContact(person_id=person, organisation_id=firm, since=date(2025, 1, 1)))
+    dies(app, replace(he, contact=app.members.member(firm).contacts[-1].id), successor_id=None)
+    assert app.members.member(person).membership.state is State.DECEASED
+
+
+@pytest.mark.parametrize("days", [1, -4000], ids=["to come", "before he was known"])
+def test_a_day_that_cannot_be_is_refused_at_its_field(app: Application, days: int) -> None:
+    with pytest.raises(Invalid) as refused:
+        dies(app, marc(app), died_on=app.today + timedelta(days=days))
+    assert [*refused.value.errors] == ["died_on"]
+
+
+def test_a_death_is_recorded_once(app: Application) -> None:
+    he = marc(app)
+    dies(app, he)
+    with pytest.raises(CannotMove):
+        dies(app, he, died_on=app.today - timedelta(days=3))
