@@ -21,6 +21,9 @@ from secretariat.seasons.rules import Rank
 _AHEAD = (28, 33, 35, 40)
 _SECOND_THURSDAY, _NEAR = Rank(2, 3), timedelta(days=14)
 
+_TREATS = {"breakfast": 15, "afterwork": 10, "workshop": 45}
+"""What guests paid, in euros, where the dues include the place of a member."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guest:
@@ -112,6 +115,7 @@ def _event(
         else random.choice((EventMode.ON_SITE, EventMode.ON_SITE, EventMode.HYBRID))
     )
     is_free = kind not in ("training", "conference")
+    treat = _TREATS.get(kind, 0) if day < today else 0
     euro = profile.currency == "EUR"
     details = EventDetails(
         title=title.format(theme=words.THEMES[index % len(words.THEMES)]),
@@ -126,7 +130,7 @@ def _event(
         link="https://visio.example/rencontre" if mode is not EventMode.ON_SITE else "",
         capacity=capacity,
         member_price=Decimal(0) if is_free else Decimal(25 if euro else 3_000),
-        guest_price=Decimal(0) if is_free else Decimal(60 if euro else 7_000),
+        guest_price=Decimal(treat if euro else 120 * treat) if is_free else Decimal(60 if euro else 7_000),
     )
     is_past = day < today
     return BulkEvent(

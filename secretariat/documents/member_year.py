@@ -33,7 +33,7 @@ from secretariat.documents.target import Target
 MOST_KINDS, MOST_NAMES, MOST_COSTS = 6, 4, 4
 """What the page has room for, beside one more line for all the others."""
 
-_ROW, _MONTH, _FIRST_MONTH, _DISC = 7.4, 10.0, 63.0, 5.2
+_ROW, _MONTH, _FIRST_MONTH, _DISC, _LEAST_BOX = 7.4, 10.0, 63.0, 5.2, 26.0
 _HEADING, _PLAIN, _SOFT = Style(11.5, Face.BOLD), Style(9.5), Style(9.5, fill=INK_SOFT)
 _STRONG, _SUM = Style(9.5, Face.SEMIBOLD), Style(9.5, Face.SEMIBOLD, anchor=END)
 _AMOUNT, _SOFT_AMOUNT = Style(9.5, anchor=END), Style(9.5, fill=INK_SOFT, anchor=END)
@@ -101,6 +101,16 @@ def each_year(words: YearWords, pages: Sequence[YearPage]) -> list[bytes]:
     )
 
 
+def box_widths(labels: tuple[str, ...]) -> tuple[float, ...]:
+    """In mm, 4 apart: all alike, but that the last one, which may name a body, takes what its label needs."""
+    room, others = TEXT_WIDTH - 4.0 * (len(labels) - 1), len(labels) - 1
+    needed = width(labels[-1], _SMALL.face, _SMALL.size) / MM + 6.0
+    last = room / len(labels)
+    if needed > last:
+        last = min(needed + 2.0, room - _LEAST_BOX * others)
+    return (*((room - last) / others for _other in range(others)), last)
+
+
 class YearPages:
     """Writes the pages of one year on a paper."""
 
@@ -108,6 +118,7 @@ class YearPages:
         self._paper, self._words, self._accent = paper, words, words.letterhead.accent
         self._text, self._box, self._stroke = Pen(paper).text, cache(box), cache(stroke)
         self._frame, self._grid, self._disc = cache(self._framed), cache(self._ruled), cache(self._counted)
+        self._widths = cache(box_widths)
         self._figure = Style(20.0, Face.BOLD, self._accent)
         self._seen: list[str] = []
         self._read: list[tuple[Mark, str]] = []
@@ -162,11 +173,11 @@ class YearPages:
         return self._paper.part(ink)
 
     def _figures(self, figures: Sequence[tuple[str, str]]) -> float:
-        wide, text = (TEXT_WIDTH + 4.0) / len(figures) - 4.0, self._text
-        for rank, (value, label) in enumerate(figures):
-            x = MARGIN + rank * (wide + 4.0)
+        x, text = MARGIN, self._text
+        for (value, label), wide in zip(figures, self._widths(tuple(each[1] for each in figures)), strict=True):
             self._seen.append(self._box(x, 68.0, wide, 18.0, PANEL, 2.0))
             self._say(text(x + 4.0, 77.4, value, self._figure, wide - 6), text(x + 4.0, 82.6, label, _SMALL, wide - 6))
+            x += wide + 4.0
         return 86.0
 
     def _ruled(self, top: float, rows: int, has_months: bool) -> str:

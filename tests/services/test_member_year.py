@@ -20,6 +20,9 @@ from secretariat.base.errors import Cancelled
 from secretariat.base.progress import Progress
 from secretariat.bodies.commands import SaveBody, SaveHours, SaveMandate
 from secretariat.bodies.rules import BodyKind
+from secretariat.documents.fonts import Face, width
+from secretariat.documents.member_year import box_widths
+from secretariat.documents.styles import MM
 from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
 from secretariat.events.rules import EventKind, EventState, RegistrationState
 from secretariat.members.commands import AddConsent, EditMember
@@ -117,11 +120,33 @@ def test_the_page_thanks_counts_and_tells_what_a_guest_would_have_paid(app: Appl
         "Merci. Vous êtes venus 5 fois, à deux, et Nadia Nasri a donné 14 heures au club Cyber.",
         "5 participations 3 rencontres 2 personnes 14 h données au club Cyber",
         "Luc Morin 3 Nadia Nasri 2",
-        "4 petits-déjeuners compris 60,00 € Formation RGPD, 1 place 120,00 € 240,00 € En tout 120,00 € 300,00 €",
+        "Petits-déjeuners, 4 places compris 60,00 € Formation RGPD, 1 place 120,00 € 240,00 €",
+        "En tout 120,00 € 300,00 €",
         "Soit 180,00 € de moins, pour une cotisation de 600,00 €.",
     ):
         assert said in text
     assert not re.search("retard|impayé|reste à", text)  # it has paid nothing
+
+
+def test_gatherings_are_counted_where_each_had_one_place_and_francs_have_one_sign(app: Application) -> None:
+    firm = owing(app, currency="XPF")["Horizon"]
+    for month in (2, 3):
+        event(app, "Matin", date(2026, month, 5), (firm, "Luc Morin"), kind=EventKind.BREAKFAST,
+              guest_price=Decimal(2000))  # fmt: skip
+    assert "2 petits-déjeuners compris 4 000 F En tout compris 4 000 F Soit 4 000 F de moins" in page(app, firm)
+
+
+def test_the_box_of_the_hours_widens_for_the_name_of_a_body(app: Application) -> None:
+    firm, nadia = owing(app)["Horizon"], person(app, "Nadia Nasri")
+    body = app.bodies.save_body(SaveBody(name="Commission des relations extérieures", kind=BodyKind.COMMISSION))
+    app.bodies.save_hours(SaveHours(person_id=nadia, organisation_id=firm, given_on=MARCH, minutes=840, body_id=body))
+    event(app, "Soirée", MARCH, (firm, "Luc Morin"))
+    assert "14 h données à la commission des relations extérieures" in page(app, firm)
+    assert box_widths(("participation", "rencontre", "personne", "données à l’association")) == (39.5,) * 4
+    label = "données à la commission des relations extérieures"
+    *others, last = box_widths(("participation", "rencontre", "personne", label))
+    assert last - 6 >= width(label, Face.REGULAR, 8.5) / MM
+    assert sum(others) + last + 3 * 4 == pytest.approx(170)
 
 
 @pytest.mark.parametrize(("currency", "price", "is_said"),

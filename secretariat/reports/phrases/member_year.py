@@ -92,11 +92,11 @@ def kind_name(visits: Sequence[Visit]) -> str:
 
 
 def places(visits: Sequence[Visit]) -> str:
-    """« 6 petits déjeuners », « Formation RGPD, 1 place »."""
+    """« 6 petits déjeuners » for one place at each of six; else « Conférences, 8 places »."""
     name = kind_name(visits)
-    if name == _several(visits[0]):
+    if name == _several(visits[0]) and len({each.event_id for each in visits}) == len(visits):
         return f"{len(visits)}{formats.NO_BREAK}{name.lower()}"
-    short = name if len(name) <= 26 else visits[0].kind_name
+    short = name if len(name) <= 20 or name == _several(visits[0]) else visits[0].kind_name
     return ngettext("{name}, {count} place", "{name}, {count} places", len(visits), name=short)
 
 

@@ -124,9 +124,9 @@ def _costs(
     sums = [(name, sum((one.price for one in each), Decimal(0)), sum((one.guest_price for one in each), Decimal(0)))
             for name, each in rows]  # fmt: skip
     _name, paid, guest = sums[-1]
-    remark, less = "", formats.money(guest - paid, currency)
+    remark, less = "", formats.short_money(guest - paid, currency)
     if guest - paid > _WORTH_SAYING[currency]:
-        remark = (_("That is {less} less, for dues of {dues}.", less=less, dues=formats.money(dues, currency))
+        remark = (_("That is {less} less, for dues of {dues}.", less=less, dues=formats.short_money(dues, currency))
                   if dues else _("That is {less} less.", less=less))  # fmt: skip
     return tuple(
         (name, formats.short_money(paid, currency) if paid else pgettext("in the dues", "included"),

@@ -211,6 +211,13 @@ class BodiesView(MeetingPart):
             self.show_group(place.body_id)
         elif place.hours or self.parts.current() in (HOURS, GROUP):
             self.parts.choose(HOURS if place.hours else BOARD)
+            if place.hours:
+                self.hours.table.setFocus()
+
+    @property
+    def needs_width(self) -> bool:
+        """Whether two tables stand side by side."""
+        return self.parts.current() == HOURS
 
     def show_group(self, body_id: int | None) -> None:
         """The page of a club or a commission."""

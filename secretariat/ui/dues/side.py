@@ -34,7 +34,7 @@ from secretariat.ui.drafts import Drafts
 from secretariat.ui.dues.columns import ending_text
 from secretariat.ui.dues.payer import PayerEdit
 from secretariat.ui.dues.payment import WIDTH, MethodSegment
-from secretariat.ui.widgets.basics import KeyCap, button, label, row, spaced, stacked
+from secretariat.ui.widgets.basics import KeyCap, button, column, label, row, spaced, stacked
 from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.draft_pill import DraftPill
@@ -51,7 +51,10 @@ LOW = 520
 
 
 class SideForm(SidePanel):
-    """Title, sentence, fields, one verb. ``recorded`` gives the command that ``make`` built from the values."""
+    """Title, sentence, fields, one verb. ``recorded`` gives the command that ``make`` built from the values.
+
+    Where it ``is_long`` the verb and a refusal stay in sight while the fields scroll.
+    """
 
     recorded = Signal(object)
 
@@ -65,6 +68,7 @@ class SideForm(SidePanel):
         verb: str,
         drafts: Drafts,
         draft_name: str,
+        is_long: bool = False,
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(WIDTH, parent=parent)
@@ -74,10 +78,14 @@ class SideForm(SidePanel):
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
         entry = Panel("surface", margins=(16, 4, 16, 14), spacing=12)
-        entry.add(label(sentence, "small", wrap=True), form, self.strip)
+        entry.add(label(sentence, "small", wrap=True), form)
         self.go = button(verb, "primary", icon="check", on=self.submit)
-        entry.add(row(self.go, KeyCap("Ctrl+Return"), None, button(_("Give up"), "link", on=self.give_up)))
+        verbs = row(self.go, KeyCap("Ctrl+Return"), None, button(_("Give up"), "link", on=self.give_up))
+        if not is_long:
+            entry.add(self.strip, verbs)
         self.add_section(entry, rule=False)
+        if is_long:
+            self.set_foot((column(self.strip, verbs), 1))
         self.body.add(None)
         form.submitted.connect(self.submit)
 

@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QPoint
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.base.i18n import _
@@ -51,6 +52,7 @@ from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.panels import EmptyState, centred
 from secretariat.ui.widgets.rows_view import RowsView
 
+_NARROW_BELOW = 1100
 _LEAST_RIGHT = 640
 
 
@@ -62,6 +64,7 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         self.context = context
         self.app = context.opened
         self._wanted: int | None = None
+        self._is_writing = False
         self.list = MeetingList()
         self.view = MeetingView()
         self.actions_of = MeetingActions(self)
@@ -297,12 +300,22 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
     def _give_room(self, _at: int) -> None:
         """Minutes take the whole tab; while they are typed, nothing else is read again."""
         is_writing = isinstance(self.right.currentWidget(), MinutesView)
-        was_writing = self.list.isHidden()
-        self.list.setVisible(not is_writing)
+        was_writing, self._is_writing = self._is_writing, is_writing
+        self.fit_list()
         for live in (self._rows, self._chosen):
             live.is_known = is_text_only if is_writing else lambda _changes: False
             if was_writing and not is_writing:
                 live.refresh()
+
+    def fit_list(self) -> None:
+        """The meetings give way to minutes, and in a narrow window to the two tables of the hours."""
+        is_crowded = self.width() < _NARROW_BELOW and getattr(self.right.currentWidget(), "needs_width", False)
+        if self.list.isHidden() != (is_hidden := self._is_writing or is_crowded):
+            self.list.setHidden(is_hidden)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self.fit_list()
 
     def show_late_decisions(self) -> None:
         """What was decided in any meeting, and is late."""

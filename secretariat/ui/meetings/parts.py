@@ -85,7 +85,9 @@ class MeetingParts:
         """Who sits where."""
         from secretariat.ui.bodies.view import BodiesView
 
-        return self._part(BodiesView(self.context))
+        made = self._part(BodiesView(self.context))
+        made.parts.chosen.connect(lambda _key: self.fit_list())
+        return made
 
     @cached_property
     def decisions(self) -> DecisionsView:

@@ -11,7 +11,7 @@ from secretariat.ui.draw import BarPart
 from secretariat.ui.dues.card import CardFigure
 from secretariat.ui.pledges.words import LOOKS
 from secretariat.ui.widgets.basics import button, column, icon_button, row, set_shown
-from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card
@@ -29,9 +29,11 @@ class PledgeCard(Card):
         self.ask = button("", "primary", icon="send")
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.bar, self.strip = StackBar(thickness=12), ResultStrip("warn")
+        self.legend = Legend()
         self.figures = {each: CardFigure(_(each.label), f"{tone}_fill") for each, (tone, _sign) in LOOKS.items()}
         head = row((column(self.title, self.detail, spacing=2), 1), self.approaches, self.publish, self.ask, self.more)
-        self.add(head, self.bar, row(*((each, 1) for each in self.figures.values()), spacing=16), self.strip)
+        self.add(head, row((self.bar, 1), self.legend, spacing=16),
+                 row(*((each, 1) for each in self.figures.values()), spacing=16), self.strip)  # fmt: skip
 
     def show_sheet(self, sheet: PledgeSheet, lobbying: Lobbying) -> None:
         """Say a text; the approaches to officials are told with a manifesto only."""
@@ -56,6 +58,7 @@ class PledgeCard(Card):
         parts = [BarPart(value=len(found), token=f"{LOOKS[each][0]}_fill", text=_(each.label))
                  for each, found in lines.items() if found]  # fmt: skip
         self.bar.set_parts(parts, sentence=", ".join(each.accessibleName() for each in self.figures.values()))
+        self.legend.set_parts(parts)
         self.bar.setToolTip("\n".join(each.accessibleName() for each in self.figures.values()))
         is_manifesto = pledge.kind is PledgeKind.MANIFESTO
         self.approaches.setText(_("Approaches: {count}", count=len(lobbying.rows)))
@@ -66,7 +69,8 @@ class PledgeCard(Card):
         self.set_compact(self._is_compact)
 
     def set_compact(self, is_compact: bool) -> None:
-        """On a low window the list has the room: the figures stand in its chips."""
+        """On a low window the list has the room: the figures stand in its chips, the colours beside the bar."""
         self._is_compact = is_compact
+        set_shown(self.legend, is_compact)
         for each, figure in self.figures.items():
             set_shown(figure, not is_compact and (self._has_withdrawn or each is not Commitment.WITHDRAWN))

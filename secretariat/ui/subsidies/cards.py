@@ -19,7 +19,7 @@ from secretariat.ui import draw
 from secretariat.ui.widgets.basics import button, label, row
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided import ElidedLabel
-from secretariat.ui.widgets.lines import Entry, EntryList
+from secretariat.ui.widgets.lines import Entry, EntryList, WrappedLine
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.steps import Step, StepState
 
@@ -139,7 +139,7 @@ class PapersCard(Card):
 
     def __init__(self, sent: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=8)
-        self.count, self.entries = label("", "small"), EntryList(spacing=10)
+        self.count, self.entries = label("", "small"), EntryList(spacing=8, line=WrappedLine)
         self.sent_button = button(_("Sent on…"), "link", icon="send", on=sent, compact=True)
         self._papers: tuple[PaperRow, ...] = ()
         self.copy = label("", "small", wrap=True)

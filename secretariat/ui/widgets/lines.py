@@ -15,6 +15,7 @@ from secretariat.ui.icons import icon_pixmap
 _TEXT_AT = 26
 _AVATAR_TEXT_AT = 42
 _AIR = 2  # above and below an entry: there its focus ring is drawn
+_WRAPPED = int(Qt.TextFlag.TextWordWrap)
 
 
 class Fact(QAbstractButton):
@@ -149,11 +150,54 @@ class EntryLine(QAbstractButton):
         painter.end()
 
 
+class WrappedLine(EntryLine):
+    """An entry with a pictogram and pills in a narrow card: its words go on to further lines instead of being cut."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
+        policy.setHeightForWidth(True)
+        self.setSizePolicy(policy)
+
+    def heightForWidth(self, width: int) -> int:
+        return max(self.sizeHint().height(), self._places(width)[-1].bottom() + 1 + _AIR)
+
+    def _places(self, width: int) -> tuple[QRect, QRect]:
+        """The title stands beside the pills, the detail below them both; there is room to move for the focus ring."""
+        look, entry, room = theme.current(), self._entry, width - _TEXT_AT - 3 * _AIR
+        beside = max(40, room - _wide(entry.pills) - 4 - 3 * _AIR)
+
+        def high(role: str, text: str, wide: int) -> int:
+            return QFontMetrics(look.font(role)).boundingRect(0, 0, wide, 0, _WRAPPED, text).height() if text else 0
+
+        title = QRect(_TEXT_AT, 2 * _AIR, beside, high("bodym", entry.title, beside))
+        return title, QRect(_TEXT_AT, title.bottom() + 1 + _AIR, room, high("small", entry.detail, room))
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        look, entry, ratio = theme.current(), self._entry, self.devicePixelRatioF()
+        painter = QPainter(self)
+        _focus_ring(painter, self)
+        painter.translate(inset := 3 * _AIR if self.hasFocus() else 0, 0)
+        painter.drawPixmap(0, 2 * _AIR, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
+        left = self.width() - 2 * inset - _wide(entry.pills)
+        for pill in entry.pills:
+            painter.drawPixmap(QPoint(left, _AIR), draw.pill_pixmap(pill, ratio, small=True))
+            left += draw.pill_size(pill, small=True).width() + 4
+        title, detail = self._places(self.width())
+        for role, token, text, place in (("bodym", "accent_text" if self.underMouse() else "text", entry.title, title),
+                                         ("small", "text2", entry.detail, detail)):  # fmt: skip
+            painter.setFont(look.font(role))
+            painter.setPen(look.color(token))
+            painter.drawText(place, _WRAPPED, text)
+        painter.end()
+
+
 class EntryList(QWidget):
     """Entries one below the other; the widgets are kept and reused from one record to the next."""
 
-    def __init__(self, spacing: int = 6, parent: QWidget | None = None) -> None:
+    def __init__(self, spacing: int = 6, parent: QWidget | None = None, *, line: type[EntryLine] = EntryLine) -> None:
         super().__init__(parent)
+        self._line = line
         self._lines: list[EntryLine] = []
         self._box = QVBoxLayout(self)
         self._box.setContentsMargins(0, 0, 0, 0)
@@ -162,7 +206,7 @@ class EntryList(QWidget):
     def set_entries(self, entries: Sequence[Entry]) -> None:
         """Show other entries; ``line(at)`` gives the button of one."""
         while len(self._lines) < len(entries):
-            line = EntryLine()
+            line = self._line()
             self._lines.append(line)
             self._box.addWidget(line)
         for line, entry in zip(self._lines, entries, strict=False):

@@ -8,6 +8,8 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QFocusEvent, QGuiApplication, QKeyEvent
 from PySide6.QtWidgets import QAbstractButton, QDialog, QMenu, QPushButton, QWidget
 
+from secretariat.ui.icons import refresh_icon
+
 _KEYPAD = Qt.KeyboardModifier.KeypadModifier
 _ON_PURPOSE = (Qt.FocusReason.OtherFocusReason, Qt.FocusReason.ShortcutFocusReason)
 
@@ -17,11 +19,16 @@ class PlainButton(QPushButton):
 
     def __init__(self, text: str = "") -> None:
         super().__init__(_shown(text))
-        self._is_aimed_at = False
+        self._is_aimed_at = self._was_bared = False
         self._wait: QTimer | None = None
 
     def setText(self, text: str) -> None:
+        """The gap beside a pictogram leaves with the words, and comes back with them."""
+        had_words = bool(super().text())
         super().setText(_shown(text))
+        if had_words != bool(text) and (had_words or self._was_bared):
+            self._was_bared = True
+            refresh_icon(self)
 
     def text(self) -> str:
         return super().text().replace("&&", "&")

@@ -105,13 +105,17 @@ class StepsRail(QWidget):
         painter.setFont(font)
         painter.setPen(look.color("text" if step.state != "later" else "text2"))
         painter.drawText(QRect(text_left, 2, name_width + 4, 24), int(Qt.AlignmentFlag.AlignVCenter), step.name)
-        if shows_detail and step.detail:
+        is_alone = not shows_detail and step.state == "current" and self.height() >= self.sizeHint().height()
+        if (shows_detail or is_alone) and step.detail:
             small = look.font("small")
             painter.setFont(small)
             painter.setPen(look.color("accent_text" if step.state == "current" else "text2"))
-            room = after - left - _DETAIL_AROUND
+            room, detail_left = after - left - _DETAIL_AROUND, text_left
+            if is_alone:  # a narrow rail tells of the current step only, which has the whole line
+                room = min(self.width(), QFontMetrics(small).horizontalAdvance(step.detail) + 2)
+                detail_left = min(text_left, self.width() - room)
             shown = QFontMetrics(small).elidedText(step.detail, Qt.TextElideMode.ElideRight, room)
-            painter.drawText(QRect(text_left, 26, room, look.px(18)), int(Qt.AlignmentFlag.AlignVCenter), shown)
+            painter.drawText(QRect(detail_left, 26, room, look.px(18)), int(Qt.AlignmentFlag.AlignVCenter), shown)
         start, end = text_left + name_width + 8, after - 6
         if at < len(self._steps) - 1 and end - start > 8:
             if step.state == "done":
