@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, time
+from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from pathlib import Path
 
@@ -31,6 +31,7 @@ from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.records import Attendance, Meeting
 from secretariat.meetings.rules import MeetingState, Presence
 from secretariat.meetings.service.hours import NothingToNote
+from secretariat.meetings.sitting.records import Sitting
 from tests.helpers.reading import pages_of
 from tests.helpers.tables import assert_undoable
 from tests.services.test_bodies_terms import company, found, person
@@ -60,6 +61,15 @@ def board_of(app: Application, present: int, *, ends: time | None = time(14)) ->
         for rank, party_id in enumerate([*people, None]):
             how = Presence.EXCUSED if not rank else Presence.REMOTE if rank == 2 else Presence.PRESENT
             unit.add(Attendance(meeting_id=meeting, party_id=party_id, name="N", presence=how))
+
+
+@pytest.mark.parametrize(("ends", "lasted", "minutes"), [(time(14), 50, 45), (None, 92, 90), (time(14), 1, 0)])
+def test_a_meeting_lasted_what_its_minutes_say(app: Application, ends: time | None, lasted: int, minutes: int) -> None:
+    board_of(app, 3, ends=ends)
+    opened = datetime(2027, 3, 9, 11, 10, tzinfo=UTC)
+    with app.store.write("Sat") as unit:
+        unit.add(Sitting(meeting_id=1, opened_at=opened, closed_at=opened + timedelta(minutes=lasted)))
+    assert [each.minutes for each in app.presence_hours.occasions(2027)] == [minutes]
 
 
 def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app: Application, tmp_path: Path) -> None:

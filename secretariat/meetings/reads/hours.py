@@ -22,6 +22,7 @@ from secretariat.events.records import Event, Registration
 from secretariat.events.rules import NOT_COUNTED, RegistrationState
 from secretariat.meetings.records import Attendance, Meeting
 from secretariat.meetings.rules import MeetingState, Presence
+from secretariat.meetings.sitting.records import Sitting
 from secretariat.members.records import PartyMerge
 
 _LONGEST = timedelta(hours=12)
@@ -32,7 +33,8 @@ def occasions(session: Session, year: int, now: datetime) -> tuple[Occasion, ...
 
     Time is given by who attends a meeting of a body, assemblies apart, or an event of a commission or a committee, and
     by who leads a club at its events. Guests give none. Who has a line for it already is left out; an occasion that
-    was noted from its presences is not offered again, whoever was removed since.
+    was noted from its presences is not offered again, whoever was removed since. A meeting lasted what its minutes
+    say, from the opening to the closing; else what was planned.
     """
     given = select(HoursGiven).where(HoursGiven.given_on.between(date(year, 1, 1), date(year, 12, 31)))
     lines = defaultdict(list)
@@ -73,12 +75,15 @@ def _meetings(session: Session, year: int, mandates: dict[tuple[int, int], list[
         while person_id in kept:
             person_id = kept[person_id]
         came[meeting].append(person_id)
+    sittings = session.scalars(select(Sitting).where(Sitting.meeting_id.in_([each.id for each in came])))
+    lasted = {one.meeting_id: one.closed_at - one.opened_at for one in sittings if one.opened_at and one.closed_at}
     for meeting, people in came.items():
         on, starts = meeting.held_on, datetime.combine(meeting.held_on, meeting.starts)
+        planned = next_hour(on, meeting.starts, meeting.ends) - starts if meeting.ends else timedelta()
         firms = {each: _held(mandates[meeting.body_id, each], on) for each in people}
         yield Occasion(
             key=f"meeting:{meeting.id}", title=meeting.title, on=on, body_id=meeting.body_id, event_id=None,
-            minutes=_minutes(next_hour(on, meeting.starts, meeting.ends) - starts) if meeting.ends else 0,
+            minutes=_minutes(lasted.get(meeting.id, planned)),
             people=tuple((each, held[0].organisation_id if held else None) for each, held in firms.items()),
         )  # fmt: skip
 
