@@ -32,6 +32,7 @@ from secretariat.demo.statutes import demo_statutes
 from secretariat.demo.subsidies import save_subsidies
 from secretariat.directory.criteria import GROUP, LATE
 from secretariat.members.commands import SaveCategory, SaveCollege, SaveList
+from secretariat.members.rules import State
 from secretariat.members.rules.criteria import Criterion, Relation
 from secretariat.store.backup import forget_backups
 from secretariat.store.engine import check_file, refuse_open_file
@@ -124,10 +125,12 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     services.events.add_events_in_bulk(make_past_events(figures, today, events, guests, made))
     _report(progress, 3)
     place = {"street": "2, allée des Tilleuls", "postcode": "79000" if city == "Niort" else "98800", "city": city}
-    seated = _distinct(people, figures.board)
+    standing = {row.id for row in services.directory.rows() if row.state is State.ACTIVE}
+    eligible = sorted(people, key=lambda person: person.organisation_id not in standing)
+    seated = _distinct(eligible, figures.board)
     seated.sort(key=lambda person: not is_woman(person))
     alternating = [person for pair in zip(seated[::2], seated[1::2][::-1], strict=True) for person in pair]
-    others = [each for each in _distinct(people, figures.board + _OTHERS) if each not in seated]
+    others = [each for each in _distinct(eligible, figures.board + _OTHERS) if each not in seated]
     board = save_meetings(services, random, figures, place, today, [*alternating, *others], active=active)
     give_to_groups(services, board.bodies, today)
     note_hours(services, figures, board.bodies, today)

@@ -11,9 +11,12 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
+from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
+from secretariat.bodies.records import Body, Mandate
+from secretariat.bodies.rules import BodyKind
 from secretariat.reports.rows import ReportSheet
 from secretariat.reports.rules import Card, Unit
 from secretariat.store.store import Store
@@ -156,6 +159,15 @@ def test_each_figure_of_both_years_equals_a_count_by_hand(app: Application, shee
     assert {each.key: (each.before or 0, each.before_whole or 0) for each in compared} == {
         each.key: before.get(each.key, (0, 0)) for each in compared
     }
+
+
+def test_the_board_of_the_demonstration_sits_for_active_members(app: Application) -> None:
+    states = {row.id: row.state for row in app.directory.rows()}
+    with app.store.read() as unit:
+        sitting = select(Mandate.organisation_id).join(Body, Body.id == Mandate.body_id).where(
+            Body.kind == BodyKind.BOARD, Mandate.ended_on.is_(None), Mandate.organisation_id.is_not(None)
+        )
+        assert {states[each] for each in unit.session.scalars(sitting) if each} == {"active"}
 
 
 def test_each_figure_is_its_lines_and_each_card_adds_up(sheet: ReportSheet) -> None:
