@@ -42,6 +42,10 @@ class MeetingParts:
         """To another part of the meeting."""
         raise NotImplementedError
 
+    def fit_list(self) -> None:
+        """Show the meetings, or give their room to the part."""
+        raise NotImplementedError
+
     def _part(self, made: P) -> P:
         made.left.connect(self.show_meeting)
         self.right.addWidget(made)

@@ -138,7 +138,7 @@ def signature_form(
 
     made = SideForm(
         _("Change the signature") if kept else _("Record the signature"), who.name if who else pledge.title, form, make,
-        verb=_("Save"), drafts=context.drafts,
+        verb=_("Save"), drafts=context.drafts, is_long=True,
         draft_name=f"signature:{kept.id}" if kept else f"signature:new:{pledge.edition.id}:{who.id if who else ''}",
     )  # fmt: skip
     person.toggled.connect(lambda _is_on: follow())
