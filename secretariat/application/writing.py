@@ -37,6 +37,7 @@ from secretariat.members.reads import is_absorbed
 from secretariat.members.rules import Channel
 from secretariat.newsletter.service import letter_is_refused, letter_taken
 from secretariat.privacy.entailed import answers_left
+from secretariat.projects.service.papers import project_is_moot
 from secretariat.store.units import ReadUnit, WriteUnit
 
 if TYPE_CHECKING:
@@ -177,6 +178,8 @@ def is_moot(unit: ReadUnit, mailing: Mailing, party_ids: Collection[int], at: da
         return Moot.MEETING
     if event_is_moot(unit, mailing):
         return Moot.EVENT
+    if project_is_moot(unit, mailing, party_ids):
+        return Moot.PROJECT
     if letter_is_refused(unit, mailing, party_ids):
         return Moot.CONSENT
     if bears_credited(unit.session, mailing, party_ids):

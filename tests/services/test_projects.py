@@ -11,8 +11,11 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.writing import is_moot
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid
+from secretariat.mailing.records import Mailing
+from secretariat.mailing.rules import Moot
 from secretariat.members.rules import State
 from secretariat.projects.commands import GiveMarks, NameRapporteurs, SaveFollowUp, SaveRules, StopProject, WriteOpinion
 from secretariat.projects.reads import aids_between
@@ -88,6 +91,23 @@ def test_other_rules_hold_for_the_projects_without_marks(app: Application, commi
     assert (row.grid.criteria, row.grid.floors) == ((("Idée", 3), ("Équipe", 1)), (400, 325, 100))
     assert row.days.committee_on == date(2027, 6, 1)
     assert app.projects.project(marked).proposal is Opinion.LABELLED
+
+
+def test_a_notification_does_not_leave_once_its_label_is_withdrawn(app: Application, committee: Committee) -> None:
+    one, other = (committee.write(committee.schedule(committee.read(*each)))
+                  for each in (("Hydra", "Joran"), ("Lyra", "Khamsin")))  # fmt: skip
+    committee.open()
+    committee.vote(one)
+    committee.vote(other)
+    assert committee.meeting is not None
+    app.projects.issue(committee.meeting)
+    letters = app.projects.notifications(committee.meeting)
+    mailing = app.write_out(letters, {each.party_id: (each.channel,) for each in letters.addressees}, enclosures=())
+    app.projects.stop(StopProject(project_id=one, stop=Stop.WITHDRAWN, reason="Porteur en liquidation"))
+    with app.store.read() as unit:
+        found = [is_moot(unit, unit.get(Mailing, mailing), [committee.firms[name]], committee.clock.now())
+                 for name in ("Joran", "Khamsin")]  # fmt: skip
+    assert found == [Moot.PROJECT, None]
 
 
 def test_an_aid_is_no_more_than_the_project_costs(app: Application, committee: Committee) -> None:

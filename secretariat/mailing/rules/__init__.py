@@ -67,6 +67,7 @@ class Moot(Labelled):
     CONSENT = "consent", N_("Not sent: no longer wants the letter")
     MEETING = "meeting", N_("Not sent: the meeting has changed since, or is off")
     EVENT = "event", N_("Not sent: the event has changed since, or is off")
+    PROJECT = "project", N_("Not sent: the project was ended, or its label withdrawn")
     MERGED = "merged", N_("Not sent: this record was merged with another")
     GIVEN_UP = "given_up", N_("Not sent: the rest of the mailing was given up")
     KEPT = "kept", N_("Not posted: it was taken out")

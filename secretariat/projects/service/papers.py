@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
+
+from sqlalchemy import select
 
 from secretariat.association.reads import stationery
 from secretariat.base.formats import date_text
@@ -13,6 +15,7 @@ from secretariat.documents.label_attestation import write_attestation
 from secretariat.documents.summary import write_summary
 from secretariat.documents.target import Target
 from secretariat.mailing.phrases.wordings import WordingKind
+from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import Enclosure, addressee
 from secretariat.mailing.service.written import WritingActions
 from secretariat.meetings.reads.seats import seats_at
@@ -109,6 +112,18 @@ class PaperActions(WritingActions):
             called=_(kind.label), about_table=Project.__tablename__, detail_title=_("Project"), projects=theirs,
             addressees=tuple(sorted(listed, key=lambda each: each.sort_key)),
         )  # fmt: skip
+
+
+def project_is_moot(unit: ReadUnit, mailing: Mailing, party_ids: Collection[int]) -> bool:
+    """Whether a mailing writes to these carriers of a project that was ended since, or whose label was withdrawn."""
+    if mailing.about_table != Project.__tablename__:
+        return False
+    session = unit.session
+    ended = session.scalars(select(Project.id).where(Project.carrier_id.in_(party_ids), Project.stop.is_not(None)))
+    rows = [row_of(unit, each) for each in ended.all()]
+    papers = [paper for row in rows if row.current for paper in (row.current.reference, row.news_reference)]
+    written = select(Message.id).where(Message.mailing_id == mailing.id, Message.paper.in_(papers))
+    return session.scalar(written.limit(1)) is not None
 
 
 def _judge_opinion(project: ProjectRow) -> Judged:
