@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from datetime import date, time
 from pathlib import Path
@@ -24,6 +25,7 @@ from secretariat.store.store import Store
 from secretariat.ui.app import make_window
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.seasons.dialog import RepeatDialog
+from secretariat.ui.seasons.words import headings
 from tests.helpers.seasons import NOW, add, breakfasts, details, fill_season
 from tests.helpers.seats import elsewhere
 from tests.ui.hands import Hands
@@ -123,6 +125,8 @@ def test_a_season_of_98_takes_at_most_forty_keys_beside_its_themes(
     shown = dialog()
     assert shown.plan is not None
     assert shown.record.text() == "Créer 98 événements"
+    titles = {" ".join(title.split()) for _order, title in headings(shown.plan).values()}
+    assert any(re.fullmatch(r"Petits-déjeuners · \d+, le 2e jeudi", each) for each in titles), titles
     seen = set()
     while (line := shown.table.current_row()).id not in seen:
         seen.add(line.id)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from secretariat.base.i18n import N_, _
 from secretariat.events.rules import EventGroup, EventKind
 
 # What an event of a kind of the association's own is to the program.
@@ -12,6 +13,19 @@ PLAIN_KINDS = {
     EventGroup.BODY: EventKind.COMMISSION,
 }
 _OWN = "own-"
+PLURALS = {
+    EventKind.BREAKFAST: N_("Breakfasts"), EventKind.AFTERWORK: N_("After-works"),
+    EventKind.CONFERENCE: N_("Conferences"), EventKind.TRAINING: N_("Trainings"), EventKind.WORKSHOP: N_("Workshops"),
+    EventKind.CLUB: N_("Clubs"), EventKind.COMMISSION: N_("Commissions"), EventKind.FAIR: N_("Fairs"),
+    EventKind.VISIT: N_("Visits"), EventKind.WEBINAR: N_("Webinars"), EventKind.OTHER: N_("Other gatherings"),
+}  # fmt: skip
+_DELIVERED = {each.value: each for each in EventKind}
+
+
+def plural_of(key: str, word: str) -> str:
+    """« Webinaires » for a kind that has its delivered name; nothing for a ``word`` of the association."""
+    kind = _DELIVERED.get(key)
+    return _(PLURALS[kind]) if kind is not None and word == _(kind.label) else ""
 
 
 def kind_key(kind: EventKind, kind_id: int | None) -> str:

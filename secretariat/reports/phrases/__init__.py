@@ -11,17 +11,11 @@ from secretariat.base import formats
 from secretariat.base.formats import MINUS, NO_BREAK, NOTHING
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.bodies.rules.worth import FULL_TIME_HOURS
-from secretariat.events.rules import EventKind
+from secretariat.events.rules.kinds import PLURALS, plural_of
 from secretariat.reports.rows import Figure, Line, Report
 from secretariat.reports.rules import COMERS, SHARED_OUT, SIZES, Card, Unit, change, shares
 
 _YEAR_OF_WORK = FULL_TIME_HOURS * 60
-KINDS = {
-    EventKind.BREAKFAST: N_("Breakfasts"), EventKind.AFTERWORK: N_("After-works"),
-    EventKind.CONFERENCE: N_("Conferences"), EventKind.TRAINING: N_("Trainings"), EventKind.WORKSHOP: N_("Workshops"),
-    EventKind.CLUB: N_("Clubs"), EventKind.COMMISSION: N_("Commissions"), EventKind.FAIR: N_("Fairs"),
-    EventKind.VISIT: N_("Visits"), EventKind.WEBINAR: N_("Webinars"), EventKind.OTHER: N_("Other gatherings"),
-}  # fmt: skip
 _OF_PROVINCES = {
     Card.AREAS.label: N_("Participations by province"), Card.PLACES.label: N_("Members by province"),
     Card.JOBS.label: N_("Jobs by province"), N_("Départements covered"): N_("Provinces covered"),
@@ -39,12 +33,12 @@ def year_label(first_on: date) -> str:
 
 def kind_name(key: str, word: str) -> str:
     """« Webinaires »; the association's own ``word`` for a kind stays as it was typed."""
-    return next((_(plural) for kind, plural in KINDS.items() if key == kind and word == _(kind.label)), word)
+    return plural_of(key, word) or word
 
 
 def kind_in_sentence(figure: Figure) -> str:
     """« les webinaires », « les rencontres “Café RH” »."""
-    if figure.name in map(_, KINDS.values()):
+    if figure.name in map(_, PLURALS.values()):
         return _("the {kinds}", kinds=figure.name.lower())
     return _("the “{kind}” events", kind=figure.name)
 

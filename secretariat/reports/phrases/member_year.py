@@ -13,12 +13,9 @@ from secretariat.base.text import fold
 from secretariat.bodies.phrases import hours_text
 from secretariat.bodies.rows import HoursRow
 from secretariat.books.rules.periods import Span
-from secretariat.events.rules import EventKind
+from secretariat.events.rules.kinds import plural_of
 from secretariat.members.rules import Gender, gender_of
-from secretariat.reports.phrases import KINDS
 from secretariat.reports.rows.member_year import MemberYear, Visit
-
-_DELIVERED = {each.value: each for each in EventKind}
 
 
 def year_label(span: Span) -> str:
@@ -101,9 +98,7 @@ def places(visits: Sequence[Visit]) -> str:
 
 
 def _several(visit: Visit) -> str:
-    """The plural of a kind that has its delivered name."""
-    kind = _DELIVERED.get(visit.kind)
-    return _(KINDS[kind]) if kind is not None and visit.kind_name == _(kind.label) else ""
+    return plural_of(visit.kind, visit.kind_name)
 
 
 def day_and_hour(at: datetime) -> str:

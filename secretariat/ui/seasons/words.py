@@ -6,6 +6,7 @@ from datetime import date
 
 from secretariat.base import formats
 from secretariat.base.i18n import _, ngettext, pgettext
+from secretariat.events.rules.kinds import plural_of
 from secretariat.seasons.phrases import month_name, rank_words
 from secretariat.seasons.rules.judging import LEFT_OUT, Line, Trouble
 from secretariat.seasons.rules.plans import Way
@@ -83,8 +84,8 @@ def headings(plan: Plan) -> dict[str, tuple[int, str]]:
     groups: dict[str, list[Line]] = {"": []}
     for line in sorted(plan.lines, key=lambda line: line.wish.model.is_meeting):
         model = line.wish.model
-        name = pgettext("events", "Bodies") if model.is_meeting else model.kind_name
-        groups.setdefault("" if line.id in plan.watched else name, []).append(line)
+        name = pgettext("events", "Bodies") if model.is_meeting else plural_of(model.sort, model.kind_name)
+        groups.setdefault("" if line.id in plan.watched else name or model.kind_name, []).append(line)
     told: dict[str, tuple[int, str]] = {}
     for order, (name, lines) in enumerate(groups.items()):
         title = f"{name or _look()} · {len(lines)}{_rule(lines) if name else ''}"
