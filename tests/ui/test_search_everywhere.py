@@ -174,6 +174,20 @@ def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: Main
     assert titles(sheet)[0] == debtor.name
 
 
+def test_a_call_that_is_typed_before_the_members_are_read_is_not_lost(opened: MainWindow, hands: Hands) -> None:
+    app = an_app(opened)
+    caller = app.directory.rows()[3].id
+    with hands.slow_computer():
+        opened.go_to(NotingCall(caller))
+        hands.type("Un stanf")
+        hands.press("Backspace")
+        hands.type("d")
+    settle(opened)
+    hands.type(" de 9 m")
+    hands.press("Ctrl+Return")
+    assert app.notes.notes_of(caller)[0].text == "Un stand de 9 m"
+
+
 def test_a_call_is_noted_on_the_record_with_who_called(opened: MainWindow, hands: Hands) -> None:
     app, sheet = an_app(opened), ask(opened, "gérant")
     caller = sheet.lines.hits[0].member

@@ -32,6 +32,7 @@ from secretariat.ui.notes.journal_pane import JournalPane
 from secretariat.ui.notes.reader import LineReader, Offer
 from secretariat.ui.notes.tasks import edit_task_in_hand
 from secretariat.ui.widgets.plain import PlainMenu
+from secretariat.ui.widgets.typed_ahead import TypedAhead
 from secretariat.ui.written import write_file
 
 if TYPE_CHECKING:
@@ -45,6 +46,7 @@ class Noting(QObject):
         super().__init__(page)
         self._page, self._context, self._inspector = page, page.context, page.inspector
         self._place: OneMember | None = None  # that is gone to, until its record is there
+        self._ahead = TypedAhead(page)
         self.veil = DropVeil(page.inspector, self._keeper, self.keep)
         page.inspector.line_asked.connect(self.open)
         page.inspector.journal_made.connect(self._serve)
@@ -63,6 +65,8 @@ class Noting(QObject):
     def go_to(self, place: OneMember) -> None:
         """A record is being shown: go on to what the place names in it."""
         self._place = place
+        if isinstance(place, NotingCall):
+            self._ahead.begin()  # the members may not be read yet, and the caller speaks already
         self.arrive()
         if self._place is not None:
             self._page.read_record()
@@ -71,8 +75,11 @@ class Noting(QObject):
         """A line of the journal waits for the ``record`` to be read; the cursor does not: somebody is calling."""
         place, inspector = self._place, self._inspector
         if place is None or inspector.composer.party_id != place.party_id:
-            self._place = None if record else place  # it is in no list
+            if record:  # it is in no list
+                self._place = None
+                self._ahead.take()
             return
+        typed = self._ahead.take()
         inspector.composer.set_caller(place.person_id)
         if isinstance(place, InJournal):
             if record is None:
@@ -84,8 +91,8 @@ class Noting(QObject):
             inspector.journal.view.setFocus()
             for line in named[-1:]:
                 inspector.journal.view.choose(line.key)
-        elif isinstance(place, NotingCall):
-            self.begin()
+        elif isinstance(place, NotingCall) and self.begin() and typed and inspector.composer.is_open:
+            inspector.composer.text.insertPlainText(typed)
         self._place = None
 
     def begin(self) -> bool:
