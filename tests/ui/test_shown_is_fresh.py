@@ -25,6 +25,7 @@ from secretariat.events.commands import CreateEvent
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.members.commands import EditMember, SaveCategory
 from secretariat.members.rules import Channel
+from secretariat.subsidies.commands import SaveSubsidy
 from secretariat.ui.live import Live
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.rows_view import RowsView
@@ -84,7 +85,15 @@ def _write(app: Application) -> None:
     write_to(app, Channel.PAPER)
 
 
-ACTIONS = (_pay, _rename, _take_the_vote_away, _change_the_statutes, _announce, _end_a_mandate, _decide, _write)
+def _ask_for_money(app: Application) -> None:
+    app.subsidies.save_subsidy(
+        SaveSubsidy(funder="Ville de Niort", action="Cafés du port", asked=Decimal(9_000), year_from=_today(app).year)
+    )
+
+
+ACTIONS = (
+    _pay, _rename, _take_the_vote_away, _change_the_statutes, _announce, _end_a_mandate, _decide, _ask_for_money, _write
+)  # fmt: skip
 
 
 def _today(app: Application) -> date:
@@ -93,7 +102,6 @@ def _today(app: Application) -> date:
 
 # No action above concerns them.
 UNTOUCHED = {
-    "subsidy",  # test_subsidies.py
     "projects", "objectives",  # test_projects_page.py
     "press releases", "press contacts", "press coverage",  # test_pledges_and_press.py
     "privacy people", "privacy requests", "privacy lapsed", "privacy years",
