@@ -29,5 +29,8 @@ def open_record(unit: WriteUnit, party_id: int) -> Party:
 def add_tasks(unit: WriteUnit, party_id: int, tasks: Sequence[tuple[str, date | None]]) -> None:
     """Give who is acting things to do for a party, each with its day if it has one. Raises ``Invalid``."""
     for text, due_on in tasks:
-        task = SaveTask(party_id=party_id, text=text, due_on=due_on, assignee=unit.actor)
-        unit.save(Task, None, task, author=unit.actor)
+        _add_task(unit, SaveTask(party_id=party_id, text=text, due_on=due_on, assignee=unit.actor))
+
+
+def _add_task(unit: WriteUnit, command: SaveTask) -> None:
+    unit.save(Task, None, command, author=unit.actor)
