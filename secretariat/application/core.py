@@ -45,9 +45,9 @@ if TYPE_CHECKING:
     from secretariat.meetings.preparing.service import PreparingService
     from secretariat.meetings.register.service import RegisterService
     from secretariat.meetings.service import MeetingsService
-    from secretariat.meetings.service.hours import PresenceHoursService
     from secretariat.meetings.sitting.service import SittingService
     from secretariat.meetings.sitting.service.desk import ProxiesDesk
+    from secretariat.meetings.sitting.service.hours import PresenceHoursService
     from secretariat.meetings.statutes.service import StatutesService
     from secretariat.meetings.voting.service import VotingService
     from secretariat.meetings.writing.service import WritingService
@@ -126,7 +126,7 @@ class Application:
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )
     guard: GuardService = _service("guard.service:GuardService")
-    presence_hours: PresenceHoursService = _service("meetings.service.hours:PresenceHoursService")
+    presence_hours: PresenceHoursService = _service("meetings.sitting.service.hours:PresenceHoursService")
     preparing: PreparingService = _service("meetings.preparing.service:PreparingService")
     proxies: ProxiesDesk = _service(
         "meetings.sitting.service.desk:ProxiesDesk", votes="meetings.voting.service.course:votes_so_far"

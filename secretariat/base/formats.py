@@ -233,3 +233,9 @@ def _foreign_phone(e164: str) -> str:
     except phonenumbers.NumberParseException:
         return e164
     return phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.INTERNATIONAL).replace(" ", NO_BREAK)
+
+
+def duration(minutes: int) -> str:
+    """« 2 h 30 »."""
+    hours, rest = divmod(minutes, 60)
+    return f"{number(hours)}{NO_BREAK}h" + (f"{NO_BREAK}{rest:02d}" if rest else "")

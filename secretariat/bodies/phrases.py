@@ -2,16 +2,10 @@
 
 from __future__ import annotations
 
-from secretariat.base.formats import NO_BREAK, date_text, money, number
+from secretariat.base.formats import date_text, duration, money, number
 from secretariat.base.i18n import _, ngettext
 from secretariat.bodies.rows import HoursRow, HoursYear
 from secretariat.bodies.rules.worth import WAGE_KNOWN_UNTIL, Rate, days_of, total
-
-
-def duration(minutes: int) -> str:
-    """« 2 h 30 »."""
-    hours, rest = divmod(minutes, 60)
-    return f"{number(hours)}{NO_BREAK}h" + (f"{NO_BREAK}{rest:02d}" if rest else "")
 
 
 def hours_text(minutes: int) -> str:

@@ -30,8 +30,8 @@ from secretariat.events.rules import RegistrationState
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.records import Attendance, Meeting
 from secretariat.meetings.rules import MeetingState, Presence
-from secretariat.meetings.service.hours import NothingToNote
 from secretariat.meetings.sitting.records import Sitting
+from secretariat.meetings.sitting.service.hours import NothingToNote
 from tests.helpers.reading import pages_of
 from tests.helpers.tables import assert_undoable
 from tests.services.test_bodies_terms import company, found, person

@@ -8,10 +8,10 @@ from datetime import date
 
 from secretariat.association.printing import letterhead
 from secretariat.association.rows import Stationery
-from secretariat.base.formats import date_text, money, month_year, number, short_date
+from secretariat.base.formats import date_text, duration, money, month_year, number, short_date
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.text import sort_name
-from secretariat.bodies.phrases import duration, given_to, hours_text, rates_remark
+from secretariat.bodies.phrases import given_to, hours_text, rates_remark
 from secretariat.bodies.rows import HoursRow, HoursYear
 from secretariat.bodies.rules.worth import days_of, total
 from secretariat.books.rows import Volunteered

@@ -198,7 +198,7 @@ def _hours(accounts: Accounts) -> Table:
         detail=_("Hours given at the rate of their day; not in the journal"),
         headers=((_("Since"), 2), (_("Until"), 2), (_("Hours"), 1.6), (_("Hourly rate"), 2),
                  (pgettext("books", "Debit") + " 864000", 2.4), (pgettext("books", "Credit") + " 875000", 2.4)),
-        rows=[(each.first_on, each.last_on, formats.number(round(Decimal(each.minutes) / 60, 2)), each.rate,
+        rows=[(each.first_on, each.last_on, formats.duration(each.minutes), each.rate,
                each.worth, each.worth) for each in accounts.volunteered],
         summed=(4, 5),
         is_paper=True,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
@@ -22,19 +22,18 @@ from secretariat.events.records import Event, Registration
 from secretariat.events.rules import NOT_COUNTED, RegistrationState
 from secretariat.meetings.records import Attendance, Meeting
 from secretariat.meetings.rules import MeetingState, Presence
-from secretariat.meetings.sitting.records import Sitting
 from secretariat.members.records import PartyMerge
 
 _LONGEST = timedelta(hours=12)
 
 
-def occasions(session: Session, year: int, now: datetime) -> tuple[Occasion, ...]:
+def occasions(session: Session, year: int, now: datetime, lasted: Mapping[int, timedelta]) -> tuple[Occasion, ...]:
     """The sittings of a calendar year whose time is still to note, the earliest first.
 
     Time is given by who attends a meeting of a body, assemblies apart, or an event of a commission or a committee, and
     by who leads a club at its events. Guests give none. Who has a line for it already is left out; an occasion that
-    was noted from its presences is not offered again, whoever was removed since. A meeting lasted what its minutes
-    say, from the opening to the closing; else what was planned.
+    was noted from its presences is not offered again, whoever was removed since. A meeting ``lasted`` what its
+    minutes say, by its id; else what was planned.
     """
     given = select(HoursGiven).where(HoursGiven.given_on.between(date(year, 1, 1), date(year, 12, 31)))
     lines = defaultdict(list)
@@ -44,7 +43,7 @@ def occasions(session: Session, year: int, now: datetime) -> tuple[Occasion, ...
     for mandate in session.scalars(select(Mandate)):
         mandates[mandate.body_id, mandate.person_id].append(mandate)
     found = []
-    for each in (*_meetings(session, year, mandates), *_events(session, year, now, mandates)):
+    for each in (*_meetings(session, year, mandates, lasted), *_events(session, year, now, mandates)):
         noted = lines[each.event_id or (each.body_id, each.on)]
         people = tuple(one for one in each.people if all(line.person_id != one[0] for line in noted))
         if people and not any(line.is_from_presence for line in noted):
@@ -61,7 +60,9 @@ def _minutes(length: timedelta) -> int:
     return in_steps(length // timedelta(minutes=1)) if timedelta() < length <= _LONGEST else 0
 
 
-def _meetings(session: Session, year: int, mandates: dict[tuple[int, int], list[Mandate]]) -> Iterator[Occasion]:
+def _meetings(
+    session: Session, year: int, mandates: dict[tuple[int, int], list[Mandate]], lasted: Mapping[int, timedelta]
+) -> Iterator[Occasion]:
     kept = {each.absorbed_id: each.kept_id for each in session.scalars(select(PartyMerge))}
     came: dict[Meeting, list[int]] = defaultdict(list)
     for meeting, person_id in session.execute(
@@ -75,8 +76,6 @@ def _meetings(session: Session, year: int, mandates: dict[tuple[int, int], list[
         while person_id in kept:
             person_id = kept[person_id]
         came[meeting].append(person_id)
-    sittings = session.scalars(select(Sitting).where(Sitting.meeting_id.in_([each.id for each in came])))
-    lasted = {one.meeting_id: one.closed_at - one.opened_at for one in sittings if one.opened_at and one.closed_at}
     for meeting, people in came.items():
         on, starts = meeting.held_on, datetime.combine(meeting.held_on, meeting.starts)
         planned = next_hour(on, meeting.starts, meeting.ends) - starts if meeting.ends else timedelta()

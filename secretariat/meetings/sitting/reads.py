@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -182,3 +182,9 @@ def _given_in_session(meeting_id: int) -> Query:
     return select(Proxy.giver_id, Proxy.received_at, Proxy.holder_id).where(
         Proxy.meeting_id == meeting_id, Proxy.is_given_in_session, Proxy.withdrawn_at.is_(None)
     )
+
+
+def lengths(session: Session) -> dict[int, timedelta]:
+    """By meeting, from the opening to the closing of each sitting that is closed."""
+    found = session.execute(select(Sitting.meeting_id, Sitting.opened_at, Sitting.closed_at))
+    return {meeting_id: closed - opened for meeting_id, opened, closed in found if opened and closed}

@@ -12,9 +12,9 @@ from secretariat.association.printing import letterhead
 from secretariat.association.rows import Stationery
 from secretariat.base import formats
 from secretariat.base.dates import add_months
+from secretariat.base.formats import duration
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.text import words
-from secretariat.bodies.phrases import duration
 from secretariat.documents.member_year import MOST_COSTS, MOST_KINDS, MOST_NAMES, YearPage, YearWords
 from secretariat.reports.phrases import member_year as phrases
 from secretariat.reports.rows.member_year import MembersYear, MemberYear, OpenEvent, Visit

@@ -12,10 +12,10 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.base.dates import Tense
 from secretariat.base.errors import Refusal
-from secretariat.base.formats import number, short_date
+from secretariat.base.formats import duration, number, short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.bodies.commands import SaveHours
-from secretariat.bodies.phrases import duration, figures_text, given_to, rates_remark
+from secretariat.bodies.phrases import figures_text, given_to, rates_remark
 from secretariat.bodies.rows import BodyRow, HoursRow, HoursSum, HoursYear, Occasion, PersonChoice
 from secretariat.bodies.rules.terms import minutes_of
 from secretariat.bodies.rules.worth import days_of

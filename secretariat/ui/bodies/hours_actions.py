@@ -10,12 +10,12 @@ from pathlib import Path
 from PySide6.QtWidgets import QWidget
 
 from secretariat.base.dates import Tense
-from secretariat.base.formats import short_date
+from secretariat.base.formats import duration, short_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.base.money import currency
 from secretariat.base.progress import Progress
 from secretariat.bodies.commands import SetHourRate
-from secretariat.bodies.phrases import duration, rate_text
+from secretariat.bodies.phrases import rate_text
 from secretariat.bodies.rows import HoursRow, HoursYear, Occasion
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext

@@ -7,11 +7,12 @@ from dataclasses import replace
 
 from secretariat.association.actions import Actions
 from secretariat.base.errors import Refusal
+from secretariat.base.formats import duration
 from secretariat.base.i18n import N_
-from secretariat.bodies.phrases import duration
 from secretariat.bodies.records import HoursGiven
 from secretariat.bodies.rows import Occasion
 from secretariat.meetings.reads.hours import occasions
+from secretariat.meetings.sitting.reads import lengths
 
 
 class NothingToNote(Refusal):
@@ -24,7 +25,7 @@ class PresenceHoursService(Actions):
     def occasions(self, year: int) -> tuple[Occasion, ...]:
         """The sittings of a year whose time is still to note."""
         with self._store.read() as unit:
-            return occasions(unit.session, year, self._store.clock.now())
+            return occasions(unit.session, year, self._store.clock.now(), lengths(unit.session))
 
     def note(self, year: int, keys: Collection[str], length: int = 0) -> int:
         """One line for each person of these occasions, in one step; the minutes. Raises :class:`NothingToNote`.
@@ -33,7 +34,8 @@ class PresenceHoursService(Actions):
         """
         with self._store.write("") as unit:
             unit.take_number("hours from presences")  # two seats take turns: the second finds them noted
-            chosen = [replace(each, minutes=each.minutes or length) for each in occasions(unit.session, year, unit.now)
+            found = occasions(unit.session, year, unit.now, lengths(unit.session))
+            chosen = [replace(each, minutes=each.minutes or length) for each in found
                       if each.key in keys and (each.minutes or length > 0)]  # fmt: skip
             if not chosen:
                 raise NothingToNote(N_("These hours are noted already, or their sitting has no hour of end."))
