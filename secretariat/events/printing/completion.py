@@ -10,7 +10,7 @@ from datetime import date
 
 from secretariat.association.printing import letterhead
 from secretariat.association.rows import Stationery
-from secretariat.base.formats import NO_BREAK, date_text, long_date, time_range
+from secretariat.base.formats import date_text, duration, long_date, time_range
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.documents.completion import Certificate, Certificates, Column
 from secretariat.documents.signatures import Signatory
@@ -24,8 +24,7 @@ _BY_HAND = "." * 40
 
 def duration_text(half_days: Sequence[Hours]) -> str:
     """How long half-days last together: « 7 h », « 10 h 30 »."""
-    hours, rest = divmod(minutes(half_days), 60)
-    return f"{hours}{NO_BREAK}h{NO_BREAK}{rest:02d}" if rest else f"{hours}{NO_BREAK}h"
+    return duration(minutes(half_days))
 
 
 def certificates(stationery: Stationery, sheet: HalfDaysSheet, people: Sequence[RegistrationRow]) -> Certificates:

@@ -104,8 +104,7 @@ def amount_text(value: int | None, whole: int | None, unit: Unit, currency: str)
         case Unit.MONEY:
             return formats.short_money(Decimal(value) / 100, currency)
         case Unit.MINUTES:
-            hours, rest = divmod(value, 60)
-            return f"{formats.number(hours)}{NO_BREAK}h" + (f"{NO_BREAK}{rest:02d}" if rest else "")
+            return formats.duration(value)
         case Unit.BALANCE:
             return _signed(value)
     return formats.number(plain(value, whole, unit, currency) or 0)
