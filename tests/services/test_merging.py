@@ -13,7 +13,7 @@ from secretariat.base.clock import FixedClock
 from secretariat.base.errors import NotFound, StaleRecord
 from secretariat.base.text import is_found
 from secretariat.books.rules.periods import Span
-from secretariat.dues.commands import IssueInvoices
+from secretariat.dues.commands import AdjustDue, IssueInvoices
 from secretariat.dues.records import Due
 from secretariat.dues.rules.invoices import Taxation
 from secretariat.events.commands import CreateEvent, Register
@@ -98,6 +98,16 @@ def test_what_was_paid_for_the_cancelled_call_goes_to_the_other_and_the_rest_is_
     assert app.dues.payment_draft(both.old).credit == 100
     app.lives.separate(made)
     assert tables_of(app.store) == before
+
+
+def test_an_invoice_does_not_make_the_absorbed_record_s_call_stay_where_amounts_differ(app: Application) -> None:
+    both = twins(app)
+    registered(app)
+    (due,) = app.dues.dues_of(both.new)
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(150), reason="Arrivée en mars"))
+    app.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
+    (double,) = app.lives.compare(both.old, both.new).doubles
+    assert [(each.amount, each.id == double.staying) for each in double.calls] == [(300, True), (150, False)]
 
 
 def test_an_invoiced_call_is_cancelled_by_a_credit_note_that_no_undo_erases(app: Application) -> None:

@@ -188,6 +188,18 @@ def test_a_call_that_is_typed_before_the_members_are_read_is_not_lost(opened: Ma
     assert app.notes.notes_of(caller)[0].text == "Un stand de 9 m"
 
 
+def test_echap_gives_the_keyboard_back_while_the_members_are_read(opened: MainWindow, hands: Hands) -> None:
+    caller = an_app(opened).directory.rows()[3].id
+    with hands.slow_computer():
+        opened.go_to(NotingCall(caller))
+        hands.type("Un")
+        hands.press("Esc")
+        search = opened.current_page().toolbar.search
+        search.setFocus()
+        hands.type("a")
+        assert search.text() == "a"
+
+
 def test_a_call_is_noted_on_the_record_with_who_called(opened: MainWindow, hands: Hands) -> None:
     app, sheet = an_app(opened), ask(opened, "gérant")
     caller = sheet.lines.hits[0].member
