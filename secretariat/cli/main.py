@@ -8,39 +8,13 @@ import os
 import sys
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 from secretariat import __version__
 from secretariat.base.errors import Cancelled, SecretariatError
 from secretariat.base.i18n import N_, _
 from secretariat.base.settings import Settings
-from secretariat.cli import (
-    accounts,
-    assemblies,
-    badges,
-    bank,
-    dues,
-    events,
-    files,
-    invoices,
-    letters,
-    mail,
-    meetings,
-    members,
-    merging,
-    payments,
-    pledges,
-    privacy,
-    projects,
-    report,
-    scales,
-    search,
-    slips,
-    subsidies,
-    tasks,
-    votes,
-    ways,
-)
 from secretariat.cli.console import complain
 from secretariat.cli.context import CommandContext, CommandRefused, NoAssociation
 
@@ -48,6 +22,13 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 logger = logging.getLogger("secretariat")
+
+# The modules that add commands, in the order of the help. Each loads the rules of its room.
+_PARTS = (
+    "files", "search", "members", "meetings", "assemblies", "votes", "ways", "events", "badges",
+    "dues", "scales", "payments", "slips", "bank", "invoices", "subsidies", "accounts",
+    "mail", "letters", "tasks", "merging", "privacy", "report", "projects", "pledges",
+)  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -79,8 +60,8 @@ _USAGE = (
 )
 
 
-def build_parser() -> argparse.ArgumentParser:
-    """The whole tree of commands."""
+def build_parser(wanted: str = "") -> argparse.ArgumentParser:
+    """The tree of commands, as far as the ``wanted`` one; the whole tree when no command bears that name."""
     vars(argparse)["_"] = _
     parser = argparse.ArgumentParser(prog="secretariat", description=_("The secretariat of an association."))
     version = _("show program's version number and exit")
@@ -96,11 +77,10 @@ def build_parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
-    records = (files, search, members, pledges, tasks, merging, privacy)
-    money = (dues, scales, payments, slips, bank, invoices, subsidies, accounts)
-    for part in (*records, *money, events, badges, meetings, assemblies, votes, ways, mail, letters, report):
-        part.add_commands(commands)
-    projects.add_commands(commands)
+    for part in sorted(_PARTS, key=lambda name: name != wanted):
+        import_module(f"secretariat.cli.{part}").add_commands(commands)
+        if wanted in commands.choices:
+            break
     return parser
 
 
@@ -113,7 +93,8 @@ def run(
     has_screen: Callable[[], bool],
 ) -> Outcome:
     """Run one command line (without the program's name)."""
-    parser = build_parser()
+    words = argv[2:] if argv and argv[0] == "--db" else argv
+    parser = build_parser(words[0] if words else "")
     try:
         arguments: Any = parser.parse_args(argv)
     except SystemExit as stop:
