@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from PySide6.QtCore import QEvent, QObject
+from PySide6.QtCore import QEvent, QObject, QTimer
 from PySide6.QtWidgets import QWidget
 
 from secretariat.base.errors import Refusal
@@ -13,6 +13,7 @@ from secretariat.base.progress import Progress
 from secretariat.store.changes import Changes
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.pause import pause
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -44,6 +45,7 @@ class Live(QObject):
         self._read: Callable[[Application], Any] | None = read
         self._show: Callable[[Any], object] | None = show
         self._on_refused: Callable[[Refusal], object] | None = None
+        self._later: QTimer | None = None
         self._asked = 0  # counts the questions: only the answer to the last one is shown
         self._tables: frozenset[str] = frozenset()
         self._wish: Callable[[], object] | None = None
@@ -123,6 +125,10 @@ class Live(QObject):
         )  # fmt: skip
         self._job.ended.connect(fail)
 
+    def come_last(self) -> None:
+        """After a change, ask behind the other views: nobody waits for a count in a tab or on a card."""
+        self._later = pause(self, 0, self.freshen)
+
     def _say(self, refusal: Refusal) -> None:
         self._context.notify(str(refusal), kind="refused")
 
@@ -148,8 +154,12 @@ class Live(QObject):
 
     def _become_old(self, shorter: Callable[[Application], Any] | None = None) -> None:
         self._is_old = True
-        if self.is_shown():
+        if not self.is_shown():
+            return
+        if self._later is None:
             self.again(shorter)
+        else:
+            self._later.start()
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
         if event.type() == QEvent.Type.Show:

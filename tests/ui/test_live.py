@@ -204,3 +204,15 @@ def test_a_wish_waits_for_an_answer_and_not_for_a_refusal(context: UiContext, se
     view.live.when_shown(lambda: wishes.append("answered"))
     settle()
     assert wishes == ["answered"]
+
+
+def test_what_comes_last_is_answered_after_the_list(app: Application, context: UiContext, settle: Settle) -> None:
+    view, answered = QWidget(), []
+    Live(view, context, _names, lambda _found: answered.append("count")).come_last()
+    Live(view, context, _names, lambda _found: answered.append("list"))
+    view.show()
+    settle()
+    answered.clear()
+    _add(app, "Nouvelle")
+    settle()
+    assert answered == ["list", "count"]

@@ -72,8 +72,8 @@ class DuesPage(Page):
         self.tabs.chosen.connect(lambda _key: self._show_part())
         self.tabs.pointed.connect(self._enter_part)
         self._stack.setCurrentWidget(self._current())
-        Live(self, context, lambda app: (*app.dues.owing(), len(app.bank.waiting_days())), self._name_parts)
-        Live(self, context, lambda app: len(app.subsidies.deadlines(NEAR_DAYS)), self._name_subsidies)
+        Live(self, context, lambda app: (*app.dues.owing(), len(app.bank.waiting_days())), self._name_parts).come_last()
+        Live(self, context, lambda app: len(app.subsidies.deadlines(NEAR_DAYS)), self._name_subsidies).come_last()
 
     @cached_property
     def debts(self) -> DebtsView:
