@@ -31,14 +31,16 @@ def _follow(unit: WriteUnit, item: AgendaItem, meeting: Meeting) -> None:
     if meeting.kind not in versions.HEARS_REPORTS:
         return
     states = session.scalars(select(Resolution.state).where(Resolution.agenda_item_id == item.id))
-    is_adopted, version = ResolutionState.ADOPTED in set(states), versions.joined_version(session, meeting)
+    is_adopted, year = ResolutionState.ADOPTED in set(states), versions.year_heard(session, meeting, item)
+    version = versions.joined_version(session, meeting, year)
     if version is None and is_adopted:
-        year = versions.year_heard(session, meeting)
-        # A year without any event was not kept here: what the assembly approved was written elsewhere.
-        if versions.versions_of(session, year) or held_events(session, span_of(session, year), unit.now):
-            version = changes.latest_version(unit, year)
-            if changes.is_outrun(unit, version):
-                version = changes.next_version(unit, version)
+        if not (versions.versions_of(session, year) or held_events(session, span_of(session, year), unit.now)):
+            return  # that year was not kept here: what the assembly approved was written elsewhere
+        version = changes.latest_version(unit, year)
+        if changes.is_outrun(unit, version):
+            version = changes.next_version(unit, version)
+        elif version.approved_on is not None:
+            return
     if version is not None:
         if version.frozen_at is None:
             changes.freeze(unit, version)

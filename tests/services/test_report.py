@@ -30,8 +30,9 @@ from secretariat.reports import phrases
 from secretariat.reports.changes import Frozen
 from secretariat.reports.commands import SaveSentence
 from secretariat.reports.phrases.sentences import is_outdated
+from secretariat.reports.records import ReportVersion
 from secretariat.reports.rows import Report
-from secretariat.reports.rules import Card
+from secretariat.reports.rules import Card, year_named
 from secretariat.reports.service import given
 from secretariat.store.attachments import content_of
 from tests.documents.hearing import hear
@@ -267,9 +268,9 @@ def test_joining_fills_the_expected_document_once_and_is_undone_at_once(app: App
     assert (app.meetings.sheet(meeting).documents[0].digest, app.reports.report(2026).frozen_on) == (None, None)
 
 
-def adopt(app: Application, clock: FixedClock, firms: list[int], meeting: int) -> None:
+def adopt(app: Application, clock: FixedClock, firms: list[int], meeting: int, of: str = "") -> None:
     record_usual(app)
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Rapport d’activité", ballot="open"))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=f"Rapport d’activité {of}", ballot="open"))
     (resolution,) = app.voting.make_resolutions(meeting)
     app.meetings.convene(meeting, on=date(2027, 5, 20))
     clock.instant = datetime(2027, 6, 17, 17, tzinfo=UTC)
@@ -298,6 +299,36 @@ def test_the_vote_of_the_assembly_freezes_what_it_heard(
     if not is_joined:
         with pytest.raises(Refusal, match="déjà approuvée"):
             app.reports.join(2026, meeting)
+
+
+@pytest.mark.parametrize("is_other_joined", [False, True])
+def test_an_assembly_that_hears_the_running_year_approves_no_other(
+    app: Application, clock: FixedClock, firms: list[int], is_other_joined: bool
+) -> None:
+    meeting = app.meetings.save_meeting(assembly())
+    hold(app, date(2027, 4, 4), [person("Ana", firms[0])])
+    if is_other_joined:
+        app.reports.join(2026, meeting)
+    adopt(app, clock, firms, meeting, "2027")
+    assert [app.reports.report(year).approved_on for year in (2026, 2027)] == [None, date(2027, 6, 17)]
+    assert app.reports.year_in_hand(meeting) == 2027
+
+
+def test_a_report_keeps_the_assembly_that_approved_it(app: Application, clock: FixedClock, firms: list[int]) -> None:
+    app.reports.freeze(2026)
+    with app.store.write("Approved") as unit:
+        unit.get(ReportVersion, 1).approved_on = date(2027, 2, 1)
+    adopt(app, clock, firms, app.meetings.save_meeting(assembly()))
+    assert app.reports.report(2026).approved_on == date(2027, 2, 1)
+
+
+@pytest.mark.parametrize(("title", "month", "year"), [
+    ("Rapport", 1, None), ("Rapport 2027", 1, 2027), ("Rapport 2026 et projets 2027", 1, 2026),
+    ("Rapport et perspectives 2027", 1, None), ("Rapport moral et rapport d’activité 2027", 1, 2027),
+    ("Rapport 2027", 9, 2026), ("Rapport 2026", 9, 2026), ("Rapport 2027-2028", 9, 2027), ("Rapport 2027/28", 9, 2027),
+])  # fmt: skip
+def test_the_title_of_an_item_names_its_year(title: str, month: int, year: int | None) -> None:
+    assert year_named(title, date(2026, month, 1)) == year
 
 
 def test_the_paper_names_firms_only_when_ticked_and_never_a_person(app: Application, firms: list[int]) -> None:

@@ -16,7 +16,7 @@ from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.i18n import N_, _
 from secretariat.books.rules.periods import DAY, Span
 from secretariat.events.records import Event
-from secretariat.meetings.records import Meeting, MeetingDocument
+from secretariat.meetings.records import AgendaItem, Meeting, MeetingDocument
 from secretariat.meetings.rules import ENDINGS
 from secretariat.meetings.rules.subjects import Subject, subject_of
 from secretariat.members.records import Party
@@ -27,7 +27,7 @@ from secretariat.reports.reads.figures import count
 from secretariat.reports.reads.participations import objecting, span_of
 from secretariat.reports.records import ReportFigure, ReportText, ReportVersion
 from secretariat.reports.rows import Assembly, Figure, Line, Report, ReportSheet, Sentence
-from secretariat.reports.rules import SAID, Card
+from secretariat.reports.rules import SAID, Card, year_named
 
 HEARS_REPORTS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
 _YEARS_OFFERED = 6
@@ -148,16 +148,23 @@ def year_in_hand(session: Session, today: date) -> int:
     return this_year - (today < add_months(span_of(session, this_year).first_on, 6))
 
 
-def year_heard(session: Session, meeting: Meeting) -> int:
-    """The year that an assembly hears about: that of the report joined to it, else the last one that ended before."""
+def year_heard(session: Session, meeting: Meeting, item: AgendaItem | None = None) -> int:
+    """The year that an assembly hears about, or one ``item`` of it: that which its agenda names, else that of the
+    report joined to it, else the last one that ended before."""
+    ended = year_holding(session, meeting.held_on) - 1
+    query = select(AgendaItem).where(AgendaItem.meeting_id == meeting.id, AgendaItem.subject == Subject.ACTIVITY)
+    items, began_on = [item] if item else session.scalars(query).all(), span_of(session, ended).first_on
+    if named := [year for each in items if (year := year_named(each.title, began_on))]:
+        return max(named)
     joined = joined_version(session, meeting)
-    return joined.year if joined is not None else year_holding(session, meeting.held_on) - 1
+    return joined.year if joined is not None else ended
 
 
-def joined_version(session: Session, meeting: Meeting) -> ReportVersion | None:
-    """The version that was joined to an assembly, or to its first call."""
+def joined_version(session: Session, meeting: Meeting, year: int | None = None) -> ReportVersion | None:
+    """The version that was joined to an assembly, or to its first call; of one year, if told."""
     ids = [meeting.id, *filter(None, [meeting.first_meeting_id])]
     query = select(ReportVersion).where(ReportVersion.meeting_id.in_(ids))
+    query = query if year is None else query.where(ReportVersion.year == year)
     return session.scalar(query.order_by(ReportVersion.meeting_id.desc()).limit(1))
 
 
@@ -176,11 +183,12 @@ def coming_assembly(session: Session, today: date) -> Assembly | None:
 
 def assembly_of(session: Session, meeting: Meeting) -> Assembly:
     """What a meeting has of a report."""
-    version, document = joined_version(session, meeting), report_document(session, meeting.id)
+    year = year_heard(session, meeting)
+    version, document = joined_version(session, meeting, year), report_document(session, meeting.id)
     attached = document.file_name if document is not None and document.digest else ""
     is_ours = bool(version and version.first_on and attached == f"{version_name(version.first_on, version.number)}.pdf")
     return Assembly(
-        id=meeting.id, held_on=meeting.held_on, year=year_heard(session, meeting),
+        id=meeting.id, held_on=meeting.held_on, year=year,
         is_joined=is_ours and version is not None and version.assembly_on == meeting.held_on,
         other_file="" if is_ours else attached,
     )  # fmt: skip
