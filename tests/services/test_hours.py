@@ -202,3 +202,14 @@ def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Pat
     for year in (2026, 2027):  # the one that begins in 2027 has not begun
         app.bodies.print_hours_annex(file := tmp_path / "a.pdf", year)
         assert ("bénévolat en 2026-2027" in read(file), "7 heures" in read(file)) == (True, True)
+
+
+def test_the_annex_values_the_whole_time_of_a_rate_at_once(app: Application, tmp_path: Path) -> None:
+    found(app)
+    give(app, person(app, "Ali Zeller"), *((date(2026, 6, day), 13.25) for day in range(1, 14)))
+    app.bodies.print_hours_annex(tmp_path / "a.pdf", 2026)
+    text = read(tmp_path / "a.pdf")
+    assert "12,31 € 172 h 15 2 120,40 €" in text
+    assert "Total 172 h 15 2 120,40 €" in text
+    table = tables(app.books.accounts(Span(date(2026, 1, 1), date(2026, 12, 31))))[Piece.HOURS]
+    assert table.totals()[-1] == Decimal("2120.40")

@@ -123,7 +123,7 @@ def annex(year: HoursYear, label: str, periods: Sequence[Volunteered], stationer
 def _method(year: HoursYear) -> str:
     kinds = {each.rate.is_own for each in year.entries if each.rate}
     said = (
-        _("One rate for all, that of the day on which the time was given; each line is rounded.") if kinds else "",
+        _("One rate for all, that of the day on which the time was given.") if kinds else "",
         _("Where the association set no rate, it is the gross minimum wage.") if False in kinds else "",
     )
     return " ".join(filter(None, said))

@@ -39,6 +39,12 @@ def hours_between(session: Session, first_on: date, last_on: date) -> tuple[Hour
         .where(HoursGiven.given_on.between(first_on, last_on))
         .order_by(HoursGiven.given_on.desc(), HoursGiven.id.desc())
     )
+    found, so_far, worth = session.execute(query).all(), Counter[Rate | None](), {}
+    # Purpose by purpose, as the annex lists them: the cents that rounding moves stay within each.
+    for row, *_names in sorted(found, key=lambda each: (each[0].body_id or 0, not each[0].event_id, each[0].id)):
+        rate = rate_on(rates, row.given_on)
+        worth[row.id] = worth_of(row.minutes, rate, currency, so_far[rate])
+        so_far[rate] += row.minutes
     return tuple(
         made_from(
             HoursRow,
@@ -48,10 +54,10 @@ def hours_between(session: Session, first_on: date, last_on: date) -> tuple[Hour
             body=body or "",
             event=event or "",
             search_key=search_key(name, member or "", body or "", event or "", row.task),
-            rate=(rate := rate_on(rates, row.given_on)),
-            worth=worth_of(row.minutes, rate, currency),
+            rate=rate_on(rates, row.given_on),
+            worth=worth[row.id],
         )
-        for row, name, member, body, event in session.execute(query)
+        for row, name, member, body, event in found
     )
 
 

@@ -56,9 +56,13 @@ def rate_on(rates: Sequence[Rate], on: date) -> Rate | None:
     return next((each for each in reversed(rates) if each.since <= on), None)
 
 
-def worth_of(minutes: int, rate: Rate | None, currency: Currency) -> Decimal | None:
-    """One line, rounded to the cent or the franc: any grouping of lines then gives the same total."""
-    return None if rate is None else round_half_up(rate.amount * minutes / 60, currency)
+def worth_of(minutes: int, rate: Rate | None, currency: Currency, after: int = 0) -> Decimal | None:
+    """One line, ``after`` so many minutes at its rate. Running totals are rounded: the lines of a rate add up to their
+    whole time multiplied by it."""
+    if rate is None:
+        return None
+    before, with_it = (round_half_up(rate.amount * each / 60, currency) for each in (after, after + minutes))
+    return with_it - before
 
 
 def total(lines: Iterable[Any]) -> Total:
