@@ -203,6 +203,7 @@ class Application:
             _later("application.matches:follow_locks"),
             _later("subsidies.entailed:follow_grants"),
             _later("meetings.register.entailed:follow_approvals"),
+            _later("projects.entailed:follow_ties"),
             _later("reports.entailed:follow_reports"),
         )
         store.checks = (

@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid
+from secretariat.bodies.commands import SaveMandate
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.preparing.commands import CallSecond
 from secretariat.meetings.rules import MeetingState
@@ -253,3 +254,11 @@ def test_the_reasons_and_reserves_of_an_amended_text_are_those_that_were_voted(c
         "reasons": f"Motif {project}.", "advice": "Revoir le RGPD.\nUn client pilote : à trouver.",
     }  # fmt: skip
     assert voted_parts("Le comité ajourne le projet.") == {"reasons": "", "advice": ""}
+
+
+def test_who_is_seated_after_a_project_was_put_steps_aside_too(app: Application, committee: Committee) -> None:
+    project = committee.schedule(committee.read(partners=("Duna",)))
+    app.voting.unrecuse(committee.current(project).resolution_id, committee.people["Duna"])
+    seat = SaveMandate(body_id=committee.body, person_id=committee.people["Joran"], starts_on=date(2027, 6, 1))
+    assert_undoable(app, lambda: app.bodies.save_mandate(seat))
+    assert [reason for _name, reason in committee.current(project).recused] == ["lien avec Joran, porteur du projet"]

@@ -7,14 +7,12 @@ from sqlalchemy import select
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import enumeration
 from secretariat.base.i18n import N_, _
-from secretariat.meetings.reads.seats import seats_at
-from secretariat.meetings.records import AgendaItem, Meeting
-from secretariat.meetings.voting.reads import recusal_record
-from secretariat.meetings.voting.records import Recusal, Resolution
+from secretariat.meetings.records import AgendaItem
+from secretariat.meetings.voting.records import Resolution
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.projects import phrases
+from secretariat.projects.changes import step_aside
 from secretariat.projects.reads import project_rows
-from secretariat.projects.reads.ties import tied_people
 from secretariat.projects.records import Examination, Project
 from secretariat.projects.rows import ProjectRow
 from secretariat.projects.rules import Opinion
@@ -73,8 +71,4 @@ def follow_file(unit: WriteUnit, project_id: int) -> None:
         if vote.agenda_item_id is not None:
             item = unit.get(AgendaItem, vote.agenda_item_id)
             item.title, item.presenter = vote.title, enumeration([each.name for each in row.reviews])
-    meeting = unit.get(Meeting, current.meeting_id)
-    tied = tied_people(unit.session, unit.get(Project, project_id), meeting.held_on)
-    for person_id in sorted({seat.person_id for seat in seats_at(unit.session, meeting)} & tied.keys()):
-        if recusal_record(unit.session, vote.id, person_id) is None:
-            unit.add(Recusal(resolution_id=vote.id, party_id=person_id, reason=phrases.tie_text(*tied[person_id])))
+    step_aside(unit, project_id, vote)

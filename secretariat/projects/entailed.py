@@ -1,0 +1,35 @@
+"""What a new seat, a new employer or another day means for the projects that wait for their vote."""
+
+from __future__ import annotations
+
+from sqlalchemy import select
+
+from secretariat.bodies.records import Mandate
+from secretariat.meetings.records import Meeting, Roll
+from secretariat.meetings.rules import ENDINGS
+from secretariat.meetings.voting.records import Resolution
+from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.members.records import Contact
+from secretariat.projects.records import Examination
+from secretariat.store.units import WriteUnit
+
+
+def follow_ties(unit: WriteUnit) -> None:
+    """Who comes to be seated or tied steps aside. All are looked at when the day changes and when the seats are frozen,
+    however they came into the file."""
+    seats = unit.changed(Mandate, "person_id", "organisation_id", "body_id", "starts_on", "planned_end_on", "ended_on")
+    jobs = unit.changed(Contact, "person_id", "organisation_id", "until")
+    frozen = (after["meeting_id"] for _before, after in unit.changed(Roll, "meeting_id").values())
+    meetings = {*unit.changed(Meeting, "held_on"), *frozen}
+    if unit.kind != "do" or not (seats or jobs or meetings):
+        return
+    session = unit.session
+    query = select(Examination.project_id, Resolution).join(Resolution, Resolution.id == Examination.resolution_id)
+    query = query.join(Meeting, Meeting.id == Resolution.meeting_id).where(Meeting.state.not_in(ENDINGS))
+    if waiting := session.execute(query.where(Resolution.state == ResolutionState.PENDING)).all():
+        from secretariat.projects.changes import step_aside
+
+        rows = (*(session.get(Mandate, each) for each in seats), *(session.get(Contact, each) for each in jobs))
+        people = {row.person_id for row in rows if row is not None}
+        for project_id, vote in waiting:
+            step_aside(unit, project_id, vote, None if vote.meeting_id in meetings else people)
