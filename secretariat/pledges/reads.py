@@ -17,7 +17,7 @@ from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.base.text import sort_name
 from secretariat.mailing.records import Mailing, Message
-from secretariat.mailing.rules import REACHED
+from secretariat.mailing.rules import ON_THE_WAY, REACHED, STILL_HERE
 from secretariat.members.reads import joined
 from secretariat.members.reads.readers import contacts, of_role
 from secretariat.members.records import Consent, Membership, Party
@@ -66,7 +66,8 @@ def sheet(session: Session, pledge_id: int, on: date, only: int | None = None) -
     signed = _signatures(session, pledge_id, members, only)
     others = select(*_OF_PARTY).where(Party.id.in_([key for key in signed if key > 0 and key not in members]))
     parties = members | {row.id: row for row in session.execute(others)}
-    people, asked = contacts(session, on, None if only is None else [only]), _asked(session, text.edition.id)
+    people = contacts(session, on, None if only is None else [only])
+    asked, leaving = _asked(session, text.edition.id)
     lines = []
     for key in parties.keys() | signed.keys():
         given, party = latest_first(signed.get(key, ()), on), parties.get(key)
@@ -76,7 +77,6 @@ def sheet(session: Session, pledge_id: int, on: date, only: int | None = None) -
             told: dict[str, Any] = {
                 "name": given[0].name, "sort_key": sort_name(given[0].name), "is_person": given[0].is_person,
                 "representative": given[0].signer, "function": given[0].capacity,
-                "asked_on": asked.get(given[0].email.casefold()),
             }  # fmt: skip
         else:
             person = of_role(people.get(key, ()), Role.REPRESENTATIVE, Role.ALTERNATE)
@@ -84,11 +84,12 @@ def sheet(session: Session, pledge_id: int, on: date, only: int | None = None) -
                 "name": party.name, "sort_key": party.sort_key, "is_person": party.kind is PartyKind.PERSON,
                 "city": party.city, "website": party.website, "number": party.number if key in members else "",
                 "representative": person.name if person else "", "function": person.function if person else "",
-                "asked_on": asked.get(key),
             }  # fmt: skip
+        reader = given[0].email.casefold() if party is None else key
         lines.append(SignatoryLine(
             id=key, signatures=given, commitment=commitment(given[0] if given else None, text.edition.number, on),
-            is_member=key in members, is_counted=key in members or text.is_open, **told,
+            is_member=key in members, is_counted=key in members or text.is_open, asked_on=asked.get(reader),
+            is_leaving=reader in leaving, **told,
         ))  # fmt: skip
     return PledgeSheet(pledge=text, on=on, lines=tuple(sorted(lines, key=lambda each: (each.sort_key, each.id))))
 
@@ -136,13 +137,13 @@ def _but(row: Any, name: str) -> dict[str, Any]:
     return {key: value for key, value in row.items() if key != name}
 
 
-def _asked(session: Session, edition_id: int) -> dict[int | str, date]:
-    """When the request to sign an edition last left, by party, else by address."""
+def _asked(session: Session, edition_id: int) -> tuple[dict[int | str, date], set[int | str]]:
+    """When the request to sign an edition last left, and for whom one is still to; by party, else by address."""
     about = (Mailing.kind == ASKING, Mailing.about_table == Edition.__tablename__, Mailing.about_id == edition_id)
-    query = select(Message.party_id, Message.address, func.max(Message.sent_on)).join(Mailing)
-    query = query.where(*about, Message.state.in_(REACHED)).group_by(Message.party_id, Message.address)
-    found = [(party_id or address.casefold(), day) for party_id, address, day in session.execute(query) if day]
-    return dict(sorted(found, key=lambda each: each[1]))
+    query = select(Message.party_id, Message.address, Message.state, Message.sent_on).join(Mailing).where(*about)
+    found = [(row.party_id or row.address.casefold(), row) for row in session.execute(query.order_by(Message.sent_on))]
+    return ({who: row.sent_on for who, row in found if row.state in REACHED and row.sent_on},
+            {who for who, row in found if row.state in ON_THE_WAY | STILL_HERE})  # fmt: skip
 
 
 def of_party(session: Session, party_id: int, on: date) -> tuple[tuple[PledgeRow, SignatoryLine], ...]:

@@ -83,6 +83,7 @@ class SignatoryLine:
     representative: str = ""
     function: str = ""
     asked_on: date | None = None
+    is_leaving: bool = False  # a request is written, and nobody said yet that it left
 
     @property
     def signature(self) -> SignatureRow | None:

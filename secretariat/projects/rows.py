@@ -42,7 +42,7 @@ class OpinionRow:
     """An opinion before a committee, and what became of its vote.
 
     ``reference`` names it among what was sent; it ``is_amended`` when the resolution no longer reads as it was written
-    here. ``recused`` are names with reasons. A notification that ``is_written`` has a ``notified_on`` once it left.
+    here. ``recused`` are names with reasons. Its letter, in ``mailing_id``, has a ``notified_on`` once it left.
     """
 
     id: int
@@ -68,8 +68,12 @@ class OpinionRow:
     is_amended: bool
     number: str | None
     issued_on: date | None
-    is_written: bool
+    mailing_id: int | None
     notified_on: date | None
+
+    @property
+    def is_written(self) -> bool:
+        return self.mailing_id is not None
 
     @property
     def is_voted(self) -> bool:
@@ -188,7 +192,7 @@ class ProjectRow:
             return Stage.REVIEW if self.note is None else Stage.READY
         if not current.is_voted:
             return Stage.SCHEDULED
-        if not (current.is_given and current.is_written):
+        if not (current.is_given and current.notified_on):
             return Stage.TO_NOTIFY
         if current.opinion is Opinion.ADJOURNED:
             return Stage.READY

@@ -78,7 +78,9 @@ def test_a_charter_of_184_members_passes_to_its_second_version(app: Application)
     chosen = {each.party_id: (each.channel,) for each in letters.addressees if each.aside is None}
     mailing = app.write_out(letters, chosen, enclosures=["sheet"], held_s=0)
     assert not any(each.asked_on for each in app.pledges.sheet(charter).lines), "written is not sent"
+    assert {each.id for each in app.pledges.sheet(charter).lines if each.is_leaving} == chosen.keys()
     app.outbox.record_left(mailing)
+    assert not any(each.is_leaving for each in app.pledges.sheet(charter).lines)
     sent = {row.party_id: row for row in app.outbox.messages(mailing)}
     assert sent.keys() == {*ids[:40], *ids[161:]} == {each.id
                                                       for each in app.pledges.sheet(charter).lines if each.asked_on}

@@ -21,7 +21,7 @@ from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.voting.service.base import NoQuorum
 from secretariat.members.rules import Channel
 from secretariat.projects.commands import Schedule
-from secretariat.projects.phrases import voted_parts
+from secretariat.projects.phrases import state_text, voted_parts
 from secretariat.projects.reads import opinions_between
 from secretariat.projects.rules import Opinion, Stage
 from secretariat.projects.service.base import ProjectStep
@@ -262,3 +262,15 @@ def test_who_is_seated_after_a_project_was_put_steps_aside_too(app: Application,
     seat = SaveMandate(body_id=committee.body, person_id=committee.people["Joran"], starts_on=date(2027, 6, 1))
     assert_undoable(app, lambda: app.bodies.save_mandate(seat))
     assert [reason for _name, reason in committee.current(project).recused] == ["lien avec Joran, porteur du projet"]
+
+
+def test_an_opinion_is_notified_once_its_letter_has_left(app: Application, committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()), Opinion.REFUSED)
+    committee.open()
+    committee.vote(project)
+    letters = app.projects.notifications(committee.current(project).meeting_id)
+    mailing = app.write_out(letters, {committee.firms["Joran"]: (Channel.EMAIL,)}, enclosures=(), held_s=0)
+    row = app.projects.project(project)
+    assert (row.stage, state_text(row)) == (Stage.TO_NOTIFY, "Avis en partance")
+    app.outbox.record_left(mailing)
+    assert app.projects.project(project).stage is Stage.CLOSED

@@ -170,5 +170,5 @@ def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened
     (row,) = (each for each in opened.context.opened.projects.projects()
               if each.current and each.current.is_given and each.current.opinion is Opinion.ADJOURNED)
     assert row.current is not None
-    row = replace(row, opinions=(replace(row.current, is_written=True),))
+    row = replace(row, opinions=(replace(row.current, mailing_id=1, notified_on=row.current.given_on),))
     assert [next_of(row, row.closes_on + timedelta(days=days)) for days in (0, 1)] == [Ask.SCHEDULE, Ask.AGAIN]

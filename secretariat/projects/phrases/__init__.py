@@ -86,6 +86,8 @@ def state_text(project: ProjectRow) -> str:
     stage, current = project.stage, project.current
     if project.stop is not None:
         return _(project.stop.label)
+    if stage is Stage.TO_NOTIFY and current is not None and current.is_written:
+        return _("Opinion still to leave")
     if stage is Stage.CLOSED and project.follow_ups:
         return _(project.follow_ups[-1].advance.label)
     if stage in (Stage.READY, Stage.FOLLOWED, Stage.CLOSED) and current is not None and current.opinion is not None:

@@ -62,7 +62,8 @@ def opinion_rows(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
             meeting=meeting.title, meeting_state=meeting.state, body=body, given_on=meeting.held_on,
             reference=reference, state=vote.state, figures=Figures.from_json(vote.figures) if vote.figures else None,
             recused=tuple(aside[vote.id]), voted_text=vote.text, is_amended=vote.text.split() != put.text.split(),
-            is_written=reference in sent, notified_on=sent[reference].sent_on if reference in sent else None,
+            mailing_id=sent[reference].mailing_id if reference in sent else None,
+            notified_on=sent[reference].sent_on if reference in sent else None,
         )
         for (put, vote, meeting, body, title, carrier_id, carrier), reference in zip(found, references, strict=True)
     )  # fmt: skip

@@ -49,6 +49,8 @@ class PledgeCard(Card):
         for each, found in lines.items():
             asked = sum(line.asked_on is not None for line in found)
             said = ngettext("{count} was asked", "{count} were asked", asked) if asked else _("none was asked yet")
+            if leaving := sum(line.is_leaving for line in found):
+                said = ngettext("{count} request still to leave", "{count} requests still to leave", leaving)
             if each is Commitment.SIGNED:
                 said = ngettext("{count} may be published", "{count} may be published", len(sheet.published))
             elif each is Commitment.WITHDRAWN:

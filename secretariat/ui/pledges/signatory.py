@@ -63,8 +63,8 @@ class SignatorySheet(Inspector):
         self._about.setText(" · ".join(filter(None, (what, who.city))))
         state = pill(who)
         self.state.set_state(state.text, state.tone, state.sign)
-        self._asked.setText(_("asked on {date}", date=date_text(who.asked_on)) if who.asked_on and who.is_to_ask
-                            else "")
+        asked = _("asked on {date}", date=date_text(who.asked_on)) if who.asked_on else ""
+        self._asked.setText("" if not who.is_to_ask else _("request still to leave") if who.is_leaving else asked)
         self.go.setText(_("Change the signature") if who.is_signatory or not who.is_counted
                         else _("Record the signature"))
         self.go.setEnabled(can_write)

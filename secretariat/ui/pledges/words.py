@@ -70,8 +70,8 @@ def columns(is_ticked: Callable[[SignatoryLine], bool]) -> tuple[Column, ...]:
         Column(key="capacity", title=lambda: _("In the capacity of"), width=180, is_hidden=True,
                text=lambda line: line.signature.capacity if line.signature else ""),
         Column(key="public", title=lambda: _("On the list"), text=_public, width=72),
-        Column(key="asked_on", title=lambda: _("Last asked"), text=lambda line: _day(line.asked_on), width=104,
-               value=lambda line: line.asked_on),
+        Column(key="asked_on", title=lambda: _("Last asked"), width=104, value=lambda line: line.asked_on,
+               text=lambda line: _("still to leave") if line.is_leaving else _day(line.asked_on)),
         Column(key="number", title=lambda: _("No."), width=64, is_hidden=True),
         Column(key="city", title=lambda: _("Town"), width=140, is_hidden=True),
     )  # fmt: skip

@@ -151,6 +151,8 @@ def news_card(project: ProjectRow, currency: str, ask: Asking, remove: Callable[
         said = _("Next news by {date}.", date=date_text(project.follow_up_on))
         if project.asked_on is not None:
             said = " ".join((said, _("Asked for on {date}.", date=date_text(project.asked_on))))
+        elif project.is_asked:
+            said = " ".join((said, _("The request is still to leave.")))
         card.add(label(said, "small", wrap=True))
     return card
 

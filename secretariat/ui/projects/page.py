@@ -15,6 +15,7 @@ from secretariat.directory.places import (
     MeetingStep,
     NewProject,
     NotifyingOpinions,
+    OneMailing,
     OneMeeting,
     OneMember,
     OneProject,
@@ -183,6 +184,8 @@ class ProjectsPage(BesidePage):
             forms.opinion(project)
         elif ask is Ask.NEWS:
             forms.news(project, about)
+        elif ask is Ask.MAILING and current is not None and current.mailing_id is not None:
+            self.context.go_to(OneMailing(current.mailing_id))
         elif ask is Ask.NOTIFY and current is not None:
             self._notify(current.meeting_id, project.id)
         elif project.opinions:

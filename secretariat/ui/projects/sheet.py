@@ -79,7 +79,7 @@ class ProjectView(QFrame):
             self.main.setFocus()
         ask, told = self._ask, [each for each in project.opinions if each.figures or each.is_awaited]
         left = [cards.opinion_card(project, each, ask) for each in told[-1:]]
-        if project.label is not None and (project.label.is_written or project.follow_ups):
+        if project.label is not None and (project.label.notified_on or project.follow_ups):
             left.append(cards.news_card(project, loaded.currency, ask, self.news_removed.emit))
         file, grid = cards.file_card(project, loaded.currency, ask), cards.grid_card(project, ask)
         left += [grid, file] if told else [file, grid]

@@ -29,6 +29,7 @@ class Ask(enum.StrEnum):
     MEETING = N_("Show the meeting")
     SITTING = N_("Go to the sitting")
     NOTIFY = N_("Notify")
+    MAILING = N_("See the mailing")
     NEWS = N_("Note some news")
     AGAIN = N_("Present it again")
     RESUME = N_("Take up again")
@@ -91,7 +92,7 @@ def next_of(project: ProjectRow, today: date) -> Ask:
     if project.stop is not None:
         return Ask.RESUME
     if stage is Stage.TO_NOTIFY and current is not None:
-        return Ask.NOTIFY if current.is_complete else Ask.OPINION
+        return Ask.MAILING if current.is_written else Ask.NOTIFY if current.is_complete else Ask.OPINION
     if stage is Stage.SCHEDULED and current is not None:
         if current.state is ResolutionState.REJECTED:
             return Ask.OPINION
@@ -127,7 +128,7 @@ def steps_of(project: ProjectRow, today: date) -> list[Step]:
         (Ask.MARKS, _("Grid"), note is not None, before(days.review_on) if note is None else phrases.out_of_five(note)),
         (Ask.MEETING if put else Ask.SCHEDULE, _("Committee"), voted is not None,
          on(put.given_on) if put else before(days.committee_on)),
-        (Ask.NOTIFY if voted and voted.is_complete else Ask.OPINION, _("Opinion"), bool(voted and voted.is_written),
+        (Ask.NOTIFY if voted and voted.is_complete else Ask.OPINION, _("Opinion"), bool(voted and voted.notified_on),
          "" if voted is None else on(voted.notified_on) if voted.notified_on
          else _("still to leave") if voted.is_written else before(project.closes_on)),
         (Ask.NEWS, _("Follow-up"), bool(project.follow_ups) and news is None, before(news) if news else ""),
