@@ -13,9 +13,9 @@ from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid
 from secretariat.bodies.commands import SaveMandate
-from secretariat.meetings.commands import SaveMeeting
+from secretariat.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.meetings.preparing.commands import CallSecond
-from secretariat.meetings.rules import MeetingState
+from secretariat.meetings.rules import MeetingState, Presence
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.voting.service.base import NoQuorum
@@ -274,3 +274,14 @@ def test_an_opinion_is_notified_once_its_letter_has_left(app: Application, commi
     assert (row.stage, state_text(row)) == (Stage.TO_NOTIFY, "Avis en partance")
     app.outbox.record_left(mailing)
     assert app.projects.project(project).stage is Stage.CLOSED
+
+
+def test_who_was_noted_present_and_never_came_is_absent_as_in_minutes(app: Application, committee: Committee) -> None:
+    meeting = committee.current(committee.schedule(committee.read())).meeting_id
+    noted = [committee.people[each] for each in ("Alizé", "Inverna")]
+    app.meetings.record_presences(noted, RecordPresence(meeting_id=meeting, party_id=1, presence=Presence.PRESENT))
+    assert [each[0] for each in app.sitting.sheet(meeting).noted] == noted
+    committee.open(7)
+    app.sitting.close_sitting(meeting)
+    found = {each.party_id: each.presence for each in app.meetings.attendance(meeting)}
+    assert [found[each] for each in noted] == [Presence.PRESENT, Presence.ABSENT]

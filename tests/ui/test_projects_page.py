@@ -8,8 +8,10 @@ from datetime import timedelta
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from secretariat.directory.places import Meetings, Objectives, OneProject, Pledges, RulesOfLabel
+from secretariat.directory.places import Meetings, Objectives, OneProject, Pledges, RulesOfLabel, Sitting
+from secretariat.meetings.commands import RecordPresence
 from secretariat.meetings.decisions.rules import DecisionState
+from secretariat.meetings.rules import Presence
 from secretariat.projects.rules import Opinion, Stage
 from secretariat.search.rules import Group
 from secretariat.ui.dues.payer import payer_words
@@ -17,6 +19,7 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.projects.page import ProjectsPage
 from secretariat.ui.projects.words import Ask, next_of
+from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.widgets.rows_view import RowsView
 from tests.ui.hands import Hands
 from tests.ui.project_ways import objectives, project
@@ -172,3 +175,19 @@ def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened
     assert row.current is not None
     row = replace(row, opinions=(replace(row.current, mailing_id=1, notified_on=row.current.given_on),))
     assert [next_of(row, row.closes_on + timedelta(days=days)) for days in (0, 1)] == [Ask.SCHEDULE, Ask.AGAIN]
+
+
+def test_presences_noted_beforehand_reach_the_sitting_by_one_key(opened: MainWindow, hands: Hands) -> None:
+    app = opened.context.opened
+    meeting = next(it.current.meeting_id for it in app.projects.projects() if it.current and it.current.is_awaited)
+    noted = [each.party_id for each in app.sitting.sheet(meeting).electors[1:]]
+    app.meetings.record_presences(noted, RecordPresence(meeting_id=meeting, party_id=1, presence=Presence.PRESENT))
+    opened.go_to(Sitting(meeting))
+    settle(opened)
+    page = opened.findChild(SittingPage)
+    assert page is not None
+    page.opening.take_noted.setFocus()
+    hands.press("Return")
+    settle(opened)
+    assert app.sitting.moment(meeting).present.keys() == set(noted)
+    assert (page.opening.noted.isHidden(), page.opening.open.isEnabled()) == (True, True)

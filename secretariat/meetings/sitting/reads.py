@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 
@@ -23,7 +24,7 @@ from secretariat.meetings.records import Meeting
 from secretariat.meetings.rows import RollSheet
 from secretariat.meetings.sitting.records import Movement, OfficersChange, Sitting, SittingNote, SittingPause
 from secretariat.meetings.sitting.rows import MovementRow, NoteRow, PauseRow, SittingSheet
-from secretariat.meetings.sitting.rules import Elector, Moment, MovementKind, Officers, officers_at
+from secretariat.meetings.sitting.rules import PRESENCES, Elector, Mode, Moment, MovementKind, Officers, officers_at
 from secretariat.members.reads.cards import card_bearers
 from secretariat.members.records import Party
 from secretariat.store.statements import Query, built_once, record_with, records_with
@@ -60,6 +61,7 @@ def sitting_sheet(session: Session, meeting: Meeting, *, now: datetime, today: d
     statutes = meeting_reads.statutes_of(session, meeting)
     roll = rolls.roll_sheet(session, meeting, statutes, today)
     electors = electors_of(roll)
+    movements, is_opened = movement_rows(session, meeting.id, electors), sitting and sitting.opened_at
     return SittingSheet(
         meeting=meeting_reads.meeting_sheet(session, meeting, today),
         version=sitting.version if sitting else None,
@@ -70,7 +72,8 @@ def sitting_sheet(session: Session, meeting: Meeting, *, now: datetime, today: d
         statutes=statutes,
         figures=roll.quorum,
         electors=electors,
-        movements=movement_rows(session, meeting.id, electors),
+        movements=movements,
+        noted=() if is_opened else _noted(session, meeting, electors, movements),
         pouvoirs=proxy_reads.pouvoirs(session, meeting.id, meeting.time_zone),
         pauses=tuple(
             made_from(PauseRow, row)
@@ -84,6 +87,18 @@ def sitting_sheet(session: Session, meeting: Meeting, *, now: datetime, today: d
         proxies_due_at=proxy_reads.due_at(meeting, statutes),
         now=now,
         codes=code_reader(session, meeting, today),
+    )
+
+
+def _noted(
+    session: Session, meeting: Meeting, electors: Iterable[Elector], movements: Iterable[MovementRow]
+) -> tuple[tuple[int, Mode, str], ...]:
+    awaited = {each.party_id for each in electors} - {each.party_id for each in movements}
+    return tuple(
+        (row.party_id, mode, row.organisation if meeting.kind in ASSEMBLIES and row.organisation != row.name else "")
+        for row in meeting_reads.attendance_records(session, meeting.id)
+        for mode, presence in PRESENCES.items()
+        if row.party_id in awaited and row.presence is presence
     )
 
 

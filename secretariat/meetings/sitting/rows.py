@@ -69,7 +69,8 @@ class SittingSheet:
     """Everything that a sitting rests on; :meth:`moment` tells what is true at an instant.
 
     ``opened_at`` is None while people only check in; ``president_id`` receives the blank pouvoirs; ``officers`` are
-    those of the opening, then those who took over.
+    those of the opening, then those who took over. ``noted`` are those whom the attendance list has as present before
+    the opening, and the door has not: each with the way, and who sits for an organisation.
     """
 
     meeting: MeetingSheet
@@ -89,6 +90,7 @@ class SittingSheet:
     proxies_due_at: datetime | None
     now: datetime
     codes: CodeReader
+    noted: tuple[tuple[int, Mode, str], ...] = ()
     advance: frozenset[int] = frozenset()
 
     def officers_at(self, at: datetime) -> Officers:

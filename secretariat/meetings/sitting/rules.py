@@ -11,7 +11,7 @@ from secretariat.association.rules import QuorumBase, Statutes
 from secretariat.base.i18n import N_
 from secretariat.base.text import fold
 from secretariat.meetings.proxies.rules import Desk, JudgedProxy, Pouvoir, Stay, judge
-from secretariat.meetings.rules import QuorumFigures, Reason
+from secretariat.meetings.rules import Presence, QuorumFigures, Reason
 
 
 class MovementKind(enum.StrEnum):
@@ -24,6 +24,10 @@ class Mode(enum.StrEnum):
 
     ROOM = "room"
     REMOTE = "remote"
+
+
+PRESENCES = {Mode.ROOM: Presence.PRESENT, Mode.REMOTE: Presence.REMOTE}
+"""What the attendance list calls each."""
 
 
 MODE_LABELS: Mapping[Mode, str] = {Mode.ROOM: N_("in the room"), Mode.REMOTE: N_("on video")}

@@ -63,6 +63,10 @@ class SittingActions(VoteActions):
 
         act(self._context, work, on_done=done, on_refused=refused, owner=page)
 
+    def check_in_all(self, arrivals: list[CheckIn]) -> None:
+        meeting_id = self._page.meeting_id
+        self._do(lambda: self._app.sitting.check_in_all(meeting_id, arrivals))
+
     def correct_roll(self, party_id: int, reason: str, votes: int) -> None:
         """Give somebody at the door the right to vote, and check in who is not there yet."""
         page, sitting = self._page, self._app.sitting

@@ -6,12 +6,13 @@ from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.base.i18n import _, pgettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.bodies.rows import MandateRow
 from secretariat.bodies.rules import Function
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.sitting.commands import OpenSitting
+from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.voting.rules.electorate import ways_in_advance
+from secretariat.ui.meetings.words import some_names
 from secretariat.ui.scans import read_codes
 from secretariat.ui.sitting import words
 from secretariat.ui.sitting.agenda import Point
@@ -33,6 +34,7 @@ class OpeningCard(Card):
     failed_asked = Signal(object)
     officers_given = Signal(object)
     advance_asked = Signal()
+    arrivals_asked = Signal(object)
     left = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -69,7 +71,10 @@ class OpeningCard(Card):
         self.keep = button(_("Record the officers"), "primary", large=True, on=self._give_officers)
         self.back = button(_("Back"), "quiet", on=self.left.emit)
         self.advance = button(_("Take in the votes"), icon="download", on=self.advance_asked.emit)
-        self.add(self.title, self.said, grid, self.strip, self.unsent, row(self.advance, None),
+        self.noted = ResultStrip("info")
+        self.take_noted = button(_("Check them in"), icon="check", compact=True, on=self._take_noted)
+        self.noted.add_action(self.take_noted)
+        self.add(self.title, self.said, self.noted, grid, self.strip, self.unsent, row(self.advance, None),
                  row(self.open, KeyCap(pgettext("key", "Enter")), 8, self.failed, self.keep, self.back, None))
         self.chair.picked.connect(self._choose_chair)
         self.chair.nobody.connect(lambda _text: self._go_to_secretary())
@@ -104,6 +109,10 @@ class OpeningCard(Card):
         else:
             self.strip.set_result("warn", _("The quorum is not reached yet"), words.missing_text(quorum))
         self.strip.setVisible(not is_open)
+        names = [live.name(each.party_id) for each in _noted(live)]
+        said = ngettext("{count} person was noted present beforehand", "{count} persons were noted present beforehand",
+                        len(names))  # fmt: skip
+        self.noted.set_result("info", *((said, some_names(names)) if names else ("", "")))
         meeting = live.sheet.meeting
         self.unsent.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
         self.said.setText(
@@ -184,10 +193,17 @@ class OpeningCard(Card):
         """Entrée: open, when the quorum is there; on the other buttons, what they say."""
         if self.failed.hasFocus():
             self._fail()
+        elif self.take_noted.hasFocus():
+            self._take_noted()
         elif self.keep.hasFocus():
             self._give_officers()
         elif self.open.isVisibleTo(self) and self.open.isEnabled():
             self.open_asked.emit(self.command())
+
+    def _take_noted(self) -> None:
+        if self._live is not None:
+            self.arrivals_asked.emit(_noted(self._live))
+            self.chair.field.setFocus()
 
     def _fail(self) -> None:
         self.failed_asked.emit(self.command())
@@ -211,6 +227,11 @@ class OpeningCard(Card):
             self.chair.field.setText(_person(live, party_id))
             self.chair.answers.hide()
         self._go_to_secretary()
+
+
+def _noted(live: LiveSitting) -> list[CheckIn]:
+    return [CheckIn(meeting_id=live.sheet.meeting.id, party_id=party_id, mode=mode, person=person)
+            for party_id, mode, person in live.sheet.noted if not live.is_there(party_id)]  # fmt: skip
 
 
 def _there(live: LiveSitting) -> dict[str, int | None]:

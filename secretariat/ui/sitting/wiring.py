@@ -31,6 +31,7 @@ def connect(page: SittingPage) -> None:
     page.opening.failed_asked.connect(actions.record_failure)
     page.opening.officers_given.connect(actions.change_officers)
     page.opening.advance_asked.connect(actions.take_online)
+    page.opening.arrivals_asked.connect(actions.check_in_all)
     page.opening.left.connect(page.show_point)
     page.closed.left.connect(actions.write_minutes)
     page.closed.second_asked.connect(actions.convene_again)
