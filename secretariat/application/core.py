@@ -144,7 +144,7 @@ class Application:
     outbox: OutboxService = _service(
         "mailing.service:OutboxService",
         when_taken="application.writing:is_taken",
-        when_due="application.writing:is_moot",
+        when_due="application.moot:is_moot",
         when_left="application.writing:has_left",
     )
     newsletter: NewsletterService = _service("newsletter.service:NewsletterService")

@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -21,24 +20,20 @@ from secretariat.base.writing import replacing
 from secretariat.documents.letter_mail import plain_text, web_page
 from secretariat.documents.merging import is_pdf
 from secretariat.documents.target import CannotWrite
-from secretariat.dues.reads.debtors import bears_credited, owed_since, unpaid_since
 from secretariat.dues.service.campaigns import calls_left, reminders_taken
-from secretariat.events.service.letters import event_is_moot
 from secretariat.interchange.messages import mail_bytes, new_number, write_mail
 from secretariat.mailing.accounts import send_test
 from secretariat.mailing.commands import TakeMailing
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.records import Mailing
 from secretariat.mailing.rows import Addressee, DueMessage, File, MessageRow, OutgoingMessage
-from secretariat.mailing.rules import HELD_S, MessageState, Moot
+from secretariat.mailing.rules import HELD_S, MessageState
 from secretariat.meetings.register.entailed import minutes_taken
-from secretariat.meetings.service.convocations import convocation_is_moot, convocations_left, convocations_taken
-from secretariat.members.reads import is_absorbed
+from secretariat.meetings.service.convocations import convocations_left, convocations_taken
 from secretariat.members.rules import Channel
-from secretariat.newsletter.service import letter_is_refused, letter_taken
+from secretariat.newsletter.service import letter_taken
 from secretariat.privacy.entailed import answers_left
-from secretariat.projects.service.papers import project_is_moot
-from secretariat.store.units import ReadUnit, WriteUnit
+from secretariat.store.units import WriteUnit
 
 if TYPE_CHECKING:
     from secretariat.application.core import Application
@@ -168,25 +163,6 @@ def is_taken(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
     minutes_taken(unit, mailing, stamp)
     reminders_taken(unit, mailing, stamp)
     letter_taken(unit, mailing, stamp)
-
-
-def is_moot(unit: ReadUnit, mailing: Mailing, party_ids: Collection[int], at: datetime) -> Moot | None:
-    """Ask who made the text whether it is still true for these members."""
-    if is_absorbed(unit.session, party_ids):
-        return Moot.MERGED
-    if convocation_is_moot(unit, mailing, at):
-        return Moot.MEETING
-    if event_is_moot(unit, mailing):
-        return Moot.EVENT
-    if project_is_moot(unit, mailing, party_ids):
-        return Moot.PROJECT
-    if letter_is_refused(unit, mailing, party_ids):
-        return Moot.CONSENT
-    if bears_credited(unit.session, mailing, party_ids):
-        return Moot.OWED
-    if unpaid_since(unit.session, mailing, party_ids):
-        return Moot.PAYMENT
-    return Moot.OWED if owed_since(unit.session, mailing, party_ids) else None
 
 
 def has_left(unit: WriteUnit, mailing: Mailing) -> None:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime
 from hashlib import sha256
 from itertools import groupby
 from operator import attrgetter
-from typing import Any
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, Select, bindparam, distinct, exists, func, select
@@ -26,6 +26,8 @@ from secretariat.members.reads.reaching import LETTERS_TO
 from secretariat.members.reads.readers import DUES_TO, readers
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import Channel, Role
+from secretariat.store.base import Record
+from secretariat.store.journal import journal_change
 from secretariat.store.pieces import joined, small_pieces
 from secretariat.store.statements import alias, built_once
 
@@ -290,3 +292,31 @@ def own_paper(session: Session, message_id: int) -> File | None:
     message = session.get_one(Message, message_id)
     files = content(session, message).files
     return next((each for each in files if sha256(each.content).hexdigest() == message.digest), None)
+
+
+def changed_since(session: Session, mailing_id: int, kind: type[Record], which: ColumnElement[bool]) -> bool:
+    """Whether one of some rows was written after a mailing was taken."""
+    change = journal_change.c
+    taken = select(change.entry_id).where(
+        change.table_name == Mailing.__tablename__, change.first_id == mailing_id, change.operation == "insert"
+    )
+    since = select(change.id).where(
+        change.entry_id > taken.scalar_subquery(),
+        change.table_name == kind.__tablename__,
+        exists().where(which, kind.id.between(change.first_id, change.last_id)),
+    )
+    return session.scalar(since.limit(1)) is not None
+
+
+class Leaving(NamedTuple):
+    """A letter or an e-mail that is about to leave for an ``address``; a reader without a record is the party 0."""
+
+    session: Session
+    mailing: Mailing
+    party_ids: Collection[int]
+    address: str
+    at: datetime
+
+    def has_changed(self, kind: type[Record], which: ColumnElement[bool]) -> bool:
+        """Whether one of some rows was written since it was."""
+        return changed_since(self.session, self.mailing.id, kind, which)

@@ -7,15 +7,18 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.association.reads import time_zone
 from secretariat.association.records import Association
 from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.base.text import sort_name
+from secretariat.mailing.reads import Leaving
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rules import ON_THE_WAY, REACHED, STILL_HERE
 from secretariat.members.reads import joined
@@ -175,3 +178,33 @@ def lobbying(session: Session, on: date) -> Lobbying:
     closings = (date(year, month, 1) - timedelta(days=1) for year in range(on.year - 1, on.year + 2))
     by = min(day for day in map(declare_by, closings) if day >= on)
     return Lobbying(rows=rows, person=person, count=count, limit=lobbying_limit(on), declare_by=by)
+
+
+def text_is_outdated(it: Leaving) -> bool:
+    """Whether the edition that it asks to sign was corrected, followed or removed since."""
+    edition = it.session.get(Edition, it.mailing.about_id or 0)
+    if edition is None or pledge(it.session, edition.pledge_id).edition.id != edition.id:
+        return True
+    return it.has_changed(Edition, Edition.id == edition.id)
+
+
+def has_answered(it: Leaving) -> bool:
+    """Whether its readers have signed or withdrawn since they were written to."""
+    lines = _written_to(it)
+    theirs = Signature.id.in_([each.id for line in lines for each in line.signatures])
+    return not any(line.is_to_ask for line in lines) and it.has_changed(Signature, theirs)
+
+
+def signature_has_lapsed(it: Leaving) -> bool:
+    """Whether it certifies a signature that no longer holds."""
+    return not any(line.is_signatory for line in _written_to(it))
+
+
+def _written_to(it: Leaving) -> list[SignatoryLine]:
+    if (edition := it.session.get(Edition, it.mailing.about_id or 0)) is None:
+        return []
+    on = it.at.astimezone(ZoneInfo(time_zone(it.session))).date()
+    return [
+        line for party_id in it.party_ids for line in sheet(it.session, edition.pledge_id, on, party_id or None).lines
+        if party_id or (line.id < 0 and (not it.address or line.signatures[0].email == it.address))
+    ]  # fmt: skip

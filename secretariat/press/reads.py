@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.association.reads import time_zone
 from secretariat.base.fields import made_from
 from secretariat.base.text import bare, fold
+from secretariat.mailing.reads import Leaving
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rules import ON_THE_WAY, REACHED, STILL_HERE
 from secretariat.press.records import Coverage, PressContact, Release
@@ -69,3 +70,16 @@ def coverage(session: Session, first_on: date = date.min, last_on: date = date.m
         key = article_key(each.link, each.medium, each.title, each.published_on)
         found.setdefault(key, made_from(CoverageRow, each, release=release or ""))
     return tuple(found.values())
+
+
+def release_is_corrected(it: Leaving) -> bool:
+    """Whether its words, its embargo or the approval of its quotation have changed since."""
+    return it.has_changed(Release, Release.id == it.mailing.about_id)
+
+
+def release_is_unwanted(it: Leaving) -> bool:
+    """Whether its reader has refused releases since, or the embargo that still holds (NET-71, NET-74)."""
+    until = it.session.scalar(select(Release.embargo_at).where(Release.id == it.mailing.about_id))
+    there = it.session.scalars(select(PressContact).where(func.lower(PressContact.email) == it.address.lower())).all()
+    is_embargoed = until is not None and until > it.at
+    return bool(there) and all(each.refused_on or (is_embargoed and not each.accepts_embargo) for each in there)

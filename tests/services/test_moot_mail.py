@@ -2,27 +2,36 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from datetime import date, timedelta
+from collections.abc import Callable, Iterator
+from datetime import date, time, timedelta
 
 import keyring
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.moot import DOUBTS
 from secretariat.application.post import Postman
+from secretariat.application.wordings import WORDINGS
 from secretariat.base import servers
 from secretariat.base.clock import FixedClock
 from secretariat.base.i18n import _
 from secretariat.dues.commands import CancelPayment
 from secretariat.events.commands import Register
-from secretariat.mailing.rules import Moot
+from secretariat.mailing.printing import Correspondence
+from secretariat.mailing.rules import COPY, Moot
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import MeetingState
-from secretariat.members.commands import EditMember
-from secretariat.members.rules import Channel
+from secretariat.members.commands import ChangeState, EditMember, SetHeadcount
+from secretariat.members.records import Headcount
+from secretariat.members.rules import Channel, State
+from secretariat.newsletter.phrases import NEWSLETTER
+from secretariat.pledges.commands import WithdrawSignature
 from secretariat.store.changes import Changes
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, Behaviour, MailServer, mail_server
+from tests.services import newsletter_sample as few
 from tests.services import test_newsletter as letter
+from tests.services import test_pledges as pledges
+from tests.services import test_press as press
 from tests.services.dues_letters_sample import owing, pay
 from tests.services.mail_sample import account, founded, states
 from tests.services.meetings_sample import HELD_ON, Sample, assembly, prepare
@@ -215,3 +224,75 @@ def test_who_leaves_the_letter_while_it_waits_does_not_get_it(app: Application, 
     app.newsletter.take_answer(f"From: claire@abeille.example\nSubject: {_('No more letters')}\n".encode())
     assert app.deliver().sent == len(chosen) - 1
     assert "claire@abeille.example" not in post.readers
+
+
+def test_every_kind_of_letter_says_what_holds_it_back() -> None:
+    assert DOUBTS.keys() == {COPY, *(each.name for each in (*WORDINGS, NEWSLETTER))}
+
+
+def held(app: Application, text: Correspondence, meanwhile: Callable[[], object]) -> list[str]:
+    """Why each e-mail of a text stayed here after something happened; nothing for those that left, which come first."""
+    chosen = {each.party_id: (Channel.EMAIL,) for each in text.addressees if each.channel is Channel.EMAIL}
+    mailing = app.write_out(text, chosen, enclosures=(), sender=USER, held_s=0)
+    meanwhile()
+    app.deliver()
+    return sorted("" if row.sent_on else row.reply or "waits" for row in app.outbox.messages(mailing))
+
+
+@pytest.mark.usefixtures("post")
+def test_nobody_is_asked_to_sign_a_former_text_or_what_he_has_signed(app: Application) -> None:
+    first = few.members(app)[few.WOMAN]
+    charter, ask = pledges.write(app), app.pledge_papers.requests
+    assert held(app, ask(charter), lambda: pledges.write(app, charter)) == [Moot.TEXT] * 2
+    assert held(app, ask(charter), lambda: pledges.sign(app, charter, first)) == ["", Moot.ANSWERED]
+
+
+@pytest.mark.usefixtures("post")
+def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> None:
+    first, charter = few.members(app)[few.WOMAN], pledges.write(app, is_open=True)
+    pledges.sign(app, charter, first)
+    gone, _stays = (pledges.sign(app, charter, name=name, email=f"a@{name}.example") for name in ("aube", "brise"))
+    back = WithdrawSignature(id=gone, withdrawn_on=app.today)
+    text = app.pledge_papers.certificates(charter)
+    assert held(app, text, lambda: app.pledges.withdraw(back)) == ["", "", Moot.SIGNATURE]
+
+
+@pytest.mark.usefixtures("post")
+@pytest.mark.parametrize("told", [{"refuses": True, "accepts_embargo": True}, {"accepts_embargo": False}])
+def test_a_release_stays_once_corrected_and_for_who_refused_since(app: Application, told: dict[str, bool]) -> None:
+    few.members(app)
+    first, _other = (press.contact(app, name, accepts_embargo=True) for name in ("Aube", "Brise"))
+    made, letters = press.release(app), app.press_papers.letters
+    embargo = {"embargo_on": app.today + timedelta(days=1), "embargo_time": time(6)}
+    assert held(app, letters(made), lambda: press.release(app, id=made, **embargo)) == [Moot.TEXT] * 2
+    assert held(app, letters(made), lambda: press.contact(app, "Aube", id=first, **told)) == ["", Moot.RELEASE]
+
+
+@pytest.mark.usefixtures("post")
+@pytest.mark.parametrize("kind", ["welcome", "membership_certificate"])
+def test_who_has_left_since_is_not_told_that_he_is_a_member(app: Application, kind: str) -> None:
+    ids = few.members(app)
+    leaves = ChangeState(party_id=ids[few.WOMAN], state=State.RESIGNED, since=app.today)
+    text = app.member_letters.to([ids[few.WOMAN], ids[few.MAN]], kind)
+    assert held(app, text, lambda: app.members.change_state(leaves)) == ["", Moot.LEFT]
+
+
+@pytest.mark.usefixtures("post")
+@pytest.mark.parametrize("kind", ["registration", "event_reminder"])
+def test_who_gave_his_place_up_is_not_told_to_come(app: Application, kind: str) -> None:
+    founded(app)
+    event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7)))
+    for name in ("Zoé", "Yves"):
+        app.events.register(Register(event_id=event_id, name=name, email=f"{name[0]}@ami.example"))
+    text = app.event_letters.about(event_id, kind)
+    assert held(app, text, lambda: app.events.cancel_registration(1)) == ["", Moot.PLACE]
+
+
+@pytest.mark.usefixtures("post")
+def test_who_has_given_his_headcount_since_is_not_asked_for_it(app: Application) -> None:
+    given = SetHeadcount(party_id=owing(app)["Horizon"], count=12, counted_on=app.today)
+    with app.store.write("Sample") as unit:
+        for each in unit.session.query(Headcount).all():
+            each.counted_on = date(2026, 1, 1)
+    found = held(app, app.dues_letters.headcount_requests(), lambda: app.members.set_headcount(given))
+    assert list(filter(None, found)) == [Moot.ANSWERED]

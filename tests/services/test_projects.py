@@ -11,9 +11,10 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.writing import is_moot
+from secretariat.application.moot import is_moot
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid
+from secretariat.mailing.reads import Leaving
 from secretariat.mailing.records import Mailing
 from secretariat.mailing.rules import Moot
 from secretariat.members.rules import State
@@ -105,7 +106,8 @@ def test_a_notification_does_not_leave_once_its_label_is_withdrawn(app: Applicat
     mailing = app.write_out(letters, {each.party_id: (each.channel,) for each in letters.addressees}, enclosures=())
     app.projects.stop(StopProject(project_id=one, stop=Stop.WITHDRAWN, reason="Porteur en liquidation"))
     with app.store.read() as unit:
-        found = [is_moot(unit, unit.get(Mailing, mailing), [committee.firms[name]], committee.clock.now())
+        written = unit.get(Mailing, mailing)
+        found = [is_moot(Leaving(unit.session, written, [committee.firms[name]], "", committee.clock.now()))
                  for name in ("Joran", "Khamsin")]  # fmt: skip
     assert found == [Moot.PROJECT, None]
 

@@ -8,11 +8,10 @@ from datetime import date, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.reads import association_row, time_zone
-from secretariat.dues.phrases.wordings import CERTIFICATE, RECEIPT
 from secretariat.dues.reads.debts import dues_paid_by
 from secretariat.dues.reads.invoices import is_credited
 from secretariat.dues.reads.ledger import counts
@@ -21,17 +20,14 @@ from secretariat.dues.records import Allocation, Due, Invoice, Payment, Refund
 from secretariat.dues.rows import DueRow, Payer
 from secretariat.dues.rows.debtors import Bounce, Debtor
 from secretariat.dues.rules import Ending
-from secretariat.dues.rules.headcounts import CORRECTION
-from secretariat.dues.rules.invoices import INVOICE
 from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER, Cycle, Written
+from secretariat.mailing.reads import Leaving, changed_since
 from secretariat.mailing.records import Mailing, Message
-from secretariat.mailing.rules import COPY, NEVER_ARRIVED, REACHED, MessageState
+from secretariat.mailing.rules import NEVER_ARRIVED, REACHED, MessageState
 from secretariat.members.reads import present_memberships
 from secretariat.members.reads.readers import DUES_TO, readers
-from secretariat.members.records import Membership
+from secretariat.members.records import Headcount, Membership
 from secretariat.members.rules import ENDED
-from secretariat.store.base import Record
-from secretariat.store.journal import journal_change
 
 AtBank = Callable[[Session], Mapping[int, date]]
 """Finds the members whom a bank line that waits probably pays for, with its day: the bank stands above dues."""
@@ -125,12 +121,10 @@ def asked_by(session: Session, people: Iterable[Debtor]) -> dict[int, list[int]]
     return {party_id: messages for party_id, messages in found.items() if messages}
 
 
-def bears_credited(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
-    """Whether a mailing brings these members an invoice that a credit note has cancelled."""
-    if mailing.kind not in (INVOICE, COPY):
-        return False
-    borne = select(Message.paper).where(Message.mailing_id == mailing.id, Message.party_id.in_(party_ids))
-    return session.scalar(select(Invoice.id).where(Invoice.number.in_(borne), is_credited()).limit(1)) is not None
+def bears_credited(it: Leaving) -> bool:
+    """Whether it brings an invoice that a credit note has cancelled."""
+    borne = select(Message.paper).where(Message.mailing_id == it.mailing.id, Message.party_id.in_(it.party_ids))
+    return it.session.scalar(select(Invoice.id).where(Invoice.number.in_(borne), is_credited()).limit(1)) is not None
 
 
 def reminders_stamp(session: Session, but: int = 0) -> str:
@@ -140,21 +134,22 @@ def reminders_stamp(session: Session, but: int = 0) -> str:
     return str(session.scalar(query.where(*written, Mailing.id != but)) or "")
 
 
-def owed_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
-    """Whether what a mailing asks of these members has changed since it was written: paid, promised, cancelled…"""
-    if mailing.kind not in (CALL, CORRECTION, REMINDER, NOTICE, INVOICE):
-        return False
-    return any(_changed_since(session, mailing.id, kind, kind.party_id.in_(party_ids)) for kind in (Due, Payment))
+def owed_since(it: Leaving) -> bool:
+    """Whether what its readers owe has changed since it was written: paid, promised, cancelled…"""
+    return any(it.has_changed(kind, kind.party_id.in_(it.party_ids)) for kind in (Due, Payment))
 
 
-def unpaid_since(session: Session, mailing: Mailing, party_ids: Collection[int]) -> bool:
-    """Whether a mailing acknowledges money, and a payment by or for these members went back since."""
-    if mailing.kind not in (RECEIPT.name, CERTIFICATE.name):
-        return False
-    for_them = select(Allocation.payment_id).join(Due).where(Due.party_id.in_(party_ids))
-    theirs = Payment.party_id.in_(party_ids) | Payment.id.in_(for_them)
+def counted_since(it: Leaving) -> bool:
+    """Whether its readers have given their headcount since."""
+    return all(it.has_changed(Headcount, Headcount.party_id == each) for each in it.party_ids)
+
+
+def unpaid_since(it: Leaving) -> bool:
+    """Whether a payment by or for its readers went back since."""
+    for_them = select(Allocation.payment_id).join(Due).where(Due.party_id.in_(it.party_ids))
+    theirs = Payment.party_id.in_(it.party_ids) | Payment.id.in_(for_them)
     went_back = Payment.cancelled_on.is_not(None) | Payment.id.in_(select(Refund.payment_id))
-    return _changed_since(session, mailing.id, Payment, theirs & went_back)
+    return it.has_changed(Payment, theirs & went_back)
 
 
 def acknowledged(
@@ -174,7 +169,7 @@ def acknowledged(
     def letter_for(party_id: int, payment_id: int) -> Any:
         about = (campaign_id,) if campaign_id is not None else (None, payment_id)
         last = next((each for each in written[party_id] if each.about_id in about), None)
-        return None if last is None or _changed_since(session, last.id, Payment, Payment.id == payment_id) else last
+        return None if last is None or changed_since(session, last.id, Payment, Payment.id == payment_id) else last
 
     had = {}
     for payer in people:
@@ -182,19 +177,6 @@ def acknowledged(
         if letters and None not in letters:
             had[payer.reader.party_id] = max(letters, key=lambda each: each.id).sent_on
     return had
-
-
-def _changed_since(session: Session, mailing_id: int, kind: type[Record], which: ColumnElement[bool]) -> bool:
-    change = journal_change.c
-    taken = select(change.entry_id).where(
-        change.table_name == Mailing.__tablename__, change.first_id == mailing_id, change.operation == "insert"
-    )
-    since = select(change.id).where(
-        change.entry_id > taken.scalar_subquery(),
-        change.table_name == kind.__tablename__,
-        exists().where(which, kind.id.between(change.first_id, change.last_id)),
-    )
-    return session.scalar(since.limit(1)) is not None
 
 
 def _left(session: Session) -> dict[int, date]:

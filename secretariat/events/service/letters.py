@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from datetime import date, datetime
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.base.i18n import N_, Reason, _
@@ -13,21 +14,19 @@ from secretariat.events import reads
 from secretariat.events.phrases import CHANGE, INVITATION, REGISTRATION, REMINDER, THANKS, WORDINGS
 from secretariat.events.printing.letters import CALENDAR, OFF, EventLetters
 from secretariat.events.reads.guests import guests
-from secretariat.events.records import Event
+from secretariat.events.records import Event, Registration
 from secretariat.events.rows import EventSheet, RegistrationRow
 from secretariat.events.rules import EXPECTED, TAKES_A_PLACE, EventState, EventStatus, RegistrationState
 from secretariat.events.transfer import event_entry
 from secretariat.interchange.calendars import calendar_bytes
 from secretariat.mailing.phrases.wordings import WordingKind
-from secretariat.mailing.reads import already
-from secretariat.mailing.records import Mailing
+from secretariat.mailing.reads import Leaving, already
 from secretariat.mailing.rows import Enclosure, File, addressee, had_already
 from secretariat.mailing.service.written import WritingActions
 from secretariat.members.reads.reaching import LETTERS_TO
 from secretariat.members.reads.readers import readers
 from secretariat.members.rules import Role
 from secretariat.store.journal import history
-from secretariat.store.units import ReadUnit
 
 _WAITING, _THERE = RegistrationState.WAITING, frozenset({RegistrationState.PRESENT})
 _WRITTEN_TO = {REGISTRATION.name: EXPECTED | {_WAITING}, CHANGE.name: TAKES_A_PLACE | {_WAITING}}
@@ -116,9 +115,14 @@ def _moved_at(session: Session, event_id: int, states: frozenset[EventState] = f
     ), None)  # fmt: skip
 
 
-def event_is_moot(unit: ReadUnit, mailing: Mailing) -> bool:
-    """Whether a mailing announces an event at an hour or a place that were changed since, or one that is off."""
-    if mailing.about_table != Event.__tablename__ or mailing.about_id is None or mailing.kind == THANKS.name:
-        return False
-    moved = _moved_at(unit.session, mailing.about_id, OFF)
-    return moved is not None and moved > mailing.created_at
+def event_is_moot(it: Leaving) -> bool:
+    """Whether it announces an event at an hour or a place that were changed since, or one that is off."""
+    moved = _moved_at(it.session, it.mailing.about_id or 0, OFF)
+    return moved is not None and moved > it.mailing.created_at
+
+
+def place_is_given_up(it: Leaving) -> bool:
+    """Whether all the registrations of its readers are cancelled."""
+    is_guest = Registration.person_id.is_(None) & (Registration.email == it.address)
+    theirs = (Registration.event_id == it.mailing.about_id, Registration.person_id.in_(it.party_ids) | is_guest)
+    return set(it.session.scalars(select(Registration.state).where(*theirs))) == {RegistrationState.CANCELLED}

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
-from datetime import datetime
+from collections.abc import Callable, Collection, Sequence
 from typing import Any
 
 from sqlalchemy import bindparam, select
@@ -11,6 +10,7 @@ from sqlalchemy import bindparam, select
 from secretariat.association.actions import Actions
 from secretariat.base.i18n import N_
 from secretariat.interchange.messages import new_number
+from secretariat.mailing.reads import Leaving
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import OutgoingMessage
 from secretariat.mailing.rules import BY_A_PERSON, ON_THE_WAY, MessageState, Moot
@@ -29,7 +29,7 @@ _TO_LEAVE = (
 
 WhenTaken = Callable[[WriteUnit, Mailing, str], None]
 WhenLeft = Callable[[WriteUnit, Mailing], None]
-WhenDue = Callable[[ReadUnit, Mailing, Collection[int], datetime], Moot | None]
+WhenDue = Callable[[Leaving], Moot | None]
 
 
 class OutboxPart(Actions):
@@ -44,7 +44,7 @@ class OutboxPart(Actions):
         store: Store,
         *,
         when_taken: WhenTaken = lambda _unit, _mailing, _stamp: None,
-        when_due: WhenDue = lambda _unit, _mailing, _party_ids, _at: None,
+        when_due: WhenDue = lambda _leaving: None,
         when_left: WhenLeft = lambda _unit, _mailing: None,
     ) -> None:
         super().__init__(store)
@@ -59,6 +59,11 @@ class OutboxPart(Actions):
     def _be_quiet(self, unit: WriteUnit) -> None:
         """Nobody here did it: it is not his to undo, and he is not told."""
         unit.seat, unit.is_undoable = "", False
+
+    def _moot(self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Any]) -> Moot | None:
+        """Why the messages that are one letter or one e-mail no longer leave."""
+        party_ids = [each.party_id or 0 for each in messages]
+        return self._when_due(Leaving(unit.session, mailing, party_ids, messages[0].address, self._store.clock.now()))
 
     def _tell_if_left(self, unit: WriteUnit, mailing_id: int) -> None:
         unit.session.flush()

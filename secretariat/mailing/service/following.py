@@ -127,10 +127,10 @@ class FollowingActions(OutboxPart):
         """The ids of the letters to be posted that say what is no longer so; of some hundreds, nothing is said."""
         with self._store.read() as unit:
             mailing = unit.get(Mailing, mailing_id)
-            query = select(Message.id, Message.party_id).where(Message.mailing_id == mailing_id)
+            query = select(Message.id, Message.party_id, Message.address).where(Message.mailing_id == mailing_id)
             found = unit.session.execute(query.where(Message.state == MessageState.PRINTED)).all()
-            asked, now = found if len(found) <= _MOST_LOOKED_AT else (), self._store.clock.now()
-            return tuple(id_ for id_, party_id in asked if self._when_due(unit, mailing, [party_id or 0], now))
+            asked = found if len(found) <= _MOST_LOOKED_AT else ()
+            return tuple(each.id for each in asked if self._moot(unit, mailing, [each]))
 
     def keep_letters(self, message_ids: Collection[int]) -> None:
         """« Ne pas poster »: these letters stay here for good. Raises ``NothingToSay``."""
@@ -140,7 +140,7 @@ class FollowingActions(OutboxPart):
                 raise NothingToSay(N_("This letter is not waiting to be posted any more."))
             unit.label(N_("The letter to {name} will not be posted"), name=names_of(found))
             for message in found:
-                moot = self._when_due(unit, unit.get(Mailing, message.mailing_id), [message.party_id or 0], unit.now)
+                moot = self._moot(unit, unit.get(Mailing, message.mailing_id), [message])
                 message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, moot or Moot.KEPT
             unit.is_undoable = False  # its reader may be written to anew: he would get two
             self._tell_if_left(unit, found[0].mailing_id)
@@ -246,7 +246,7 @@ class FollowingActions(OutboxPart):
             return len(left)
 
     def _refuse_untrue(self, unit: WriteUnit, message: Message, mailing: Mailing) -> None:
-        if moot := self._when_due(unit, mailing, [message.party_id or 0], unit.now):
+        if moot := self._moot(unit, mailing, [message]):
             raise NothingToSay(moot.label)
         if reads.is_followed(unit.session, message, mailing):
             raise NothingToSay(N_("{name} was written to again since: this one is not sent."), name=message.name)

@@ -63,11 +63,11 @@ class PostActions(OutboxPart):
                 if before is not None and before != mailing.id:
                     self._tell_if_left(unit, before)
                 before, number = mailing.id, message.number
-                if not (moot := self._when_due(unit, mailing, [each.party_id for each in claimed], unit.now)):
+                if not (moot := self._moot(unit, mailing, claimed)):
                     content = reads.content(unit.session, message, others, ahead)
                     return DueMessage(number=number, kind=mailing.kind, content=content)
                 if moot is Moot.MERGED:  # the others who read there still get theirs
-                    ids = [row.id for row in claimed if self._when_due(unit, mailing, [row.party_id], unit.now) is moot]
+                    ids = [row.id for row in claimed if self._moot(unit, mailing, [row]) is moot]
                     held = {"state": MessageState.WITHDRAWN, "reply": moot, "attempts": _COLUMNS.attempts - 1}
                     unit.session.connection().execute(_CHANGE.where(_COLUMNS.id.in_(ids)).values(held))
                     _become(unit, number, {MessageState.SENDING}, MessageState.WAITING, more=-1)

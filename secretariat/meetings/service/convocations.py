@@ -17,7 +17,7 @@ from secretariat.base.errors import Refusal, StaleRecord
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_, _
 from secretariat.base.paths import safe_file_name
-from secretariat.mailing.reads import already
+from secretariat.mailing.reads import Leaving, already
 from secretariat.mailing.records import Mailing, Message
 from secretariat.mailing.rows import File, addressee, had_already
 from secretariat.mailing.rules import MessageState, Moot
@@ -180,16 +180,13 @@ _MEETING = Meeting.__table__.c
 _COURSE = select(_MEETING.state, _MEETING.held_on).where(_MEETING.id == bindparam("id"))
 
 
-def convocation_is_moot(unit: ReadUnit, mailing: Mailing, at: datetime) -> bool:
-    """Whether a mailing convenes to a meeting that is over, or says of one that takes place that it is off."""
-    is_off = mailing.kind == CANCELLATION.name
-    if not (is_off or mailing.kind == CONVOCATION):
+def convocation_is_moot(it: Leaving) -> bool:
+    """Whether it convenes to a meeting that is over, or says of one that takes place that it is off."""
+    if (meeting := it.session.connection().execute(_COURSE, {"id": it.mailing.about_id}).first()) is None:
         return False
-    if (meeting := unit.session.connection().execute(_COURSE, {"id": mailing.about_id}).first()) is None:
-        return False
-    if is_off:
+    if it.mailing.kind == CANCELLATION.name:
         return meeting.state is not MeetingState.CANCELLED
-    return meeting.state in ENDINGS or meeting.held_on < at.date()
+    return meeting.state in ENDINGS or meeting.held_on < it.at.date()
 
 
 def hold_convocations(unit: WriteUnit, meeting: Meeting, states: Collection[MessageState]) -> None:

@@ -16,6 +16,7 @@ from secretariat.base.i18n import N_
 from secretariat.base.text import fold
 from secretariat.documents.pictures import clean_picture
 from secretariat.mailing.phrases.wordings import wording
+from secretariat.mailing.reads import Leaving
 from secretariat.mailing.records import Mailing
 from secretariat.mailing.rows import Addressee, addressee
 from secretariat.meetings.writing.rules.joining import joined
@@ -221,12 +222,10 @@ def refuse_sent(unit: WriteUnit, issue: Issue) -> None:
         raise IssueSent(said, week=issue.week.isocalendar().week)
 
 
-def letter_is_refused(unit: ReadUnit, mailing: Mailing, party_ids: Collection[int]) -> bool:
-    """Whether these readers asked for no more letters while theirs was waiting."""
-    if mailing.kind != NEWSLETTER.name:
-        return False
-    asked = consents(unit.session, Purpose.NEWSLETTER)
-    return all(asked.get(each) is False for each in party_ids)
+def letter_is_refused(it: Leaving) -> bool:
+    """Whether its readers asked for no more letters while theirs was waiting."""
+    asked = consents(it.session, Purpose.NEWSLETTER)
+    return all(asked.get(each) is False for each in it.party_ids)
 
 
 def letter_taken(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:

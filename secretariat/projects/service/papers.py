@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -15,7 +15,8 @@ from secretariat.documents.label_attestation import write_attestation
 from secretariat.documents.summary import write_summary
 from secretariat.documents.target import Target
 from secretariat.mailing.phrases.wordings import WordingKind
-from secretariat.mailing.records import Mailing, Message
+from secretariat.mailing.reads import Leaving
+from secretariat.mailing.records import Message
 from secretariat.mailing.rows import Enclosure, addressee
 from secretariat.mailing.service.written import WritingActions
 from secretariat.meetings.reads.seats import seats_at
@@ -114,15 +115,13 @@ class PaperActions(WritingActions):
         )  # fmt: skip
 
 
-def project_is_moot(unit: ReadUnit, mailing: Mailing, party_ids: Collection[int]) -> bool:
-    """Whether a mailing writes to these carriers of a project that was ended since, or whose label was withdrawn."""
-    if mailing.about_table != Project.__tablename__:
-        return False
-    session = unit.session
-    ended = session.scalars(select(Project.id).where(Project.carrier_id.in_(party_ids), Project.stop.is_not(None)))
-    rows = [row_of(unit, each) for each in ended.all()]
+def project_is_moot(it: Leaving) -> bool:
+    """Whether it writes of a project that was ended since, or whose label was withdrawn."""
+    session = it.session
+    ended = session.scalars(select(Project.id).where(Project.carrier_id.in_(it.party_ids), Project.stop.is_not(None)))
+    rows = [row for each in ended.all() for row in project_rows(session, each)]
     papers = [paper for row in rows if row.current for paper in (row.current.reference, row.news_reference)]
-    written = select(Message.id).where(Message.mailing_id == mailing.id, Message.paper.in_(papers))
+    written = select(Message.id).where(Message.mailing_id == it.mailing.id, Message.paper.in_(papers))
     return session.scalar(written.limit(1)) is not None
 
 
