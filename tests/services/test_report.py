@@ -22,6 +22,7 @@ from secretariat.base.text import squeeze
 from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
 from secretariat.events.rules import EventKind, EventState, RegistrationState
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
+from secretariat.meetings.rules.subjects import year_named
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.members.commands import ChangeState, NewMember, SaveCategory, SetHeadcount
 from secretariat.members.records import Consent
@@ -32,7 +33,7 @@ from secretariat.reports.commands import SaveSentence
 from secretariat.reports.phrases.sentences import is_outdated
 from secretariat.reports.records import ReportVersion
 from secretariat.reports.rows import Report
-from secretariat.reports.rules import Card, year_named
+from secretariat.reports.rules import Card
 from secretariat.reports.service import given
 from secretariat.store.attachments import content_of
 from tests.documents.hearing import hear

@@ -28,8 +28,9 @@ from secretariat.directory.agenda import Facts, MemberFigures
 from secretariat.directory.agenda.subsidies import subsidy_lines
 from secretariat.directory.places import Subsidies
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
-from secretariat.meetings.records import Meeting
+from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules import MeetingState
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.members.records import Party
 from secretariat.store.attachments import keep
 from secretariat.subsidies import phrases
@@ -42,6 +43,7 @@ from secretariat.subsidies.commands import (
     SaveInstalment,
     SaveSubsidy,
 )
+from secretariat.subsidies.reads.sheets import accounts_votes
 from secretariat.subsidies.rows import SubsidyRow
 from secretariat.subsidies.rules import Aid, Nature, Standing, StepKind
 from secretariat.subsidies.rules.papers import GAP, Paper
@@ -615,3 +617,11 @@ def test_millions_of_francs_stay_on_one_line_in_the_account(app: Application) ->
     text = plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content))
     assert "Total 25 000 000 FCFP 24 000 000 FCFP 96 %" in text
     assert "Salaires 24 000 000 FCFP" in text
+
+
+def test_an_assembly_votes_the_accounts_of_the_year_that_its_agenda_names(app: Application) -> None:
+    assembly(app, date(2027, 5, 20))
+    with app.store.write("Sample") as unit:
+        unit.session.query(AgendaItem).filter_by(subject=Subject.ACCOUNTS).one().title = "Comptes 2025"
+    with app.store.read() as unit:
+        assert [each.year for each in accounts_votes(unit.session)] == [2025]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from datetime import date
 
 from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.base.i18n import N_, Labelled, _
@@ -126,3 +127,15 @@ def own_words(details: str) -> str:
         details == _(text, body=_(body)) for body in set(_BODIES.values()) for text in _TEXTS.values()
     )
     return "" if is_standard else details
+
+
+def year_named(title: str, last_began_on: date) -> int | None:
+    """The year whose report or accounts a title names, by the one in which it begins; that of plans is not one.
+
+    Where years straddle two, one number that fits the last year that ended means that one.
+    """
+    report = re.split(r"\b(?:perspective|orientation|programme|projet|objectif|plan|budget)", fold(title))[0]
+    if (found := re.search(r"\b(20\d\d)\b(\s*[-–/]\s*\d\d)?", report)) is None:
+        return None
+    year = int(found[1])
+    return year - (last_began_on.month > 1 and not found[2] and year > last_began_on.year)

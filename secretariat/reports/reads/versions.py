@@ -18,7 +18,7 @@ from secretariat.books.rules.periods import DAY, Span
 from secretariat.events.records import Event
 from secretariat.meetings.records import AgendaItem, Meeting, MeetingDocument
 from secretariat.meetings.rules import ENDINGS
-from secretariat.meetings.rules.subjects import Subject, subject_of
+from secretariat.meetings.rules.subjects import Subject, subject_of, year_named
 from secretariat.members.records import Party
 from secretariat.reports.phrases import version_name, year_label
 from secretariat.reports.phrases.sentences import proposed
@@ -27,7 +27,7 @@ from secretariat.reports.reads.figures import count
 from secretariat.reports.reads.participations import objecting, span_of
 from secretariat.reports.records import ReportFigure, ReportText, ReportVersion
 from secretariat.reports.rows import Assembly, Figure, Line, Report, ReportSheet, Sentence
-from secretariat.reports.rules import SAID, Card, year_named
+from secretariat.reports.rules import SAID, Card
 
 HEARS_REPORTS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
 _YEARS_OFFERED = 6

@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 import enum
-import re
 from collections.abc import Sequence
-from datetime import date
 
 from secretariat.base.i18n import N_, Labelled
-from secretariat.base.text import fold
 
 LONGEST_SENTENCE = 600
 COMERS = (0, 1, 6, 51)
@@ -102,15 +99,3 @@ def shares(values: Sequence[int]) -> list[int]:
 def bracket(count: int, bounds: Sequence[int]) -> int:
     """The largest of some ascending bounds, the first of them 0, that a count reaches."""
     return max(bound for bound in bounds if bound <= count)
-
-
-def year_named(title: str, last_began_on: date) -> int | None:
-    """The year whose report a title names, by the one in which it begins; that of plans is not one.
-
-    Where years straddle two, one number that fits the last year that ended means that one.
-    """
-    report = re.split(r"\b(?:perspective|orientation|programme|projet|objectif|plan)", fold(title))[0]
-    if (found := re.search(r"\b(20\d\d)\b(\s*[-–/]\s*\d\d)?", report)) is None:
-        return None
-    year = int(found[1])
-    return year - (last_began_on.month > 1 and not found[2] and year > last_began_on.year)

@@ -15,7 +15,7 @@ from secretariat.base.i18n import N_
 from secretariat.base.money import round_half_up
 from secretariat.meetings.records import AgendaItem, Meeting
 from secretariat.meetings.rules import MeetingState, MinutesState
-from secretariat.meetings.rules.subjects import Subject
+from secretariat.meetings.rules.subjects import Subject, year_named
 from secretariat.meetings.voting.records import Resolution
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.members.records import Membership, Party
@@ -94,24 +94,26 @@ def _answers(session: Session, subsidy_id: int) -> dict[str, str]:
 
 
 def accounts_votes(session: Session) -> list[AccountsVote]:
-    """The assemblies that approved the accounts of the year before their own, or are to; the latest first.
+    """The assemblies that approved accounts, or are to: of the year named, else of the one before; the latest first.
 
     One that was held without recording its votes is taken to have approved them.
     """
     query = (
-        select(Meeting, Resolution.state).select_from(Meeting).join(AgendaItem, AgendaItem.meeting_id == Meeting.id)
+        select(Meeting, AgendaItem.title, Resolution.state).select_from(Meeting)
+        .join(AgendaItem, AgendaItem.meeting_id == Meeting.id)
         .join(Resolution, Resolution.agenda_item_id == AgendaItem.id, isouter=True)
         .where(AgendaItem.subject == Subject.ACCOUNTS, Meeting.kind.in_(ASSEMBLIES))
         .where(Meeting.state.not_in(_DECIDES_NOTHING)).order_by(Meeting.held_on.desc(), Meeting.id.desc())
     )  # fmt: skip
     votes = []
-    for meeting, state in session.execute(query).all():
+    for meeting, title, state in session.execute(query).all():
         is_held = meeting.state is MeetingState.CLOSED or meeting.minutes_state not in (
             MinutesState.NONE, MinutesState.DRAFT
         )
         is_approved = state is ResolutionState.ADOPTED or (is_held and state is None)
         if is_approved or not is_held:
-            year = financial_year(session, year_holding(session, meeting.held_on).year - 1)
+            ended = financial_year(session, year_holding(session, meeting.held_on).year - 1)
+            year = financial_year(session, year_named(title, ended.starts_on) or ended.year)
             votes.append(AccountsVote(meeting_id=meeting.id, held_on=meeting.held_on, year=year.year, label=year.label,
                                       is_approved=is_approved))  # fmt: skip
     return sorted(votes, key=lambda each: (-each.year, not each.is_approved))
