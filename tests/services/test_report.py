@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 from collections.abc import Iterator, Sequence
 from datetime import UTC, date, datetime, time
+from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +28,8 @@ from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.members.commands import ChangeState, NewMember, SaveCategory, SetHeadcount
 from secretariat.members.records import Consent
 from secretariat.members.rules import Purpose, State
+from secretariat.notes.records import Note
+from secretariat.notes.rules import NoteKind
 from secretariat.reports import phrases
 from secretariat.reports.changes import Frozen
 from secretariat.reports.commands import SaveSentence
@@ -36,6 +39,8 @@ from secretariat.reports.rows import Report
 from secretariat.reports.rules import Card
 from secretariat.reports.service import given
 from secretariat.store.attachments import content_of
+from secretariat.subsidies.records import Expense
+from secretariat.subsidies.rules import Nature
 from tests.documents.hearing import hear
 from tests.helpers.reading import pages_of
 from tests.helpers.statutes import record_usual
@@ -424,3 +429,21 @@ def test_a_corrected_sentence_is_known_to_be_outdated_once_its_figure_moves(app:
     assert is_outdated(app.reports.report(2026), Card.AUDIENCE)
     app.reports.save_sentence(SaveSentence(year=2026, card=Card.AUDIENCE, text="Merci aux 3 bénévoles."))
     assert not is_outdated(app.reports.report(2026), Card.AUDIENCE)
+
+
+def test_a_firm_is_accompanied_once_whatever_its_appointments(app: Application, firms: list[int]) -> None:
+    met, midnight = NoteKind.APPOINTMENT, datetime(2025, 12, 31, 23, 30, tzinfo=UTC)
+    with app.store.write("Sample") as unit:
+        for rank, kind, at in ((0, met, midnight), (0, met, midnight), (1, NoteKind.CALL, midnight), (1, met, THEN)):
+            unit.add(Note(party_id=firms[rank], kind=kind, at=at, text="Vu"))
+    sheet = app.reports.sheet(2026)
+    assert [(each.lead_id, each.amount) for each in sheet.lines["helped"]] == [(firms[0], 2)]
+    assert [(each.value, each.before) for each in sheet.report.figures if each.key == "helped"] == [(1, 1)]
+
+
+@pytest.mark.usefixtures("firms")
+def test_the_budget_is_told_of_a_whole_year_only(app: Application) -> None:
+    with app.store.write("Sample") as unit:
+        for year in (2026, 2026, 2027):
+            unit.add(Expense(label="Loyer", year=year, nature=Nature.RENTS, paid=Decimal(600)))
+    assert (app.reports.report(2026).value("budget"), app.reports.report(2027).get("budget")) == (120_000, None)

@@ -20,7 +20,7 @@ Source = Callable[[Ground, Span], Iterator[Count]]
 SOURCES: tuple[Source, ...] = (
     count_members, count_events, network.count_hours, network.count_letters, network.count_actions,
     network.count_projects, network.count_signatories, network.count_press, count_bodies, money.count_dues,
-    money.count_subsidies,
+    money.count_subsidies, money.count_budget, network.count_helped,
 )  # fmt: skip
 """A year in which one of them finds nothing at all was not kept here: nothing is compared with it."""
 

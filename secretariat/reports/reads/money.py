@@ -14,7 +14,7 @@ from secretariat.reports.reads.counting import Count, Ground, grouped, hundredth
 from secretariat.reports.rows import Line
 from secretariat.reports.rules import Lead
 from secretariat.subsidies.reads import received_in
-from secretariat.subsidies.records import Subsidy
+from secretariat.subsidies.records import Expense, Subsidy
 
 
 def count_dues(ground: Ground, span: Span) -> Iterator[Count]:
@@ -52,3 +52,11 @@ def count_subsidies(ground: Ground, span: Span) -> Iterator[Count]:
     funders = dict(ground.session.execute(select(Subsidy.id, Subsidy.funder_id)).all())
     for funder_id, its in grouped(received, lambda each: funders[each.subsidy_id]).items():
         yield summed(f"funder:{funder_id}", (lines[each.id] for each in its), name=its[0].funder)
+
+
+def count_budget(ground: Ground, span: Span) -> Iterator[Count]:
+    """Expenses have a year and no day: a part of a year has no such figure."""
+    if span == Span.of_months(span.first_on, 12):
+        query = select(Expense.label, Expense.paid).where(Expense.year == span.first_on.year).order_by(Expense.id)
+        if lines := [Line(label, amount=hundredths(paid)) for label, paid in ground.session.execute(query) if paid]:
+            yield summed("budget", lines)

@@ -3,15 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import datetime, time
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 
+from secretariat.association.reads import time_zone
 from secretariat.base.text import bare
 from secretariat.bodies.reads.hours import hours_between
-from secretariat.books.rules.periods import Span
+from secretariat.books.rules.periods import DAY, Span
 from secretariat.mailing.records import Mailing, Message
 from secretariat.meetings.decisions.rules import DecisionState
+from secretariat.members.records import Party
+from secretariat.members.rules import PartyKind
 from secretariat.newsletter.phrases import NEWSLETTER
+from secretariat.notes.records import Note
+from secretariat.notes.rules import NoteKind
 from secretariat.objectives.records import Action
 from secretariat.pledges.reads import signatories
 from secretariat.press.reads import coverage
@@ -37,6 +44,16 @@ def count_actions(ground: Ground, span: Span) -> Iterator[Count]:
     query = select(Action.name, Action.id, Action.closed_on).order_by(Action.closed_on, Action.id)
     found = ground.session.execute(query.where(Action.state == DecisionState.DONE, Action.closed_on.between(*span)))
     yield counted("actions", (Line(name, Lead.ACTION, id_, on) for name, id_, on in found))
+
+
+def count_helped(ground: Ground, span: Span) -> Iterator[Count]:
+    """The organisations that had an appointment of their own, each with how many."""
+    zone = ZoneInfo(time_zone(ground.session))
+    since, until = (datetime.combine(day, time.min, zone) for day in (span.first_on, span.last_on + DAY))
+    query = select(Party.id, func.count()).join(Note, Note.party_id == Party.id).where(Party.kind != PartyKind.PERSON)
+    query = query.where(Note.kind == NoteKind.APPOINTMENT, Note.at >= since, Note.at < until)
+    found = ground.session.execute(query.group_by(Party.id).order_by(Party.sort_key)).all()
+    yield counted("helped", (ground.line(id_, amount=times) for id_, times in found))
 
 
 def count_projects(ground: Ground, span: Span) -> Iterator[Count]:

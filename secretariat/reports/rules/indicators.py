@@ -92,6 +92,8 @@ INDICATORS = {
         "Each hour at the rate of its day; an hour without a rate counts for nothing."), Unit.MONEY),
     "actions": Indicator(Card.NETWORK, N_("Actions completed"), N_(
         "The actions that were closed as done in the period.")),
+    "helped": Indicator(Card.NETWORK, N_("Firms accompanied"), N_(
+        "The organisations whose journal has one appointment at least in the period; a call or an event is none.")),
     "presented": Indicator(Card.NETWORK, N_("Projects presented"), N_(
         "The projects on which the committee gave an opinion in the period.")),
     "labelled": Indicator(Card.NETWORK, N_("Projects given the label"), N_(
@@ -120,6 +122,9 @@ INDICATORS = {
     "funding": Indicator(Card.MONEY, N_("Share of the subsidies"), N_(
         "Subsidies received, out of subsidies and dues together; other income is in the accounts, not here."),
         Unit.RATE, Unit.MONEY),
+    "budget": Indicator(Card.MONEY, N_("Budget spent on the actions"), N_(
+        "The expenses of a whole year that were noted for subsidies, each once; other charges are in the accounts."),
+        Unit.MONEY),
     "due": Indicator(Card.DUES, N_("Dues collected"), _COLLECTED, Unit.MONEY),
     "funder": Indicator(Card.FUNDERS, N_("Subsidies received"), _RECEIVED, Unit.MONEY),
 }  # fmt: skip
