@@ -625,3 +625,10 @@ def test_an_assembly_votes_the_accounts_of_the_year_that_its_agenda_names(app: A
         unit.session.query(AgendaItem).filter_by(subject=Subject.ACCOUNTS).one().title = "Comptes 2025"
     with app.store.read() as unit:
         assert [each.year for each in accounts_votes(unit.session)] == [2025]
+
+
+def test_how_members_were_told_of_the_republican_contract_is_said_once(app: Application, tmp_path: Path) -> None:
+    """SUB-3"""
+    app.subsidies.save_answers(SaveAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"}))
+    app.subsidies.save_dossier(asked(app, funder="État"), target := tmp_path / "demande.zip")
+    assert "Affiché le 3 mai" in pages_of(ZipFile(target).read("01-demande.pdf"))

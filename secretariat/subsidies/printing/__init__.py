@@ -124,7 +124,7 @@ class Writer:
                         (_("Amount asked for"), self._sum(row.asked))),
             self._facts(_("The association"), *self._identity(), (_("How to reach it"), reached),
                         (_("Legal representative"), self._dossier.representative),
-                        *self._answers("contact", "approvals", "network")),
+                        *self._answers("contact", "approvals", "network", "notice")),
             self._facts(_("Human means"), (_("Number of members"), formats.number(self._member_count)),
                         *self._answers("volunteers", "staff", "full_time")),
             self._facts(_("The action"), (_("Title"), row.title),

@@ -80,6 +80,7 @@ QUESTIONS = {
         Question("full_time", N_("Employees in full-time equivalents"), is_lasting=True),
         Question("network", N_("Network or federation"), is_lasting=True, is_needed=False),
         Question("approvals", N_("Approvals of the administration"), is_lasting=True, is_needed=False),
+        Question("notice", N_("Members told of the republican contract"), is_lasting=True, is_needed=False),
         _SIGNER,
         Question("request_form", N_("Version of the form"), is_lasting=True, is_needed=False),
     ),

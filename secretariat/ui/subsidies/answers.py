@@ -55,6 +55,7 @@ def open_answers(page: Page, dossier: Dossier, over: SheetDialog | None = None) 
     """The questions of a form; those that still lack an answer come first."""
     answers, today = dossier.sheet.answers, dossier.sheet.row.today
     helps = {"full_time": _("A number, or the posts: “100 % + 80 % 6 months”"),
+             "notice": _("When and how: a notice on the premises, the web site…"),
              f"{dossier.step}_form": _("If it is not {number}", number=form_number(dossier.step, today))}
     form = Form()
     for each in sorted(QUESTIONS[dossier.step], key=lambda one: not one.is_needed or bool(answers.get(one.key))):
