@@ -122,7 +122,7 @@ INDICATORS = {
     "funding": Indicator(Card.MONEY, N_("Share of the subsidies"), N_(
         "Subsidies received, out of subsidies and dues together; other income is in the accounts, not here."),
         Unit.RATE, Unit.MONEY),
-    "budget": Indicator(Card.MONEY, N_("Budget spent on the actions"), N_(
+    "budget": Indicator(Card.MONEY, N_("Budget: expenses noted"), N_(
         "The expenses of a whole year that were noted for subsidies, each once; other charges are in the accounts."),
         Unit.MONEY),
     "due": Indicator(Card.DUES, N_("Dues collected"), _COLLECTED, Unit.MONEY),
