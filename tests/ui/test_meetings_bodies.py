@@ -209,7 +209,7 @@ def test_hours_are_typed_and_summed_by_member(page: MeetingsPage, app: Applicati
     editor.submit()
     settle()
     assert [line.row.name for line in page.bodies.hours.sums.shown_rows()] == ["Abeille Data"]
-    assert page.bodies.hours.total.text() == "2\u00a0h\u00a030 données, 1 ligne"
+    assert page.bodies.header.subtitle.text() == "2\u00a0h\u00a030 données, 1 ligne"
     assert_accessible(page.bodies)
     assert_no_cut_text(page.bodies, allow_elided=True)
 

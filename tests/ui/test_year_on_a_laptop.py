@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtCore import QRect
 from pytestqt.qtbot import QtBot
 
-from secretariat.directory.places import Bodies, Place, Pledges, Subsidies
+from secretariat.directory.places import Bodies, Place, Pledges, Subsidies, YearReport
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.subsidies.cards import PapersCard
 from secretariat.ui.widgets.basics import button
@@ -52,7 +52,8 @@ def test_a_low_window_keeps_the_legend_of_the_pledges_and_the_button_of_a_signat
 def test_the_hours_take_the_room_of_the_meetings_in_a_narrow_window_only(opened: MainWindow, qtbot: QtBot) -> None:
     page = page_at(opened, Bodies(hours=True), ENLARGED)
     table = page.bodies.hours.table
-    until(opened, lambda: page.list.isHidden() and table.isVisible() and not table.isColumnHidden(2), qtbot)
+    until(opened, lambda: page.list.isHidden() and table.isVisible() and not table.isColumnHidden(3), qtbot)
+    until(opened, lambda: table.viewport().height() >= 6 * table.rowHeight(0) > 0, qtbot)
     assert opened.focusWidget() is table
     opened.resize(*LAPTOP)
     until(opened, page.list.isVisible, qtbot)
@@ -81,3 +82,14 @@ def test_a_button_that_loses_its_words_has_its_pictogram_in_the_middle() -> None
     assert made.iconSize().width() == made.iconSize().height() < beside_words.width()
     made.setText("Documents")
     assert made.iconSize() == beside_words
+
+
+def test_a_narrow_report_says_its_period_whole(opened: MainWindow, qtbot: QtBot) -> None:
+    said = page_at(opened, YearReport(), ENLARGED).head.subtitle
+    until(opened, lambda: 0 < said.fontMetrics().horizontalAdvance(said.whole_text()) <= said.width(), qtbot)
+
+
+def test_a_new_record_among_the_hours_is_one_of_hours(opened: MainWindow, qtbot: QtBot) -> None:
+    page = page_at(opened, Bodies(hours=True), ENLARGED)
+    opened.new_record()
+    until(opened, page.bodies.hours_editor.isVisible, qtbot)

@@ -8,6 +8,7 @@ from datetime import date
 from typing import Any
 
 from PySide6.QtCore import QPoint, Signal
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.base.dates import Tense
@@ -34,7 +35,7 @@ from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 
-_YEARS = 6
+_YEARS, _WITH_MEMBER = 6, 1000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,8 +52,9 @@ def _columns() -> tuple[Column, ...]:
     return (
         Column(key="given_on", title=lambda: _("Day"), text=lambda each: short_date(each.given_on), width=112,
                sort=lambda each: each.given_on),
-        Column(key="person", title=lambda: _("Person"), kind="two_lines", width=180, stretch=2,
-               second=lambda each: each.organisation),
+        Column(key="person", title=lambda: _("Person"), width=140, stretch=1,
+               tip=lambda each: f"{each.person}\n{each.organisation}".strip()),
+        Column(key="organisation", title=lambda: _("Member"), kind="muted", width=130, stretch=1),
         Column(key="to", title=lambda: _("Given to"), text=given_to, width=160, stretch=2),
         Column(key="minutes", title=_time, text=lambda each: duration(each.minutes), width=80,
                sort=lambda each: each.minutes),
@@ -71,7 +73,8 @@ def _sum_columns() -> tuple[Column, ...]:
 
 
 class HoursPage(QWidget):
-    """The entries at the left, the sums by member at the right."""
+    """The entries at the left, the sums by member at the right; ``tools``, ``total`` and ``figures`` are for the head
+    of the page that holds it."""
 
     year_chosen = Signal(int)
     entry_asked = Signal(object)
@@ -83,14 +86,14 @@ class HoursPage(QWidget):
         self._context = context
         self._found: HoursYear | None = None
         self.proposal, self.figures = Proposal(context), label("", "small", wrap=True)
-        self.rate = button(_("Hourly rate"), "link", compact=True, on=self.rate_asked.emit)
+        self.rate = button(_("Hourly rate"), on=self.rate_asked.emit)
         self.papers = icon_button("printer", _("Papers of the hours"), kind="secondary", on=self._offer_papers)
         self.year = named(ComboField(), _("Year"))
         self.year.activated.connect(lambda _at: self.year_chosen.emit(self.year.value()))
-        self.total = label("", "sub")
-        self.add = button(_("Record hours"), icon="plus", on=lambda: self.entry_asked.emit(None))
+        self.total = ""
+        self.add = button(_("Record hours"), "primary", icon="plus", on=lambda: self.entry_asked.emit(None))
         self.model, self.sums = RowsModel(_columns()), RowsModel(_sum_columns())
-        self.table = RowsView(self.model, row_height=46, name=_("Hours given"))
+        self.table = RowsView(self.model, row_height=32, name=_("Hours given"))
         self.sum_table = RowsView(self.sums, row_height=32, name=_("Hours by member"))
         self.sum_table.setMinimumWidth(330)
         both = row(spacing=16)
@@ -100,9 +103,8 @@ class HoursPage(QWidget):
         ):  # fmt: skip
             card.add(table)
             both.addWidget(card, stretch)
-        head = row(self.year, 8, self.total, None, self.papers, self.add)
-        foot = row((self.figures, 1), self.rate)
-        self.setLayout(column(head, self.proposal, (both, 1), foot, spacing=10))
+        self.tools = (self.year, self.rate, self.papers, self.add)
+        self.setLayout(column(self.proposal, (both, 1), spacing=10))
         self.table.menu_asked.connect(lambda place, entries: self._offer(place, entries[0]) if entries else None)
         self.table.activated_row.connect(self.entry_asked.emit)
         self.table.edit_asked.connect(self.entry_asked.emit)
@@ -125,6 +127,10 @@ class HoursPage(QWidget):
         self.sum_table.layout_of_columns.set_shown("days", is_wide)
         self.sum_table.setMinimumWidth(330 if is_wide else 230)
 
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self.table.layout_of_columns.set_shown("organisation", self.width() >= _WITH_MEMBER)
+
     def show_hours(self, found: HoursYear, this_year: int, occasions: Sequence[Occasion]) -> None:
         """Show a year, and what its presences propose."""
         self.year.set_options([(each, str(each)) for each in range(this_year, this_year - _YEARS, -1)])
@@ -136,10 +142,8 @@ class HoursPage(QWidget):
         said = " ".join(filter(None, (figures_text(found) and figures_text(found) + ".", rates_remark(found))))
         self.figures.setText(said)
         minutes = sum(each.minutes for each in entries)
-        self.total.setText(
-            ngettext(
-                "{time} given, {count} entry", "{time} given, {count} entries", len(entries), time=duration(minutes)
-            )
+        self.total = ngettext(
+            "{time} given, {count} entry", "{time} given, {count} entries", len(entries), time=duration(minutes)
         )
 
 

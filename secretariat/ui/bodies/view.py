@@ -8,7 +8,7 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from PySide6.QtCore import QPoint
+from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
@@ -111,13 +111,14 @@ class BodiesView(MeetingPart):
         self._is_wide = True
         self.add = button(_("New mandate"), "primary", icon="plus", on=self.new_mandate)
         self.new_body = button(_("New body"), on=lambda: self._open_body(None))
-        super().__init__(_("Bodies and mandates"), self.new_body, self.add, parent=parent)
+        self.hours = HoursPage(context)
+        super().__init__("", self.new_body, self.add, *self.hours.tools, parent=parent)
         self._live = Live(self, context, partial(load_bodies, year=None, on=None), self._show)
         self.parts = Segment(
             [(BOARD, _("Today")), (GROUP, _("Clubs and commissions")), (MANDATES, _("Mandates")), (HOURS, _("Hours"))],
             name=_("Part of the bodies"),
         )
-        self.board, self.group, self.hours = BoardPage(), GroupPage(context), HoursPage(context)
+        self.board, self.group = BoardPage(), GroupPage(context)
         self._parts = QStackedWidget()
         for part in (self.board, self.group, self._mandates(), self.hours):
             self._parts.addWidget(part)
@@ -131,8 +132,10 @@ class BodiesView(MeetingPart):
         side.setFixedWidth(420)
         side.hide()
         self._side_card = side
-        fill(self.body, row(self.parts, None), (row((self._parts, 1), side, spacing=16), 1))
+        above = row((self.parts, Qt.AlignmentFlag.AlignLeft), (self.hours.figures, 1), spacing=16)
+        fill(self.body, above, (row((self._parts, 1), side, spacing=16), 1))
         self._connect()
+        self._show_part()
 
     def _mandates(self) -> QWidget:
         self.choice = named(ComboField([(None, _("All bodies"))]), _("Body"), least=140)
@@ -215,8 +218,7 @@ class BodiesView(MeetingPart):
                 self.hours.table.setFocus()
 
     @property
-    def needs_width(self) -> bool:
-        """Whether two tables stand side by side."""
+    def shows_hours(self) -> bool:
         return self.parts.current() == HOURS
 
     def show_group(self, body_id: int | None) -> None:
@@ -235,11 +237,18 @@ class BodiesView(MeetingPart):
         self.board.show_board(loaded.board)
         self.hours.show_hours(loaded.hours, loaded.today.year, loaded.occasions)
         self._show_mandates()
-        sitting = len({each.person_id for sheet in loaded.board.sheets for each in sheet.seats})
-        self.header.subtitle.setText(ngettext("{count} person in office", "{count} persons in office", sitting))
+        self._show_part()
 
     def _show_part(self) -> None:
         self._parts.setCurrentIndex((BOARD, GROUP, MANDATES, HOURS).index(self.parts.current()))
+        is_hours, of_hours = self.shows_hours, (*self.hours.tools, self.hours.figures)
+        for each in (self.new_body, self.add, *of_hours):
+            each.setVisible((each in of_hours) == is_hours)
+        self.header.title.setText(_("Hours given") if is_hours else _("Bodies and mandates"))
+        if self._loaded is not None:
+            sitting = len({each.person_id for sheet in self._loaded.board.sheets for each in sheet.seats})
+            said = ngettext("{count} person in office", "{count} persons in office", sitting)
+            self.header.subtitle.setText(self.hours.total if is_hours else said)
 
     def _show_mandates(self) -> None:
         if self._loaded is None:

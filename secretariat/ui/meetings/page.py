@@ -89,9 +89,12 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         return isinstance(shown, TakesScans) and shown.take_scan(code)
 
     def new_record(self) -> None:
-        """Type a new meeting; a new decision where decisions are shown."""
+        """Type a new meeting; a new decision or hours where those are shown."""
         if isinstance(current := self.right.currentWidget(), DecisionsView):
             current.new_decision()
+            return
+        if getattr(current, "shows_hours", False):
+            self.bodies.hours.entry_asked.emit(None)
             return
         app = self.app
 
@@ -309,7 +312,7 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
 
     def fit_list(self) -> None:
         """The meetings give way to minutes, and in a narrow window to the two tables of the hours."""
-        is_crowded = self.width() < _NARROW_BELOW and getattr(self.right.currentWidget(), "needs_width", False)
+        is_crowded = self.width() < _NARROW_BELOW and getattr(self.right.currentWidget(), "shows_hours", False)
         if self.list.isHidden() != (is_hidden := self._is_writing or is_crowded):
             self.list.setHidden(is_hidden)
 

@@ -34,6 +34,7 @@ class ReportHead(Panel):
         super().__init__("surface", margins=(0,), spacing=0)
         self.back = icon_button("back", _("Back to Home"))
         self.title, self.subtitle, self.pill = label(_("Year’s report"), "title"), ElidedLabel("", "small"), Pill()
+        self._about: tuple[str, ...] = ()
         self.years = icon_button("down", _("Other years and versions"), compact=True)
         self.changed = button("", "link", icon="alert", compact=True)
         self.compared = named(ComboField(), _("Year compared"))
@@ -56,7 +57,8 @@ class ReportHead(Panel):
         title = _("Year’s report {year}", year=report.label)
         self.title.setText(f"{title} · v{report.number}" if len(sheet.versions) > 1 else title)
         self.pill.set_state(*_standing(report))
-        self.subtitle.setText(" · ".join(filter(None, _about(report))))
+        self._about = tuple(filter(None, _about(report)))
+        self._say_about()
         self.changed.setText(_("{changed} · See", changed=phrases.changed_text(len(sheet.changed))))
         self.changed.setVisible(bool(sheet.changed))
         earlier = [(year, _("compared with {year}", year=name)) for year, name in sheet.years if year < report.year]
@@ -72,6 +74,11 @@ class ReportHead(Panel):
         super().resizeEvent(event)
         for each, words in ((self.excel, "Excel"), (self.pdf, "PDF")):
             _shorten(each, words, is_short=self.width() < _WITH_WORDS)
+        self._say_about()
+
+    def _say_about(self) -> None:
+        """A narrow head has room for the period only."""
+        self.subtitle.setText(" · ".join(self._about[: 1 if self.width() < _WITH_WORDS else None]))
 
 
 def _shorten(made: QPushButton, words: str, *, is_short: bool) -> None:
