@@ -23,28 +23,25 @@ def _has_left(it: Leaving) -> bool:
     return all(it.has_changed(Membership, ended & (Membership.party_id == each)) for each in it.party_ids)
 
 
-DOUBTS: Mapping[str, Mapping[Callable[[Leaving], bool], Moot]] = {
-    kind: doubts
-    for kinds, doubts in (
-        (("convocation", "cancellation"), {convocation_is_moot: Moot.MEETING}),
-        (("invitation", "event_change"), {event_is_moot: Moot.EVENT}),
-        (("registration", "event_reminder"), {event_is_moot: Moot.EVENT, place_is_given_up: Moot.PLACE}),
-        (("dues_call", "dues_correction", "reminder", "formal_notice"), {owed_since: Moot.OWED}),
-        (("invoice",), {bears_credited: Moot.OWED, owed_since: Moot.OWED}),
-        (("copy",), {bears_credited: Moot.OWED}),
-        (("receipt", "payment_certificate"), {unpaid_since: Moot.PAYMENT}),
-        (("headcount_request",), {counted_since: Moot.ANSWERED}),
-        (("welcome", "membership_certificate"), {_has_left: Moot.LEFT}),
-        (("newsletter",), {letter_is_refused: Moot.CONSENT}),
-        (("project_opinion", "project_news"), {project_is_moot: Moot.PROJECT}),
-        (("pledge_request",), {text_is_outdated: Moot.TEXT, has_answered: Moot.ANSWERED, _has_left: Moot.LEFT}),
-        (("pledge_certificate",), {signature_has_lapsed: Moot.SIGNATURE}),
-        (("press_release",), {release_is_corrected: Moot.TEXT, release_is_unwanted: Moot.RELEASE}),
-        # Dated papers, somebody's own words, and the form that only goes with a convocation.
-        (("minutes", "credit_note", "data_answer", "thanks", "letter", "proxy"), {}),
-    )
-    for kind in kinds
+_ASKED: Mapping[tuple[str, ...], Mapping[Callable[[Leaving], bool], Moot]] = {
+    ("convocation", "cancellation"): {convocation_is_moot: Moot.MEETING},
+    ("invitation", "event_change"): {event_is_moot: Moot.EVENT},
+    ("registration", "event_reminder"): {event_is_moot: Moot.EVENT, place_is_given_up: Moot.PLACE},
+    ("dues_call", "dues_correction", "reminder", "formal_notice"): {owed_since: Moot.OWED},
+    ("invoice",): {bears_credited: Moot.OWED, owed_since: Moot.OWED},
+    ("copy",): {bears_credited: Moot.OWED},
+    ("receipt", "payment_certificate"): {unpaid_since: Moot.PAYMENT},
+    ("headcount_request",): {counted_since: Moot.ANSWERED},
+    ("welcome", "membership_certificate"): {_has_left: Moot.LEFT},
+    ("newsletter",): {letter_is_refused: Moot.CONSENT},
+    ("project_opinion", "project_news"): {project_is_moot: Moot.PROJECT},
+    ("pledge_request",): {text_is_outdated: Moot.TEXT, has_answered: Moot.ANSWERED, _has_left: Moot.LEFT},
+    ("pledge_certificate",): {signature_has_lapsed: Moot.SIGNATURE},
+    ("press_release",): {release_is_corrected: Moot.TEXT, release_is_unwanted: Moot.RELEASE},
+    # Dated papers, somebody's own words, and the form that only goes with a convocation.
+    ("minutes", "credit_note", "data_answer", "thanks", "letter", "proxy"): {},
 }
+DOUBTS = {kind: doubts for kinds, doubts in _ASKED.items() for kind in kinds}
 """By the name of a wording, each question with what is said when its answer is yes."""
 
 
