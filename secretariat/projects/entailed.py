@@ -17,8 +17,7 @@ from secretariat.store.units import WriteUnit
 def follow_ties(unit: WriteUnit) -> None:
     """Who comes to be seated or tied steps aside. All are looked at when the day changes and when the seats are frozen,
     however they came into the file."""
-    seats = unit.changed(Mandate, "person_id", "organisation_id", "body_id", "starts_on", "planned_end_on", "ended_on")
-    jobs = unit.changed(Contact, "person_id", "organisation_id", "until")
+    seats, jobs = (unit.changed(kind, *kind.__table__.columns.keys()) for kind in (Mandate, Contact))
     frozen = (after["meeting_id"] for _before, after in unit.changed(Roll, "meeting_id").values())
     meetings = {*unit.changed(Meeting, "held_on"), *frozen}
     if unit.kind != "do" or not (seats or jobs or meetings):
