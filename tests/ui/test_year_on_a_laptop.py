@@ -53,6 +53,7 @@ def test_the_hours_take_the_room_of_the_meetings_in_a_narrow_window_only(opened:
     page = page_at(opened, Bodies(hours=True), ENLARGED)
     table = page.bodies.hours.table
     until(opened, lambda: page.list.isHidden() and table.isVisible() and not table.isColumnHidden(3), qtbot)
+    page.bodies.hours.figures.clear()  # in some years a remark on the rate takes a row
     until(opened, lambda: table.viewport().height() >= 6 * table.rowHeight(0) > 0, qtbot)
     assert opened.focusWidget() is table
     opened.resize(*LAPTOP)
