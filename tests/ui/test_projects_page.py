@@ -191,3 +191,4 @@ def test_presences_noted_beforehand_reach_the_sitting_by_one_key(opened: MainWin
     settle(opened)
     assert app.sitting.moment(meeting).present.keys() == set(noted)
     assert (page.opening.noted.isHidden(), page.opening.open.isEnabled()) == (True, True)
+    assert page.presence.door.isAncestorOf(opened.focusWidget())

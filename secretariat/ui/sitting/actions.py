@@ -65,6 +65,7 @@ class SittingActions(VoteActions):
 
     def check_in_all(self, arrivals: list[CheckIn]) -> None:
         meeting_id = self._page.meeting_id
+        self._page.presence.door.begin_arrival()
         self._do(lambda: self._app.sitting.check_in_all(meeting_id, arrivals))
 
     def correct_roll(self, party_id: int, reason: str, votes: int) -> None:

@@ -203,7 +203,6 @@ class OpeningCard(Card):
     def _take_noted(self) -> None:
         if self._live is not None:
             self.arrivals_asked.emit(_noted(self._live))
-            self.chair.field.setFocus()
 
     def _fail(self) -> None:
         self.failed_asked.emit(self.command())
