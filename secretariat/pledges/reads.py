@@ -7,17 +7,20 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.association.reads import time_zone
 from secretariat.association.records import Association
 from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.base.text import sort_name
+from secretariat.mailing.reads import Leaving
 from secretariat.mailing.records import Mailing, Message
-from secretariat.mailing.rules import REACHED
+from secretariat.mailing.rules import ON_THE_WAY, REACHED, STILL_HERE
 from secretariat.members.reads import joined
 from secretariat.members.reads.readers import contacts, of_role
 from secretariat.members.records import Consent, Membership, Party
@@ -66,7 +69,8 @@ def sheet(session: Session, pledge_id: int, on: date, only: int | None = None) -
     signed = _signatures(session, pledge_id, members, only)
     others = select(*_OF_PARTY).where(Party.id.in_([key for key in signed if key > 0 and key not in members]))
     parties = members | {row.id: row for row in session.execute(others)}
-    people, asked = contacts(session, on, None if only is None else [only]), _asked(session, text.edition.id)
+    people = contacts(session, on, None if only is None else [only])
+    asked, leaving = _asked(session, text.edition.id)
     lines = []
     for key in parties.keys() | signed.keys():
         given, party = latest_first(signed.get(key, ()), on), parties.get(key)
@@ -76,7 +80,6 @@ def sheet(session: Session, pledge_id: int, on: date, only: int | None = None) -
             told: dict[str, Any] = {
                 "name": given[0].name, "sort_key": sort_name(given[0].name), "is_person": given[0].is_person,
                 "representative": given[0].signer, "function": given[0].capacity,
-                "asked_on": asked.get(given[0].email.casefold()),
             }  # fmt: skip
         else:
             person = of_role(people.get(key, ()), Role.REPRESENTATIVE, Role.ALTERNATE)
@@ -84,11 +87,12 @@ def sheet(session: Session, pledge_id: int, on: date, only: int | None = None) -
                 "name": party.name, "sort_key": party.sort_key, "is_person": party.kind is PartyKind.PERSON,
                 "city": party.city, "website": party.website, "number": party.number if key in members else "",
                 "representative": person.name if person else "", "function": person.function if person else "",
-                "asked_on": asked.get(key),
             }  # fmt: skip
+        reader = given[0].email.casefold() if party is None else key
         lines.append(SignatoryLine(
             id=key, signatures=given, commitment=commitment(given[0] if given else None, text.edition.number, on),
-            is_member=key in members, is_counted=key in members or text.is_open, **told,
+            is_member=key in members, is_counted=key in members or text.is_open, asked_on=asked.get(reader),
+            is_leaving=reader in leaving, **told,
         ))  # fmt: skip
     return PledgeSheet(pledge=text, on=on, lines=tuple(sorted(lines, key=lambda each: (each.sort_key, each.id))))
 
@@ -136,13 +140,13 @@ def _but(row: Any, name: str) -> dict[str, Any]:
     return {key: value for key, value in row.items() if key != name}
 
 
-def _asked(session: Session, edition_id: int) -> dict[int | str, date]:
-    """When the request to sign an edition last left, by party, else by address."""
+def _asked(session: Session, edition_id: int) -> tuple[dict[int | str, date], set[int | str]]:
+    """When the request to sign an edition last left, and for whom one is still to; by party, else by address."""
     about = (Mailing.kind == ASKING, Mailing.about_table == Edition.__tablename__, Mailing.about_id == edition_id)
-    query = select(Message.party_id, Message.address, func.max(Message.sent_on)).join(Mailing)
-    query = query.where(*about, Message.state.in_(REACHED)).group_by(Message.party_id, Message.address)
-    found = [(party_id or address.casefold(), day) for party_id, address, day in session.execute(query) if day]
-    return dict(sorted(found, key=lambda each: each[1]))
+    query = select(Message.party_id, Message.address, Message.state, Message.sent_on).join(Mailing).where(*about)
+    found = [(row.party_id or row.address.casefold(), row) for row in session.execute(query.order_by(Message.sent_on))]
+    return ({who: row.sent_on for who, row in found if row.state in REACHED and row.sent_on},
+            {who for who, row in found if row.state in ON_THE_WAY | STILL_HERE})  # fmt: skip
 
 
 def of_party(session: Session, party_id: int, on: date) -> tuple[tuple[PledgeRow, SignatoryLine], ...]:
@@ -174,3 +178,33 @@ def lobbying(session: Session, on: date) -> Lobbying:
     closings = (date(year, month, 1) - timedelta(days=1) for year in range(on.year - 1, on.year + 2))
     by = min(day for day in map(declare_by, closings) if day >= on)
     return Lobbying(rows=rows, person=person, count=count, limit=lobbying_limit(on), declare_by=by)
+
+
+def text_is_outdated(it: Leaving) -> bool:
+    """Whether the edition that it asks to sign was corrected, followed or removed since."""
+    edition = it.session.get(Edition, it.mailing.about_id or 0)
+    if edition is None or pledge(it.session, edition.pledge_id).edition.id != edition.id:
+        return True
+    return it.has_changed(Edition, Edition.id == edition.id)
+
+
+def has_answered(it: Leaving) -> bool:
+    """Whether its readers have signed or withdrawn since they were written to."""
+    lines = _written_to(it)
+    theirs = Signature.id.in_([each.id for line in lines for each in line.signatures])
+    return not any(line.is_to_ask for line in lines) and it.has_changed(Signature, theirs)
+
+
+def signature_has_lapsed(it: Leaving) -> bool:
+    """Whether it certifies a signature that no longer holds."""
+    return not any(line.is_signatory for line in _written_to(it))
+
+
+def _written_to(it: Leaving) -> list[SignatoryLine]:
+    if (edition := it.session.get(Edition, it.mailing.about_id or 0)) is None:
+        return []
+    on = it.at.astimezone(ZoneInfo(time_zone(it.session))).date()
+    return [
+        line for party_id in it.party_ids for line in sheet(it.session, edition.pledge_id, on, party_id or None).lines
+        if party_id or (line.id < 0 and (not it.address or line.signatures[0].email == it.address))
+    ]  # fmt: skip

@@ -12,15 +12,16 @@ from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid
-from secretariat.meetings.commands import SaveMeeting
+from secretariat.bodies.commands import SaveMandate
+from secretariat.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.meetings.preparing.commands import CallSecond
-from secretariat.meetings.rules import MeetingState
+from secretariat.meetings.rules import MeetingState, Presence
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.voting.service.base import NoQuorum
 from secretariat.members.rules import Channel
 from secretariat.projects.commands import Schedule
-from secretariat.projects.phrases import voted_parts
+from secretariat.projects.phrases import state_text, voted_parts
 from secretariat.projects.reads import opinions_between
 from secretariat.projects.rules import Opinion, Stage
 from secretariat.projects.service.base import ProjectStep
@@ -253,3 +254,34 @@ def test_the_reasons_and_reserves_of_an_amended_text_are_those_that_were_voted(c
         "reasons": f"Motif {project}.", "advice": "Revoir le RGPD.\nUn client pilote : à trouver.",
     }  # fmt: skip
     assert voted_parts("Le comité ajourne le projet.") == {"reasons": "", "advice": ""}
+
+
+def test_who_is_seated_after_a_project_was_put_steps_aside_too(app: Application, committee: Committee) -> None:
+    project = committee.schedule(committee.read(partners=("Duna",)))
+    app.voting.unrecuse(committee.current(project).resolution_id, committee.people["Duna"])
+    seat = SaveMandate(body_id=committee.body, person_id=committee.people["Joran"], starts_on=date(2027, 6, 1))
+    assert_undoable(app, lambda: app.bodies.save_mandate(seat))
+    assert [reason for _name, reason in committee.current(project).recused] == ["lien avec Joran, porteur du projet"]
+
+
+def test_an_opinion_is_notified_once_its_letter_has_left(app: Application, committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()), Opinion.REFUSED)
+    committee.open()
+    committee.vote(project)
+    letters = app.projects.notifications(committee.current(project).meeting_id)
+    mailing = app.write_out(letters, {committee.firms["Joran"]: (Channel.EMAIL,)}, enclosures=(), held_s=0)
+    row = app.projects.project(project)
+    assert (row.stage, state_text(row)) == (Stage.TO_NOTIFY, "Avis en partance")
+    app.outbox.record_left(mailing)
+    assert app.projects.project(project).stage is Stage.CLOSED
+
+
+def test_who_was_noted_present_and_never_came_is_absent_as_in_minutes(app: Application, committee: Committee) -> None:
+    meeting = committee.current(committee.schedule(committee.read())).meeting_id
+    noted = [committee.people[each] for each in ("Alizé", "Inverna")]
+    app.meetings.record_presences(noted, RecordPresence(meeting_id=meeting, party_id=1, presence=Presence.PRESENT))
+    assert [each[0] for each in app.sitting.sheet(meeting).noted] == noted
+    committee.open(7)
+    app.sitting.close_sitting(meeting)
+    found = {each.party_id: each.presence for each in app.meetings.attendance(meeting)}
+    assert [found[each] for each in noted] == [Presence.PRESENT, Presence.ABSENT]
