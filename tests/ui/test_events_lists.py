@@ -122,6 +122,22 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(scre
     hands.press("Esc")
 
 
+@pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
+def test_the_text_stays_in_sight_of_who_chooses_a_namesake(screen: Screen, hands: Hands, size: tuple[int, int]) -> None:
+    screen.page.resize(*size)
+    screen.page.panel.door.field.setFocus()
+    QGuiApplication.clipboard().setText("Julien Marchand\n" + "\n" * 40 + "Paul Martin")
+    hands.press("Ctrl+V")
+    dialog = standing()
+    assert [each.isVisible() for each in (dialog.pasted, dialog.table, dialog.choices)] == [True] * 3
+    assert dialog.pasted.edit.firstVisibleBlock().text() == "Julien Marchand"
+    assert not dialog.table.horizontalScrollBar().maximum()
+    assert_within_reach(dialog)
+    hands.type("12")
+    assert dialog.current().who.organisation_name == "Corail Interactive", "a choice can be put right"
+    hands.press("Esc")
+
+
 def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, hands: Hands, app: Application) -> None:
     hands.type("Paul Ravel, Corail Interactive")
     hands.press("Return")

@@ -36,7 +36,7 @@ class ChoiceCard(Card):
         self.setProperty("chosen", who.key == step.who.key if step.who else rank == 1)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         title, second = _called(who, step)
-        self.title = ElidedLabel(title, "strong")
+        self.title = label(title, "strong", wrap=True)
         names = column(self.title, *([ElidedLabel(second, "small")] if second else []), spacing=0)
         face = Avatar(who.organisation_name or who.name, square=True) if who.sort is Sort.KNOWN else Picture("user")
         self.add(row(face, (names, 1), (KeyCap(str(rank)), Qt.AlignmentFlag.AlignTop), spacing=10))

@@ -171,6 +171,7 @@ class ListDialog(ListFrame):
         if self.sheet is not None:
             self.choices.show_step(self.current(), self.sheet)
         self.arrange()
+        self.pasted.show_line(self.current())
 
     def _filter(self, key: str) -> None:
         self.table.rows_model().set_filter("deed", FILTERS[key][1])

@@ -33,7 +33,8 @@ FILTERS = {
 }
 _OF_FILE, _OF_TEXT = QSize(1224, 720), QSize(1224, 580)
 _NARROW, _LOW = 1040, 560
-_TEXT, _SIDE, _NARROW_SIDE = 352, 392, 320
+_TEXT, _NARROW_TEXT = 352, 256
+_SIDES = 392, 320, 264  # the choices: alone beside the list; in a narrow window, or with the text; both
 
 
 class ListFrame(SheetDialog):
@@ -148,20 +149,18 @@ class ListFrame(SheetDialog):
         return found
 
     def arrange(self) -> None:
-        """Where the window is small, the choices of a line that asks take the place of the text."""
+        """Where the window is small, the list gives up columns: the text often tells which namesake is meant."""
         px, step, ground = theme.current().px, self.current(), self.sheet.ground if self.sheet else None
         is_narrow, is_low = self.width() < px(_NARROW), self.height() < px(_LOW)
         has_choices = step is not None and len(step.choices) > 1
-        asks = step is not None and step.deed is Deed.CHOOSE and not self.pasted.edit.hasFocus()
         is_open = has_choices and step is not None and (step.who is None or self.table.hasFocus())
-        shows_choices = self.is_of_file or (asks if is_narrow else is_open)
-        shows_text = not self.is_of_file and not (is_narrow and shows_choices)
+        shows_choices, shows_text = self.is_of_file or is_open, not self.is_of_file
         for part in (self.pasted, self._edges[0]):
             part.setVisible(shows_text)
         for part in (self._edges[1], self.choices):
             part.setVisible(shows_choices)
-        self.pasted.setFixedWidth(px(_NARROW_SIDE if is_narrow else _TEXT))
-        self.choices.setFixedWidth(px(_NARROW_SIDE if is_narrow or shows_text else _SIDE))
+        self.pasted.setFixedWidth(px(_NARROW_TEXT if is_narrow else _TEXT))
+        self.choices.setFixedWidth(px(_SIDES[is_narrow + shows_text]))
         self._bar.setVisible(self.is_of_file)
         self.more.setVisible(not is_narrow)
         self.columns.setText("" if is_narrow else _("Columns"))
@@ -171,7 +170,8 @@ class ListFrame(SheetDialog):
         has_money = any(each.line.amount or (each.seat and each.seat.price) for each in self.plan.steps)
         is_roomy = not is_narrow and not (shows_text and shows_choices)
         shows_price = has_money and (is_roomy or not shows_choices)
-        self.table.shape(shows_by=not is_narrow or not (shows_choices or has_money), shows_price=shows_price)
+        self.table.shape(shows_by=not is_narrow or not (shows_choices or has_money), shows_price=shows_price,
+                         is_tight=is_narrow and shows_text and shows_choices)  # fmt: skip
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

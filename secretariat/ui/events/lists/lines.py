@@ -28,14 +28,14 @@ class StepsTable(TickedRowsView):
 
     def __init__(self) -> None:
         self.currency = ""
-        self._shape = (False, False)
+        self._shape = (False, False, False)
         model = RowsModel(self._columns(*self._shape), search=lambda _step: "")
         super().__init__(model, _is_ticked, row_height=44, lead=12, name=_("People of the list"))
 
-    def shape(self, *, shows_by: bool, shows_price: bool) -> None:
+    def shape(self, *, shows_by: bool, shows_price: bool, is_tight: bool) -> None:
         """Show or leave out the two columns for which there is not always room, or cause."""
-        if self._shape != (shows_by, shows_price):
-            self._shape = (shows_by, shows_price)
+        if self._shape != (shows_by, shows_price, is_tight):
+            self._shape = (shows_by, shows_price, is_tight)
             columns = self._columns(*self._shape)
             self.rows_model().set_columns(columns)
             self.layout_of_columns.follow(columns)
@@ -52,7 +52,7 @@ class StepsTable(TickedRowsView):
             return
         super().keyPressEvent(event)
 
-    def _columns(self, shows_by: bool, shows_price: bool) -> Sequence[Column]:
+    def _columns(self, shows_by: bool, shows_price: bool, is_tight: bool) -> Sequence[Column]:
         person = Column(
             key="name", title=lambda: _("Person"), second=words.firm_text, kind="two_lines", width=160, min_width=120,
             stretch=1, tip=lambda step: "\n".join(filter(None, (step.name, words.firm_text(step)))),
@@ -64,7 +64,7 @@ class StepsTable(TickedRowsView):
         )  # fmt: skip
         deed = Column(
             key="deed", title=lambda: _("What will be done"), kind="pill",
-            width=200 if shows_price and shows_by else 180,
+            width=120 if is_tight else 200 if shows_price and shows_by else 180,
             text=self._deed, tip=self._deed, tone=lambda step: _look(step)[0], sign=lambda step: _look(step)[1],
         )  # fmt: skip
         return (tick_column(_is_ticked), person, *[by] * shows_by, *[price] * shows_price, deed)

@@ -48,3 +48,10 @@ class PastedPane(Panel):
             mark.format.setForeground(look.color("accent_text" if tone == "accent" else tone))
             marks.append(mark)
         self.edit.setExtraSelections(marks)
+
+    def show_line(self, step: Step | None) -> None:
+        """Bring the words that a line was read from in sight, unless the text is being edited; its cursor stays."""
+        if step is not None and step.line.span is not None and not self.edit.hasFocus():
+            block = self.edit.document().findBlockByNumber(self.edit.toPlainText().count("\n", 0, step.line.span[0]))
+            if not self.edit.viewport().rect().contains(self.edit.cursorRect(QTextCursor(block))):
+                self.edit.verticalScrollBar().setValue(block.firstLineNumber() - 1)
