@@ -138,6 +138,18 @@ def test_the_text_stays_in_sight_of_who_chooses_a_namesake(screen: Screen, hands
     hands.press("Esc")
 
 
+def test_the_bar_of_a_coming_event_shows_the_places_taken(screen: Screen, app: Application) -> None:
+    event_id = app.events.create_event(draft("Soirée", date(2027, 6, 22), capacity=2))
+    screen.page.show_record(event_id)
+    bar, filled = screen.page.panel._bar, []
+    for name in ("Luc Roy", "Zoé Lenoir"):
+        app.events.register(Register(event_id=event_id, name=name))
+        screen.settle()
+        image = bar.grab().toImage()
+        filled += [image.pixel(image.width() * at // 4, image.height() // 2) for at in (1, 3)]
+    assert [each == filled[0] for each in filled] == [True, False, True, True]
+
+
 def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, hands: Hands, app: Application) -> None:
     hands.type("Paul Ravel, Corail Interactive")
     hands.press("Return")

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import WritingToGuests
-from secretariat.events.rows import EventSheet, RegistrationCounts
+from secretariat.events.rows import EventRow, EventSheet
 from secretariat.events.rules import EventKind, EventStatus, RegistrationState
 from secretariat.ui.context import UiContext
 from secretariat.ui.draw import BarPart
@@ -100,7 +100,7 @@ class EventPanel(SidePanel):
         price = words.prices(sheet)
         self._price.setText(price)
         self._price_row.setVisible(bool(price))
-        self._show_counts(event.counts, event.status is EventStatus.HELD)
+        self._show_counts(event)
         people = [row for row in sheet.registrations if row.state is not RegistrationState.CANCELLED]
         self.write.setEnabled(bool(people))
         self.half_days.setVisible(event.kind is EventKind.TRAINING)
@@ -118,7 +118,9 @@ class EventPanel(SidePanel):
         if self.sheet is not None:
             self._context.go_to(WritingToGuests(self.sheet.row.id))
 
-    def _show_counts(self, counts: RegistrationCounts, is_over: bool) -> None:
+    def _show_counts(self, event: EventRow) -> None:
+        """The bar is that of the places until people arrive, then that of who came."""
+        counts, is_over = event.counts, event.status is EventStatus.HELD
         missing = counts.expected + (counts.absent if is_over else 0)
         shown = (
             ("registered", counts.registered, ngettext("registered", "registered", counts.registered)),
@@ -137,14 +139,15 @@ class EventPanel(SidePanel):
             figure.setText(str(count))
             under.setText(word)
             said.append(f"{count} {word}")
-        self._bar.set_parts(
-            [
+        if counts.present or is_over or event.status is EventStatus.RUNNING:
+            total, parts = counts.registered, [
                 BarPart(value=counts.present, token="ok_fill", text=shown[1][2]),
                 BarPart(value=counts.excused, token="neutral_fill", text=shown[3][2]),
-            ],
-            total=max(counts.registered, 1),
-            sentence=", ".join(said),
-        )
+            ]  # fmt: skip
+        else:
+            total, parts = event.capacity or 0, [BarPart(value=counts.taken, token="accent", text=shown[2][2])]
+        self._bar.set_parts(parts, total=max(total, counts.taken, 1), sentence=", ".join(said))
+        self._bar.setVisible(bool(total))
 
     def _open_more(self) -> None:
         self.menu_asked.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 2)))
