@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text, money
 from secretariat.base.i18n import N_, _, ngettext
-from secretariat.cli.console import say, say_json, say_table
+from secretariat.cli.console import complain, say, say_json, say_table
 from secretariat.cli.context import CommandContext, command, whole_number
 
 if TYPE_CHECKING:
@@ -29,6 +29,7 @@ def add_command(events: Any) -> None:
 def import_people(context: CommandContext, arguments: Any) -> None:
     """``events import``; nobody can be asked, so lines that are to be chosen are left out, and told."""
     from secretariat.events.commands.tickets import TakeList
+    from secretariat.events.phrases import doubt_text
     from secretariat.events.rules.lists import words
     from secretariat.events.rules.lists.planning import plan
     from secretariat.events.rules.lists.steps import Answers, Deed
@@ -41,6 +42,8 @@ def import_people(context: CommandContext, arguments: Any) -> None:
     sheet = tickets.examine(asked)
     if not sheet.ground.lines:
         raise Refusal(N_("Nobody is named in this list: one name a line is enough."))
+    if doubt := doubt_text(sheet):
+        complain(doubt)
     taken = None if arguments.dry_run else tickets.take_list(asked)
     planned, promoted = (taken.plan, taken.promoted) if taken else (plan(sheet.ground, Answers()), ())
     if arguments.json:

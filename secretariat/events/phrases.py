@@ -1,8 +1,10 @@
-"""The texts of letters about an event, and what they may say of it."""
+"""The texts of letters about an event, what they may say of it, and the doubt about a list."""
 
 from __future__ import annotations
 
-from secretariat.base.i18n import N_
+from secretariat.base.formats import long_date
+from secretariat.base.i18n import N_, _
+from secretariat.events.rows.tickets import ListSheet
 from secretariat.mailing.phrases.fields import with_common
 from secretariat.mailing.phrases.wordings import MergeField, Origin, Place, WordingKind
 
@@ -51,3 +53,14 @@ REMINDER = WordingKind(
 CHANGE = WordingKind(name="event_change", label=N_("Change of the event"), fields=_FIELDS, places=(LINK,))
 THANKS = WordingKind(name="thanks", label=N_("Thanks"), fields=_FIELDS, places=(LINK,))
 WORDINGS = (INVITATION, REGISTRATION, REMINDER, CHANGE, THANKS)
+
+
+def doubt_text(sheet: ListSheet) -> str:
+    """Why a list may be that of another event, or nothing."""
+    if sheet.elsewhere:
+        return _("Tickets of this list are registered for “{title}” already: is this the right event? "
+                 "Their money would count twice.", title=sheet.elsewhere)  # fmt: skip
+    if sheet.named:
+        return _("This file seems to be that of “{title}”, on {day}: is this the right event?",
+                 title=sheet.named.title, day=long_date(sheet.named.starts_on))  # fmt: skip
+    return ""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
@@ -19,6 +20,7 @@ from secretariat.base.progress import Progress
 from secretariat.directory.places import OneEvent, WritingToGuests
 from secretariat.events.commands import Register
 from secretariat.events.commands.tickets import TakeList
+from secretariat.events.phrases import doubt_text
 from secretariat.events.rules import RegistrationState
 from secretariat.store.store import Store
 from secretariat.ui.events.lists.dialog import ListDialog
@@ -136,6 +138,18 @@ def test_the_text_stays_in_sight_of_who_chooses_a_namesake(screen: Screen, hands
     hands.type("12")
     assert dialog.current().who.organisation_name == "Corail Interactive", "a choice can be put right"
     hands.press("Esc")
+
+
+@pytest.mark.parametrize(
+    ("name", "is_told"),
+    [("export-soiree-des-voeux", True), ("billets-2027-06-22", False), ("liste-des-inscrits", False),
+     ("atelier-facture-electronique-et-soiree-des-voeux", False)],
+)  # fmt: skip
+def test_a_file_that_names_another_event_is_told(app: Application, name: str, is_told: bool) -> None:
+    app.events.create_event(draft("Soirée des vœux", date(2027, 6, 22)))
+    asked = of_file(1, HELLOASSO, TWELVE[2])
+    sheet = app.tickets.examine(replace(asked, file=replace(asked.file, name=f"{name}.csv")))
+    assert ("Soirée des vœux" in doubt_text(sheet)) is is_told
 
 
 def test_the_bar_of_a_coming_event_shows_the_places_taken(screen: Screen, app: Application) -> None:

@@ -16,6 +16,7 @@ class ListSheet:
     currency: str
     ground: Ground
     elsewhere: str = ""  # the title of another event that has tickets of this list already
+    named: EventRow | None = None  # another event, which the file names
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -26,14 +26,14 @@ from secretariat.events.rules.lists.columns import held_in, with_all_rows
 from secretariat.events.rules.lists.planning import plan
 from secretariat.events.rules.lists.recognising import Sort
 from secretariat.events.rules.lists.steps import ADDING, Deed, Ground, Plan, Seat, Step
-from secretariat.events.rules.lists.which import likeness, said_of_event
+from secretariat.events.rules.lists.which import likeness, names, said_of_event
 from secretariat.events.service.desk import RegistrationsClosed, locked, promote_waiting
 from secretariat.members.changes.persons import contact_row, person_row
 from secretariat.members.commands import NewContact
 from secretariat.members.records import Contact, Party
 from secretariat.members.rules.names import split_full_name
 from secretariat.notes.records import Task
-from secretariat.store.units import WriteUnit
+from secretariat.store.units import ReadUnit, WriteUnit
 
 _LONGEST_TASK = 200
 _YEAR = timedelta(days=365)
@@ -59,9 +59,17 @@ class ListActions(Actions):
         then the nearest. Raises as :meth:`open_list`."""
         file = self.open_list(source, progress)
         with self._store.read() as unit:
-            today = self._today(unit)
-            rows = reads.event_rows(unit.session, today - _YEAR, today + _YEAR, now=self._store.clock.now())
+            return self._likeliest(unit, said_of_event(file.name, file.table, file.held))
+
+    def _named_instead(self, unit: ReadUnit, file: ListFile, event: EventRow) -> EventRow | None:
         said = said_of_event(file.name, file.table, file.held)
+        own = likeness(said, event.title, event.starts_on)
+        named = (row for row in self._likeliest(unit, said) if names(said, row.title))
+        return next((row for row in named if likeness(said, row.title, row.starts_on) > own), None)
+
+    def _likeliest(self, unit: ReadUnit, said: str) -> tuple[EventRow, ...]:
+        today = self._today(unit)
+        rows = reads.event_rows(unit.session, today - _YEAR, today + _YEAR, now=self._store.clock.now())
 
         def rank(row: EventRow) -> tuple[int, int]:
             ahead = (row.starts_on - today).days
@@ -80,6 +88,7 @@ class ListActions(Actions):
             row = reads.event_row(session, command.event_id, now=now)
             found = ground(session, _not_cancelled(unit.get(Event, row.id)), command, now)
             return ListSheet(event=row, currency=reads.zone_and_currency(session)[1], ground=found,
+                             named=self._named_instead(unit, command.file, row) if command.file else None,
                              elsewhere=taken_elsewhere(session, row.id, found))  # fmt: skip
 
     @collector_paused()

@@ -24,5 +24,15 @@ def said_of_event(file_name: str, table: Table, held: Sequence[Held]) -> str:
 
 def likeness(said: str, title: str, day: date) -> int:
     """How many telling words of a title stand among those that were ``said``; its day counts for two."""
-    shared = {word for word in words(title) if len(word) >= _SHORTEST} & set(said.split())
+    shared = _telling(title) & set(said.split())
     return len(shared) + _DAY * any(day.strftime(way) in said for way in ("%Y %m %d", "%d %m %Y", "%Y%m%d"))
+
+
+def names(said: str, title: str) -> bool:
+    """Whether most of a title was ``said``. A day alone names nothing: it may be that of the export."""
+    telling = _telling(title)
+    return 2 * len(telling & set(said.split())) > len(telling)
+
+
+def _telling(title: str) -> set[str]:
+    return {word for word in words(title) if len(word) >= _SHORTEST}

@@ -16,7 +16,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, pgettext
 from secretariat.directory.places import WritingToGuests
 from secretariat.events.commands.tickets import ListFile, TakeList
-from secretariat.events.phrases import REGISTRATION
+from secretariat.events.phrases import REGISTRATION, doubt_text
 from secretariat.events.rows.tickets import ListSheet, ListTaken
 from secretariat.events.rules.lists.columns import NAMING
 from secretariat.events.rules.lists.planning import plan
@@ -126,10 +126,7 @@ class ListDialog(ListFrame):
         self.sheet, self._shown, self.table.currency = sheet, asked, sheet.currency
         self.busy.hide()
         warnings = list(asked.file.table.warnings) if asked.file and asked.file.is_told else []
-        if sheet.elsewhere:
-            warnings.append(_("Tickets of this list are registered for “{title}” already: is this the right event? "
-                              "Their money would count twice.", title=sheet.elsewhere))  # fmt: skip
-        self.say_problem(" ".join(warnings), "warn")
+        self.say_problem(" ".join(filter(None, (*warnings, doubt_text(sheet)))), "warn")
         self.say_event(sheet, asked.file)
         self.plan = plan(sheet.ground, self._asked.answers)
         if not self.is_of_file:
