@@ -366,14 +366,17 @@ def test_a_wide_window_shows_e_mail_and_college(page: MembersPage, qtbot: Any) -
     qtbot.waitUntil(lambda: "email" in [column.key for column in page.view.shown_columns()])
 
 
-def test_on_a_narrow_window_the_panel_covers_the_list_until_escape(page: MembersPage, qtbot: Any) -> None:
+def test_on_a_narrow_window_the_panel_stands_beside_a_brief_list_until_escape(page: MembersPage, qtbot: Any) -> None:
     page.resize(900, 451)
     assert not page.split.is_panel_shown
+    columns = page.view.shown_columns()
     qtbot.keyClick(page.view, Qt.Key.Key_Return)
     assert page.split.is_panel_shown
-    assert page.left.width() == 900
+    qtbot.waitUntil(lambda: page.left.width() == page.right.x() - 1)
+    assert [each.key for each in page.view.shown_columns()] == ["number", "name", "status"]
     page.step_back()
-    assert not page.split.is_panel_shown
+    assert (page.split.is_panel_shown, page.view.shown_columns()) == (False, columns)
+    qtbot.waitUntil(lambda: page.left.width() == 900)
 
 
 def test_the_foot_counts_what_is_shown_while_a_member_is_edited(page: MembersPage, qtbot: Any) -> None:

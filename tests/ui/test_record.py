@@ -12,6 +12,7 @@ from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt, QUrl
 from PySide6.QtGui import QDragEnterEvent, QDropEvent
 from PySide6.QtWidgets import QApplication
 
+from secretariat.base.formats import phone
 from secretariat.directory.places import Home, InJournal, Members, NewTask, NotingCall
 from secretariat.directory.rows import JournalLine
 from secretariat.members.commands import EditMember
@@ -19,6 +20,7 @@ from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.notes.journal import PAGE, JournalView
+from secretariat.ui.widgets.lines import Fact
 from tests.ui.forms import members
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
@@ -58,6 +60,18 @@ def test_a_call_is_noted_once_with_the_task_that_was_shown(opened: MainWindow, p
     assert (page.app.notes.notes_of(row.id), page.inspector.box.isVisible()) == ((), False)
 
 
+@pytest.mark.parametrize("size", [(1366, 728), (911, 485)])
+def test_the_telephone_is_in_sight_once(
+    opened: MainWindow, page: MembersPage, hands: Hands, size: tuple[int, int]
+) -> None:
+    opened.resize(*size)
+    hands.press("Up", "Ctrl+J")
+    hands.wait(300)
+    assert page.inspector.box.isVisible()
+    shown = [each for each in page.findChildren(Fact) if each.visibleRegion().boundingRect() == each.rect()]
+    assert [each.text() for each in shown].count(phone(page.sheet.detail.phone)) == 1
+
+
 def test_a_draft_stays_with_its_member_and_so_does_a_task_left_out(page: MembersPage, hands: Hands) -> None:
     composer, row = page.inspector.composer, page.view.current_row()
     hands.press("Ctrl+J", "Ctrl+Return")
@@ -78,8 +92,8 @@ def test_a_second_line_enlarges_the_record_and_echap_gives_the_list_back(
 ) -> None:
     opened.resize(*size)
     hands.wait()
-    columns, inspector = page.view.shown_columns(), page.inspector
     hands.press("Ctrl+J")
+    columns, inspector = page.view.shown_columns(), page.inspector
     hands.type("Rappeler")
     hands.press("Return")
     hands.type("ok")

@@ -24,7 +24,7 @@ class Arrangement(QObject):
     def __init__(self, page: MembersPage) -> None:
         super().__init__(page)
         self._page = page
-        self._columns_before: dict[str, Any] | None = None  # while the record is enlarged
+        self._columns_before: dict[str, Any] | None = None  # while the list is brief
         self._list_width = _LIST_WIDTH
         self._is_panel_wanted = True
         self._is_put_aside = False
@@ -91,7 +91,7 @@ class Arrangement(QObject):
         """Leave the room to the list."""
         self.set_large(False)
         self._is_panel_wanted = False
-        self._page.split.hide_panel()
+        self._hide_panel()
         self._page.view.setFocus()
 
     def put_aside(self) -> None:
@@ -124,31 +124,47 @@ class Arrangement(QObject):
         page = self._page
         if is_large == page.inspector.is_large or page.editing.is_open:
             return
+        page.inspector.set_large(is_large)
+        self.open_panel()
+
+    @property
+    def is_brief(self) -> bool:
+        """Whether the record leaves the list room for its numbers, names and states only."""
+        return self._columns_before is not None
+
+    def _set_brief(self, is_brief: bool) -> None:
+        page = self._page
+        if not (is_brief or self.is_brief):
+            return
         self._is_arranging = True
-        if is_large:
+        if not self.is_brief:
             self._columns_before = page.view.columns_state()
             for each in sorted(page.model.columns, key=lambda each: not each.is_brief):
                 page.view.layout_of_columns.set_shown(each.key, each.is_brief and each.key != "city")
-        else:
+        elif not is_brief:
             page.view.restore_columns_state(self._whole_columns())
             self._columns_before = None
+        page.view.layout_of_columns.set_shown("tick", not page.inspector.is_large)
         self._is_arranging = False
-        page.inspector.set_large(is_large)
         page.footing.say_counts()
-        self.open_panel()
 
     def _whole_columns(self) -> dict[str, Any]:
-        """The columns as they were before the record was enlarged, sorted as they are now."""
+        """The columns as they were before the list was brief, sorted as they are now."""
         before, now = self._columns_before, self._page.view.columns_state()
         return {**before, "sort": now.get("sort", [])} if before else {}
 
+    def _hide_panel(self) -> None:
+        self._page.split.hide_panel()
+        self._set_brief(False)
+
     def _show_panel(self) -> None:
         page = self._page
+        self._set_brief(page.inspector.is_large or page.split.is_narrow)
         self._list_width = page.split.list_width or self._list_width
         if page.inspector.is_large:
             page.split.widen_panel(self._list_width, theme.current().px(_RECORD_WIDTH))
         else:
-            page.split.show_panel(WIDE_WIDTH if page.split.is_wide else WIDTH)
+            page.split.show_panel(WIDE_WIDTH if page.split.is_wide else WIDTH, is_beside=True)
         self._show_list(not (page.inspector.is_large and page.split.is_narrow))
 
     def _show_list(self, is_shown: bool) -> None:
@@ -163,27 +179,27 @@ class Arrangement(QObject):
     def arrange(self, *, keeps_panel: bool = False) -> None:
         """Follow the width of the window: what the panel does, which columns there is room for.
 
-        With ``keeps_panel`` one that was opened over the list of a narrow window stays.
+        With ``keeps_panel`` one that was opened in a narrow window stays.
         """
         page = self._page
         if page.editing.is_open:
             return
-        if not self._has_chosen and not page.inspector.is_large:
+        is_beside = self._is_panel_wanted and not self._is_put_aside and not page.split.is_narrow
+        if is_beside or page.inspector.is_large or (keeps_panel and page.split.is_panel_shown):
+            self._show_panel()
+        else:
+            self._hide_panel()
+        if not self._has_chosen and not self.is_brief:
             self._is_arranging = True
             for key in WIDE_COLUMNS:
                 useful = key != "college" or bool(page.setting.colleges)
                 page.view.layout_of_columns.set_shown(key, page.split.is_wide and useful)
             self._is_arranging = False
-        is_beside = self._is_panel_wanted and not self._is_put_aside and not page.split.is_narrow
-        if is_beside or page.inspector.is_large or (keeps_panel and page.split.is_panel_shown):
-            self._show_panel()
-        else:
-            page.split.hide_panel()
 
     def columns_changed(self) -> None:
         """Notice that the user chose other columns than those the width gives."""
         page = self._page
-        if not self._is_arranging and not page.editing.is_open and not page.inspector.is_large:
+        if not self._is_arranging and not page.editing.is_open and not self.is_brief:
             shown = {column.key for column in page.view.shown_columns()}
             delivered = {column.key for column in page.model.columns if not column.is_hidden} - {"tick"}
             automatic = delivered | (set(WIDE_COLUMNS) if page.split.is_wide else set())

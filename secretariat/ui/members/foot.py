@@ -81,7 +81,7 @@ class Foot(QObject):
         """Count what is shown again; a long list is counted away from the window."""
         page = self.page
         rows, shown, found = page.model.rows, page.view.shown_rows(), page.model.found_rows(ignoring="state")
-        code, with_dues, is_brief = page.setting.currency, not page.editing.is_open, page.inspector.is_large
+        code, with_dues, is_brief = page.setting.currency, not page.editing.is_open, page.arrangement.is_brief
         saved_at = "" if is_brief else self.saved_at
         self._asked += 1
         asked = self._asked

@@ -13,7 +13,7 @@ from secretariat.ui.draw import PillSpec
 from secretariat.ui.members import words
 from secretariat.ui.widgets.basics import Avatar, column, label, row
 from secretariat.ui.widgets.elided import ElidedLabel
-from secretariat.ui.widgets.lines import PillFlow
+from secretariat.ui.widgets.lines import Fact, PillFlow
 from secretariat.ui.widgets.panels import Panel
 
 _NOT_YET = (State.PROSPECT, State.CANDIDATE)
@@ -30,8 +30,9 @@ class Identity(Panel):
         self._short_name.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
         self._facts, self.pills = ElidedLabel("", "small"), PillFlow()
         self._title = row(self.name, self._short_name, spacing=12)
-        head = row((self._avatar, Qt.AlignmentFlag.AlignTop), (column(self._title, self._facts, spacing=2), 1),
-                   spacing=12)  # fmt: skip
+        self.phone = Fact("phone")
+        names = column(self._title, self._facts, self.phone, spacing=2)
+        head = row((self._avatar, Qt.AlignmentFlag.AlignTop), (names, 1), spacing=12)
         self.add(head, self.pills, row(*actions, None))
         self._short_name.hide()
 

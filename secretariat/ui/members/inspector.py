@@ -142,7 +142,7 @@ class MemberInspector(Inspector):
     def _build_facts(self) -> None:
         self._address, self._phone, self._website = Fact("pin"), Fact("phone"), Fact("globe")
         self._mail, self._identifier, self._represents = Fact("mail"), Fact("building"), Fact("people")
-        for fact in (self._address, self._phone, self._identifier, self._website):
+        for fact in (self._address, self._phone, self.identity.phone, self._identifier, self._website):
             fact.clicked.connect(self._copy(fact))
         self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
         section = Section(_("Contact details"))
@@ -280,7 +280,7 @@ class MemberInspector(Inspector):
         second = " · ".join(part for part in (town, place) if part)
         self._address.set_fact(street or second, second if street else "", hint=copy)
         phone = detail.phone or detail.mobile
-        self._phone.set_fact(formats.phone(phone) if phone else "", hint=copy)
+        self._show_phone(formats.phone(phone) if phone else "")
         self._website.set_fact(detail.website.removeprefix("https://").removeprefix("http://").rstrip("/"), hint=copy)
         self._mail.set_fact(detail.email, hint=_("Click to write"))
         identifier = ""
@@ -293,6 +293,12 @@ class MemberInspector(Inspector):
         represented = ", ".join(contact.name for contact in detail.represents if contact.is_present(self.setting.today))
         self._represents.set_fact(represented, hint=copy)
         self._nothing.setVisible(not (street or second or phone or detail.website or detail.email or identifier))
+
+    def _show_phone(self, number: str) -> None:
+        """Under the name where the panel is so low that the contact details are out of sight."""
+        is_above = self.panel.height() < theme.current().px(_LOW) and not self.is_large
+        for fact, is_shown in ((self.identity.phone, is_above), (self._phone, not is_above)):
+            fact.set_fact(number if is_shown else "", hint=_("Click to copy"))
 
     def _show_domains(self, detail: MemberDetail) -> None:
         pills = [PillSpec(text=name) for name in detail.domains[:_DOMAINS_SHOWN]]
@@ -334,6 +340,8 @@ class MemberInspector(Inspector):
         """Keys that no part of the record took: Échap comes back one step, the arrows go to another member."""
         if event.type() == QEvent.Type.Resize and self.is_large:
             self.journal.set_low(self.panel.height() < theme.current().px(_LOW))
+        elif event.type() == QEvent.Type.Resize:
+            self._show_phone(self._phone.text() or self.identity.phone.text())
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
         is_typing = self.composer.isAncestorOf(self.window().focusWidget() or self)

@@ -28,12 +28,13 @@ class PanelSplit(QWidget):
         self._left, self._right, self._below = left, right, below
         self._asked = self._width = 0
         self.list_width = self._least = 0  # while the panel takes all the rest
-        self._is_narrow = False
+        self._is_narrow = self._is_beside = False
         self._layout_name = ""
         self._splitter = QSplitter(Qt.Orientation.Horizontal)
         self._splitter.setHandleWidth(1)
         self._splitter.setChildrenCollapsible(False)
-        self.setLayout(column(self._splitter, spacing=0))
+        self._box = column(self._splitter, spacing=0)
+        self.setLayout(self._box)
         for part in (left, right):
             part.hide()  # a splitter measures what it shows, long before it has its place: see add_page()
             self._splitter.addWidget(part)
@@ -59,8 +60,9 @@ class PanelSplit(QWidget):
     def is_panel_shown(self) -> bool:
         return not self._right.isHidden()
 
-    def show_panel(self, width: int) -> None:
-        """Show the panel, ``width`` pixels wide when there is room."""
+    def show_panel(self, width: int, *, is_beside: bool = False) -> None:
+        """Show the panel, ``width`` pixels wide when there is room; one that ``is_beside`` never covers the list."""
+        self._is_beside = is_beside
         is_new = self._asked != width or self._right.isHidden() or self.list_width
         self.list_width = 0
         if self._asked != width:
@@ -83,6 +85,7 @@ class PanelSplit(QWidget):
     def hide_panel(self) -> None:
         """Leave the room to the list."""
         self._right.hide()
+        self._leave_room(0)
         self._edge.hide()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -101,6 +104,7 @@ class PanelSplit(QWidget):
             self._cover()
         elif event.oldSize().width() != self.width():
             self._edge.hide()
+            self._leave_room(0)
             self._share()
         name = "narrow" if is_narrow else "wide" if self.is_wide else "plain"
         if name != self._layout_name:
@@ -126,3 +130,7 @@ class PanelSplit(QWidget):
         self._right.raise_()
         self._edge.raise_()
         self._edge.setVisible(self.is_panel_shown)
+        self._leave_room(width + 1 if self._is_beside and self.is_panel_shown and not self.list_width else 0)
+
+    def _leave_room(self, width: int) -> None:
+        self._box.setContentsMargins(0, 0, width, 0)
