@@ -72,6 +72,18 @@ def test_the_telephone_is_in_sight_once(
     assert [each.text() for each in shown].count(phone(page.sheet.detail.phone)) == 1
 
 
+def test_a_call_is_recorded_by_a_key_struck_before_the_members_are_read(opened: MainWindow, hands: Hands) -> None:
+    app = opened.context.opened
+    row = app.directory.rows()[3]
+    caller = app.members.member(row.id).contacts[-1]
+    with hands.slow_computer():
+        opened.go_to(NotingCall(row.id, caller.person_id))
+        hands.type("Rappeler demain")
+        hands.press("Ctrl+Return", "Ctrl+Return")
+    hands.wait(300)
+    assert [each.text for each in app.notes.tasks(row.id)] == [f"Rappeler {caller.name}"]
+
+
 def test_a_draft_stays_with_its_member_and_so_does_a_task_left_out(page: MembersPage, hands: Hands) -> None:
     composer, row = page.inspector.composer, page.view.current_row()
     hands.press("Ctrl+J", "Ctrl+Return")

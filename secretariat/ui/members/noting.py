@@ -32,6 +32,7 @@ from secretariat.ui.notes.journal_pane import JournalPane
 from secretariat.ui.notes.reader import LineReader, Offer
 from secretariat.ui.notes.tasks import edit_task_in_hand
 from secretariat.ui.widgets.plain import PlainMenu
+from secretariat.ui.widgets.recording import records
 from secretariat.ui.widgets.typed_ahead import TypedAhead
 from secretariat.ui.written import write_file
 
@@ -65,8 +66,9 @@ class Noting(QObject):
     def go_to(self, place: OneMember) -> None:
         """A record is being shown: go on to what the place names in it."""
         self._place = place
+        self._ahead.drop()
         if isinstance(place, NotingCall):
-            self._ahead.begin()  # the members may not be read yet, and the caller speaks already
+            self._ahead.begin(anywhere=True)  # the members may not be read yet, and the caller speaks already
         self.arrive()
         if self._place is not None:
             self._page.read_record()
@@ -77,9 +79,10 @@ class Noting(QObject):
         if place is None or inspector.composer.party_id != place.party_id:
             if record:  # it is in no list
                 self._place = None
-                self._ahead.take()
+                self._ahead.drop()
             return
-        typed = self._ahead.take()
+        if record is None and any(map(records, self._ahead.keys)):
+            return  # the tasks of a call name its contact
         inspector.composer.set_caller(place.person_id)
         if isinstance(place, InJournal):
             if record is None:
@@ -91,8 +94,9 @@ class Noting(QObject):
             inspector.journal.view.setFocus()
             for line in named[-1:]:
                 inspector.journal.view.choose(line.key)
-        elif isinstance(place, NotingCall) and self.begin() and typed and inspector.composer.is_open:
-            inspector.composer.text.insertPlainText(typed)
+        elif isinstance(place, NotingCall) and self.begin() and inspector.composer.is_open:
+            self._ahead.replay()
+        self._ahead.drop()
         self._place = None
 
     def begin(self) -> bool:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QWidget
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _, ngettext
@@ -43,6 +43,7 @@ from secretariat.ui.widgets.basics import (
 )
 from secretariat.ui.widgets.panels import framed
 from secretariat.ui.widgets.recording import records
+from secretariat.ui.widgets.typed_ahead import TypedAhead
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -67,13 +68,13 @@ class RepeatDialog(SheetDialog):
         self._draft_name = " ".join(("repeat", *sorted(keys)))
         self.plan: Plan | None = None
         self._job: Job | None = None
-        self._early: list[QKeyEvent] = []  # what was typed before the dates were read
+        self._ahead = TypedAhead(self)  # until the dates are read
         self._overtaken = 0
         self._shows_calendar = False
         self.rule, self.table, self.strip, self.year = RuleBar(context.today), DatesView(), LineStrip(), SeasonView()
         self._build()
         self._connect()
-        self.setFocus()
+        self._ahead.begin()
 
         def read(app: Application) -> tuple[Ground, tuple[Occasion, ...]]:
             ground, models = app.seasons.ground(keys, day)
@@ -135,9 +136,7 @@ class RepeatDialog(SheetDialog):
         self.rule.hour.set_value(self.plan.hour)
         self._begin()
         self.table.take_cursor()
-        early, self._early = self._early, []
-        for event in early:
-            QApplication.sendEvent(self.focusWidget() or self, event)
+        self._ahead.replay()
 
     def _begin(self) -> None:
         assert self.plan is not None
@@ -307,9 +306,9 @@ class RepeatDialog(SheetDialog):
             super().reject()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        if self.plan is None and event.key() != Qt.Key.Key_Escape:
-            self._early.append(QKeyEvent(event.type(), event.key(), event.modifiers(), event.text()))
-        elif records(event):
+        if self._ahead.keeps(event):
+            return
+        if records(event):
             self.submit()
         elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self.table.take_cursor()  # from the rule on to the themes

@@ -61,8 +61,7 @@ def strip_keys(live: LiveSitting, point: Point | None) -> tuple[tuple[str, str],
 def answer_key(page: SittingPage, event: QKeyEvent) -> bool:
     """Do what a key asks for; false when it means nothing here. Letters act outside text fields only."""
     key = event.key()
-    if page.held_keys is not None and event.text() and key != Qt.Key.Key_Escape:
-        page.held_keys.append(event.clone())
+    if event.text() and page.typed_ahead.keeps(event):
         return True
     is_letter = event.text().isalpha() and not typed_digit(event)
     if not is_letter and key not in _SHIFTS and page.spelling.end():

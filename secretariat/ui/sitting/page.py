@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QCoreApplication, QEvent, Qt
+from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
@@ -32,6 +32,7 @@ from secretariat.ui.sitting.wiring import connect
 from secretariat.ui.spelling import Spelling
 from secretariat.ui.widgets.basics import boxed, column, line, row
 from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.typed_ahead import TypedAhead
 
 NARROW, LOW = 1200, 640
 LEFT, NARROW_LEFT = 336, 304
@@ -54,7 +55,7 @@ class SittingPage(Page, TakesScans):
         self.points: tuple[Point, ...] = ()
         self.current = ""
         self.focus_when_read = False
-        self.held_keys: list[QKeyEvent] | None = None
+        self.typed_ahead = TypedAhead(self)  # while a vote is being opened
         self.heard = 0  # the last action of this seat; its notice comes before its answer
         self.screen_window: RoomScreen | None = None
         self.actions_of, self.ways = SittingActions(self), WayActions(self)
@@ -194,19 +195,12 @@ class SittingPage(Page, TakesScans):
             arrival = self.presence.door.arrival.field
             if not (self.focusWidget() is arrival and arrival.text()):  # the rest of a name would be keys of the vote
                 self.take_focus()
-            held, self.held_keys = self.held_keys or [], None
-            for key in held:
-                QCoreApplication.sendEvent(self.focusWidget() or self, key)
+            self.typed_ahead.replay()
 
     def keep_counts(self) -> None:
         """Record at once the counts that are being typed."""
         self.vote.keep_now()
         self.election.keep_now()
-
-    def hold_keys(self) -> None:
-        """A vote is being opened: what is typed meanwhile waits until its counts have the cursor."""
-        self.held_keys = []
-        self.setFocus()
 
     def _part_quorum(self, read: Read) -> QuorumNow | None:
         point = self.point()

@@ -40,7 +40,7 @@ class VoteActions:
             page.focus_when_read = True
             page.load()
 
-        page.hold_keys()
+        page.typed_ahead.begin()
         act(self._context, lambda _progress: self._app.voting.open_vote(resolution_id), owner=page).ended.connect(read)
 
     def way_back(self) -> Callable[[], None]:

@@ -200,7 +200,7 @@ class WayActions:
             page.focus_when_read = True
             page.load()
 
-        page.hold_keys()
+        page.typed_ahead.begin()
         act(self._context, lambda _progress: work(starts_again), on_refused=refused, owner=page).ended.connect(read)
 
     def _starts_again(self) -> bool:
