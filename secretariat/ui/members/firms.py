@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QSize
@@ -67,20 +68,11 @@ def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: C
         size=_size(880, 344, belongings), make=make, send=page.app.lives.change_firm, then=then,
         draft_name=f"firm:{had.contact_id}",
     )  # fmt: skip
-    _promise(dialog)
-    live = Live(dialog, page.context)
-
-    def ask(key: str = "since") -> None:
-        on, joins_id = form.value("since"), form.value("organisation_id")
-        if key in ("since", "organisation_id"):
-            live.ask(lambda app: app.lives.departure(had.contact_id, on, joins_id), belongings.set_departure,
-                     on_refused=_say_nothing)  # fmt: skip
-
-    form.changed.connect(ask)
-    dialog.begin({"since": page.setting.today, **given})
+    values = {"since": page.setting.today, **given}
+    _begin(page, dialog, belongings, values, partial(page.app.lives.departure, had.contact_id), "since",
+           "organisation_id")  # fmt: skip
     if form.value("organisation_id"):
         form.validate("organisation_id")
-    ask()
 
 
 def open_death(page: MembersPage, contact_id: int, then: Callable[[], Any] | None = None) -> None:
@@ -106,18 +98,8 @@ def _death(page: MembersPage, had: Departure, then: Callable[[], Any] | None) ->
         size=_size(780, 270, belongings), make=make, send=page.app.lives.record_death, then=then,
         draft_name=f"death:{had.contact_id}",
     )  # fmt: skip
-    _promise(dialog)
-    live = Live(dialog, page.context)
-
-    def ask(key: str = "died_on") -> None:
-        on = form.value("died_on")
-        if key == "died_on":
-            live.ask(lambda app: app.lives.bereavement(had.contact_id, on), belongings.set_departure,
-                     on_refused=_say_nothing)  # fmt: skip
-
-    form.changed.connect(ask)
-    dialog.begin({"died_on": page.setting.today})
-    ask()
+    values = {"died_on": page.setting.today}
+    _begin(page, dialog, belongings, values, partial(page.app.lives.bereavement, had.contact_id), "died_on")
 
 
 def _size(width: int, above: int, belongings: Belongings) -> QSize:
@@ -125,11 +107,24 @@ def _size(width: int, above: int, belongings: Belongings) -> QSize:
     return QSize(width, theme.current().px(above + _LINE * belongings.line_count))
 
 
-def _promise(dialog: FormDialog) -> None:
-    """The foot says that nothing is final, and the key that records."""
+def _begin(
+    page: MembersPage, dialog: FormDialog, belongings: Belongings, values: dict[str, Any],
+    read: Callable[..., Departure], *keys: str,
+) -> None:  # fmt: skip
+    """What is to be settled is ``read`` from the fields of these ``keys``; the foot says that nothing is final."""
     for at, part in enumerate((Picture("undo"), label(_("Can be undone"), "small"))):
         dialog.footer.insertWidget(at, part)
     dialog.footer.addWidget(KeyCap("Ctrl+Return"))
+    live = Live(dialog, page.context)
+
+    def ask(key: str) -> None:
+        if key in keys:
+            typed = [dialog.form.value(each) for each in keys]
+            live.ask(lambda _app: read(*typed), belongings.set_departure, on_refused=_say_nothing)
+
+    dialog.form.changed.connect(ask)
+    dialog.begin(values)
+    ask(keys[0])
 
 
 def open_becoming(page: MembersPage, person: MemberRow, organisation_id: int | None = None) -> FormDialog:
