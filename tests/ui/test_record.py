@@ -15,12 +15,13 @@ from PySide6.QtWidgets import QApplication
 from secretariat.base.formats import phone
 from secretariat.directory.places import Home, InJournal, Members, NewTask, NotingCall
 from secretariat.directory.rows import JournalLine
-from secretariat.members.commands import EditMember
+from secretariat.members.commands import AddMember, EditMember
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.notes.journal import PAGE, JournalView
 from secretariat.ui.widgets.lines import Fact
+from tests.services.twins_sample import merge
 from tests.ui.forms import members
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
@@ -70,6 +71,26 @@ def test_the_telephone_is_in_sight_once(
     assert page.inspector.box.isVisible()
     shown = [each for each in page.findChildren(Fact) if each.visibleRegion().boundingRect() == each.rect()]
     assert [each.text() for each in shown].count(phone(page.sheet.detail.phone)) == 1
+
+
+@pytest.mark.parametrize("is_typing", [True, False])
+def test_a_note_follows_its_record_into_a_merge(page: MembersPage, hands: Hands, is_typing: bool) -> None:
+    app = page.app
+    kept, absorbed = (
+        app.members.add_member(AddMember(name=name, category_id=app.members.categories()[0].id))
+        for name in ("Zinc", "Plomb")
+    )
+    for party_id, text in ((kept, "Devis"), (absorbed, "Un st")):
+        page.go_to(NotingCall(party_id))
+        hands.wait(300)
+        hands.type(text)
+    if not is_typing:
+        page.go_to(NotingCall(kept))
+    merge(app, kept, absorbed)
+    hands.wait(500)
+    hands.type("and")
+    hands.press("Ctrl+Return")
+    assert ([each.text for each in app.notes.notes_of(kept)], page.context.drafts.names()) == (["Devis\nUn stand"], ())
 
 
 def test_a_call_is_recorded_by_a_key_struck_before_the_members_are_read(opened: MainWindow, hands: Hands) -> None:

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.base.text import bare
 from secretariat.members.reads import present_memberships
-from secretariat.members.records import Membership, NotTwins, Party
+from secretariat.members.records import Membership, NotTwins, Party, PartyMerge
 from secretariat.members.rows import TwinsRow
 from secretariat.members.rules import ENDED, PartyKind
 from secretariat.members.rules.names import LEGAL_FORMS
@@ -79,3 +79,8 @@ def _is_one(one: Any, other: Any) -> bool:
     if one.kind is PartyKind.PERSON:
         return all(both(Party.born_on)) and any(both(Party.born_on, Party.email, Party.postcode))
     return all(both(Party.siret, Party.ridet)) and (all(both(Party.postcode)) or any(both(Party.email)))
+
+
+def survivors(session: Session) -> dict[int, int]:
+    """Of the twins that were merged: the record that was kept, by the one that it absorbed."""
+    return dict(session.execute(select(PartyMerge.absorbed_id, PartyMerge.kept_id)).all())

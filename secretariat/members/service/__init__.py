@@ -25,7 +25,7 @@ from secretariat.members.commands import (
     Readmit,
     SetHeadcount,
 )
-from secretariat.members.reads.twins import told_apart, twins
+from secretariat.members.reads.twins import survivors, told_apart, twins
 from secretariat.members.records import Membership, MembershipState, Party
 from secretariat.members.rows import AdmissionSummary, BulkSummary, MemberDetail, SimilarRow
 from secretariat.members.rules import ENDED, NUMBER_SERIES, PartyKind, State, number_width, party_name
@@ -57,6 +57,7 @@ class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions)
     categories = reading(reads.categories)
     colleges = reading(reads.colleges)
     domains = reading(reads.domains)
+    survivors = reading(survivors)
     twins = reading(twins)
 
     def __init__(

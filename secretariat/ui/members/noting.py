@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -113,6 +114,17 @@ class Noting(QObject):
         else:
             self._context.notify(composer.text.placeholderText(), kind="refused")
         return True
+
+    @contextmanager
+    def following(self, survivors: Mapping[int, int]) -> Iterator[None]:
+        """Around a change of the list: who types for a record that was absorbed goes on in the one that was kept."""
+        composer = self._inspector.composer
+        kept_id, is_typing = survivors.get(composer.party_id or 0), self._page.focusWidget() is composer.text
+        composer.follow_merges(survivors)
+        yield
+        if kept_id and is_typing:
+            self._page.show_record(kept_id)
+            self.go_to(NotingCall(kept_id))
 
     def edit_in_hand(self) -> bool:
         """F2 on a task or on a note; false elsewhere."""

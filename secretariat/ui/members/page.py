@@ -286,11 +286,12 @@ class MembersPage(Page):
         self._is_loaded = True
         self.setting = data.setting
         self.arrangement.follow_fields()
-        self.model.replace(data.rows)
+        with self.noting.following(data.survivors):
+            self.model.replace(data.rows)
         self.toolbar.set_territory(data.setting.territory)
         self.filtering.follow(data.rows)
         self.arrangement.arrange(keeps_panel=not first)
-        wanted, self._wanted_id = self._wanted_id, None
+        wanted, self._wanted_id = data.survivors.get(self._wanted_id or 0, self._wanted_id), None
         if wanted is not None and (self.filtering.is_archived or any(row.id == wanted for row in data.rows)):
             self.show_record(wanted)  # which leaves the records put away
         elif wanted is not None:

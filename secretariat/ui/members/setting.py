@@ -42,6 +42,7 @@ class PageData:
 
     rows: tuple[MemberRow, ...]
     setting: Setting
+    survivors: dict[int, int]
 
 
 def first_setting() -> Setting:
@@ -54,7 +55,8 @@ def read_page(app: Application, *, archived: bool = False) -> PageData:
     """Everything the page shows, or the records put away; to be called away from the GUI thread."""
     app.members.begin_day()  # the window may have been open since yesterday
     sheet = app.association.sheet()
-    return PageData(rows=app.directory.rows(archived=archived), setting=read_setting(app, sheet))
+    rows = app.directory.rows(archived=archived)
+    return PageData(rows=rows, setting=read_setting(app, sheet), survivors=app.members.survivors())
 
 
 def read_setting(app: Application, sheet: AssociationSheet) -> Setting:

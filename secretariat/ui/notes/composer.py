@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from PySide6.QtCore import QRect, Qt, Signal
@@ -160,6 +160,21 @@ class Composer(Panel):
             self.party_id, self._contacts = party_id, ()
             self.person.set_options(())
             self._fill(self._context.drafts.get(self._draft(party_id)) or {})
+
+    def follow_merges(self, survivors: Mapping[int, int]) -> None:
+        """What was typed for a record that another absorbed goes to that one, after its own draft."""
+        drafts = self._context.drafts
+        for absorbed_id, kept_id in survivors.items():
+            draft = drafts.get(self._draft(absorbed_id))
+            if draft is None or (absorbed_id == self.party_id and self.sending.job is not None):
+                continue
+            if own := drafts.get(self._draft(kept_id)):
+                draft = own | {"text": f"{own['text']}\n{draft['text']}"}
+            draft["person_id"] = survivors.get(draft.get("person_id", 0), draft.get("person_id"))
+            drafts.keep(self._draft(kept_id), draft)
+            drafts.forget(self._draft(absorbed_id))
+            if kept_id == self.party_id:
+                self._fill(draft)
 
     def recall_unless(self, party_id: int) -> None:
         """Another record is gone to: a call that is typed and not noted is told, with the way back to it."""
