@@ -204,6 +204,7 @@ class Application:
             _later("subsidies.entailed:follow_grants"),
             _later("meetings.register.entailed:follow_approvals"),
             _later("reports.entailed:follow_reports"),
+            _later("notes.entailed:follow_deaths"),
         )
         store.checks = (
             _later("books.entailed:refuse_locked"),

@@ -14,9 +14,10 @@ from secretariat.events.commands import CreateEvent, Register
 from secretariat.events.rules import RegistrationState
 from secretariat.lives.commands import BecomeContact, RecordDeath
 from secretariat.lives.rules import CannotMove
-from secretariat.members.commands import AddConsent, AddMember
+from secretariat.members.commands import AddConsent, AddMember, ChangeState
 from secretariat.members.records import Consent
 from secretariat.members.rules import PartyKind, Role, State
+from secretariat.notes.commands import SaveTask
 from tests.helpers.tables import assert_undoable
 from tests.services.test_changing_firm import Marc, mandates, marc, move, tasks
 
@@ -96,3 +97,21 @@ def test_a_death_is_recorded_once(app: Application) -> None:
     dies(app, he)
     with pytest.raises(CannotMove):
         dies(app, he, died_on=app.today - timedelta(days=3))
+
+
+@pytest.mark.parametrize("is_contact", [True, False])
+def test_no_task_sends_anybody_to_the_dead_unawares(app: Application, is_contact: bool) -> None:
+    he, category = marc(app), app.members.categories()[0].id
+    person = app.members.add_member(AddMember(kind=PartyKind.PERSON, last_name="Vieux", category_id=category))
+    firm, other = he.members["Brume"], he.members["Bocage"]
+    for party_id, text in ((person, "Rendre 45 €"), (firm, "Rappeler M. Vieux"), (firm, "Devis"), (other, "Vieux")):
+        app.notes.save_task(SaveTask(party_id=party_id, text=text))
+    app.lives.become_contact(BecomeContact(person_id=person, organisation_id=firm, since=date(2025, 1, 1)))
+    if is_contact:
+        he = replace(he, contact=app.members.member(firm).contacts[-1].id)
+        assert_undoable(app, lambda: dies(app, he, successor_id=None))
+    else:
+        dead = ChangeState(party_id=person, state=State.DECEASED, since=app.today)
+        assert_undoable(app, lambda: app.members.change_state(dead))
+    told = "À revoir après le décès\xa0: "
+    assert {*tasks(app)} >= {f"{told}Rendre 45 €", f"{told}Rappeler M. Vieux", "Devis", "Vieux"}

@@ -21,6 +21,7 @@ from secretariat.members.changes.editing import end_contact
 from secretariat.members.changes.states import move_state
 from secretariat.members.records import Consent, Contact
 from secretariat.members.rules import State
+from secretariat.notes.changes import mark_tasks_of_dead
 from secretariat.store.units import WriteUnit
 
 GivePlaces = Callable[[WriteUnit, Event], Sequence[Promoted]]
@@ -39,6 +40,7 @@ def record_death(unit: WriteUnit, command: RecordDeath, today: date, add_item: A
         said = N_("{person} is known there since {date} only: choose a later day.")
         raise Invalid({"died_on": Refusal(said, person=had.name, date=short_date(contact.since))})
     unit.label(N_("Death of {person} recorded"), person=had.name)
+    mark_tasks_of_dead(unit, person_id)
     for post in posts(session, person_id, day):
         there = had if post is contact else departure(session, post.id, day, today)
         successor_id = command.successor_id if post is contact else None
