@@ -110,7 +110,7 @@ class Application:
     books: BooksService = _service(
         "books.service:BooksService",
         volunteered="bodies.reads.hours:volunteered",
-        for_places="events.reads.tickets:noted_between",
+        for_places="events.reads.tickets:in_no_account",
     )
     events: EventsService = _service("events.service:EventsService")
     attendance: AttendanceService = _service("events.service.attendance:AttendanceService")

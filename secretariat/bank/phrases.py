@@ -10,7 +10,7 @@ from secretariat.bank.rows import AccountFinding, TakenFile, TakenStatement
 from secretariat.bank.rules import FindingKind
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Movement
-from secretariat.bank.rules.proposals import Clue, Proof, Proposal, Share
+from secretariat.bank.rules.proposals import Clue, Proof, Proposal, Share, gathered
 from secretariat.base.formats import date_text, enumeration, money, month_year, short_date
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.base.money import EUR, XPF, Currency
@@ -150,7 +150,7 @@ def share_texts(share: Share) -> tuple[str, str]:
 
 def shares_text(shares: Sequence[Share]) -> str:
     """All that a line is, on one line."""
-    return " + ".join(" · ".join(filter(None, share_texts(share))) for share in shares)
+    return " + ".join(" · ".join(filter(None, share_texts(share))) for share in gathered(shares))
 
 
 def done_text(line: Movement, shares: Sequence[Share], currency: str) -> str:

@@ -151,7 +151,7 @@ def test_money_that_the_bank_shows_too_counts_once(paid: list[tuple[int, Payment
     seen = [
         each._replace(id=None)
         for each, (*_said, is_seen) in zip(noted, paid, strict=True)
-        if is_seen and (each.is_online or each.method in (PaymentMethod.TRANSFER, PaymentMethod.UNKNOWN))
+        if is_seen
     ]
     assert (paid_of([*noted, *seen]), paid_of(seen)) == tuple(sum(each.amount for each in one) for one in (noted, seen))
 

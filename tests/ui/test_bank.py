@@ -12,11 +12,14 @@ from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.application import Application
 from secretariat.bank.rules.kinds import Heading, MatchKind
+from secretariat.bank.rules.proposals import classed
 from secretariat.base.formats import date_text, month_year
+from secretariat.base.money import EUR
 from secretariat.directory.places import BankLines, Home, MembersImport, Payments
 from secretariat.dues.commands import AdjustDue, CancelPayment
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import PaymentMethod
+from secretariat.ui.bank.sharing import SharingCard
 from secretariat.ui.bank.view import BankView
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
@@ -176,6 +179,14 @@ def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
     assert view.line.sharing is not None
     assert "à répartir" in view.line.sharing.problem.text.text()
     assert (view.line.sharing.parts[0].amount.value(), len(an_app(opened).bank.waiting())) == (12, 5)
+
+
+def test_a_share_that_is_typed_over_still_pays_its_place(opened: MainWindow, view: BankView) -> None:
+    row = next(each for each in an_app(opened).bank.waiting() if each.line.amount > 0)
+    share = classed(row.line.amount, Heading.EVENT, "Atelier")._replace(registration_id=7)
+    card = SharingCard(row, [share], (), EUR)
+    card.setParent(view)
+    assert card.parts[0].share() == share
 
 
 def test_who_accepts_what_a_colleague_just_did_is_told(opened: MainWindow, hands: Hands, view: BankView) -> None:

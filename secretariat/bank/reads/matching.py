@@ -83,6 +83,7 @@ def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, 
             Share(
                 match.kind, match.amount, payment_id=match.payment_id, slip_id=match.slip_id, heading=match.heading,
                 label=match.label, name=name, number=number, refund_id=match.refund_id,
+                registration_id=match.registration_id,
             )
         )  # fmt: skip
     return tuple(

@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.bank.rules.kinds import Heading
+from secretariat.dues.rules import PaymentMethod
 
 
 class Movement(NamedTuple):
@@ -119,7 +120,8 @@ class Kept(NamedTuple):
 class Ticket(NamedTuple):
     """What is paid at once for an event: its ``places`` are registrations, each with its part of the ``price``.
 
-    A transfer may be it when it bears one of the ``names``.
+    A transfer may be it when it bears one of the ``names``; what was handed over ``since`` a day, a line that tells
+    the same ``means``. Below zero it goes back: given back, or as a cheque that ``is_unpaid``.
     """
 
     email: str
@@ -127,6 +129,9 @@ class Ticket(NamedTuple):
     title: str
     places: tuple[tuple[int, Decimal], ...] = ()
     names: tuple[str, ...] = ()
+    means: PaymentMethod | None = None
+    since: date = date.min
+    is_unpaid: bool = False
 
 
 class Lesson(NamedTuple):

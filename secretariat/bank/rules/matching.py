@@ -86,7 +86,7 @@ class _Matcher:
         self._awaited: defaultdict[Decimal, list[Paid]] = defaultdict(list)
         self._cheques: defaultdict[Decimal, list[Paid]] = defaultdict(list)
         self._paid: defaultdict[tuple[object, Decimal], list[Paid]] = defaultdict(list)  # by member, and by cheque
-        self._tickets = Tickets(known.tickets)
+        self._tickets = Tickets(known.tickets, known.slips)
         self._habits: defaultdict[tuple[str, bool], list[Lesson]] = defaultdict(list)
         self._claimed: set[object] = set()  # by an earlier line, probably
         self._taken: set[object] = set()  # certainly
@@ -110,8 +110,10 @@ class _Matcher:
     def judge(self, line: Movement) -> tuple[Proposal, ...]:
         said = Said(line)
         leads = self._payers.leads(said)
-        found = [*self._as_before(said, leads), *self._hinted(said), *self._tickets.proposals(said)]
-        found += self._online(said)
+        found, places = [*self._as_before(said, leads), *self._hinted(said)], [*self._tickets.proposals(said)]
+        if line.amount > 0 and places and not line.is_online:  # a habit would name the last event, and pay no place
+            found = [each for each in found if each.shares[0].heading is not Heading.EVENT or each.score < PROBABLE]
+        found += (*places, *self._online(said))
         if line.amount > 0:
             found += (*self._owing.proposals(said, leads), *self._deposited(said, leads))
         elif line.amount < 0:

@@ -99,6 +99,15 @@ def is_guess(proposals: Sequence[Proposal]) -> bool:
     return bool(scores) and (scores[0] < NAMED or scores[1:] == scores[:1] or proposals[0].lacks_payments)
 
 
+def gathered(shares: Sequence[Share]) -> list[Share]:
+    """As they are read: the places of one event are one share."""
+    found: dict[object, Share] = {}
+    for at, share in enumerate(shares):
+        key = share.label if share.registration_id else at
+        found[key] = classed(found[key].amount + share.amount, Heading.EVENT, share.label) if key in found else share
+    return list(found.values())
+
+
 def named_clue(name: str) -> Clue:
     """The line names who paid."""
     return Clue(About.NAME, "for", N_("“{name}” is in the text"), {"name": name})

@@ -12,6 +12,7 @@ from secretariat.bank.rules import COMMON
 from secretariat.bank.rules.kinds import Heading
 from secretariat.bank.rules.known import Member, Movement
 from secretariat.base.text import fold, sort_name, words
+from secretariat.dues.rules import PaymentMethod
 
 WHOLE, CUT, PERSON, PARTLY = 86, 84, 82, 60
 """What a name is worth, as a score: all of it, what a bank leaves of it, somebody of the member, half of it."""
@@ -38,6 +39,19 @@ DEBITED = re.compile(r"\b(?:prlv|prelevement)\b")
 CHEQUES = re.compile(r"\b(?:chq|cheques?|remise|bordereau)\b")
 JOINED = re.compile(r"\b(?:adhe|cotis|licence|membre|membership)")
 PAID_OUT = re.compile(r"\b(?:hello ?asso|stripe|lemon ?way)")
+_MEANS = (
+    (PaymentMethod.TRANSFER, re.compile(r"\bvir(?:t|ement)?\b")),
+    (PaymentMethod.CHEQUE, re.compile(r"\b(?:chq|cheques?)\b")),
+    (PaymentMethod.CARD, re.compile(r"\b(?:cb|cartes?|tpe)\b")),
+    (PaymentMethod.CASH, re.compile(r"\b(?:esp|especes?|numeraire|versement|vrst)\b")),
+    (PaymentMethod.CHEQUE, CHEQUES),
+)
+
+
+def means_in(text: str) -> PaymentMethod:
+    """How money moved, as far as the text of its line tells."""
+    folded = fold(text)
+    return next((means for means, sign in _MEANS if sign.search(folded)), PaymentMethod.UNKNOWN)
 
 
 def numbers(folded: str) -> list[str]:

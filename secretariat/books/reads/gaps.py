@@ -85,10 +85,9 @@ def gaps(
     return (*_no_statement(session, stories, span), *missing, *sorted(found, key=lambda gap: [*Lack].index(gap.lack)))
 
 
-def of_places(noted: Decimal, entries: Sequence[Entry]) -> tuple[Gap, ...]:
-    """What was ``noted`` as paid for places in a period beyond what its accounts hold for events (decision 055)."""
-    missing = noted + sum((entry.on_account(Account.EVENTS) for entry in entries), ZERO)
-    return (Gap(lack=Lack.PLACES, amount=missing),) if noted > 0 and missing > 0 else ()
+def of_places(missing: Decimal) -> tuple[Gap, ...]:
+    """What was paid for places in a period and is in no account (decision 055)."""
+    return (Gap(lack=Lack.PLACES, amount=missing),) if missing else ()
 
 
 def _added(lack: Lack, amounts: Sequence[Decimal], pieces: tuple[str, ...] = ()) -> Gap:

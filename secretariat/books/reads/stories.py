@@ -174,6 +174,7 @@ class Stories:
         own = [
             # HelloAsso tells no line for what it pays out: that leaves the account which its payments came to.
             (Account.CARDS if each.heading is Heading.TRANSFER and PAID_OUT.search(fold(row.text))
+             else Account.EVENTS if each.registration_id  # a place that is paid back is no expense
              else account_of(each.heading, each.amount), each.amount)
             for each in matches
             if each.kind in (MatchKind.CLASSED, MatchKind.IGNORED)

@@ -59,7 +59,7 @@ class BooksService(LockActions):
 
     def _accounts(self, unit: ReadUnit, span: Span | None) -> Accounts:
         found = reads.accounts(unit.session, span, self._today(unit))
-        gaps = (*found.gaps, *of_places(self._for_places(unit.session, *found.span), found.entries))
+        gaps = (*found.gaps, *of_places(self._for_places(unit.session, *found.span)))
         return replace(found, gaps=gaps, volunteered=self._volunteered(unit.session, *found.span))
 
     def number_accounts(self, command: NumberAccounts) -> None:

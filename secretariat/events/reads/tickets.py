@@ -13,13 +13,16 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.records import Association
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
+from secretariat.bank.rules.kinds import Heading
+from secretariat.bank.rules.texts import means_in
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.records import Event, EventOption, Registration, RegistrationPayment
-from secretariat.events.rules.tickets import ZERO, Footing, Money, Offer, Prices
+from secretariat.events.rules.tickets import ZERO, Footing, Money, Offer, Prices, unbanked
 from secretariat.members.records import Membership
 from secretariat.members.rules import State
 
 _CHUNK = 500
+_IN_THE_BOX = (PaymentMethod.CASH, PaymentMethod.CHEQUE)
 
 
 def prices_of(session: Session, event: Event) -> Prices:
@@ -63,17 +66,35 @@ def moneys(session: Session, *which: ColumnElement[bool]) -> defaultdict[int, li
     for row in session.scalars(noted):
         found[row.registration_id].append(Money(row.amount, row.paid_on, row.method, row.is_online, row.id, row.ticket))
     lines = (
-        select(Registration.id, BankMatch.amount, BankLine.booked_on, BankAccount.is_online)
+        select(Registration.id, BankMatch.amount, BankLine.booked_on, BankLine.text, BankAccount.is_online)
         .join(BankMatch, BankMatch.registration_id == Registration.id)
         .join(BankLine, BankLine.id == BankMatch.line_id)
         .join(BankAccount, BankAccount.id == BankLine.account_id)
     )
-    for id_, amount, on, is_online in session.execute(lines.where(*which).order_by(BankMatch.id)):
-        found[id_].append(Money(amount, on, PaymentMethod.CARD if is_online else PaymentMethod.TRANSFER, is_online))
+    for id_, amount, on, text, is_online in session.execute(lines.where(*which).order_by(BankMatch.id)):
+        found[id_].append(Money(amount, on, PaymentMethod.CARD if is_online else means_in(text), is_online))
     return found
 
 
-def noted_between(session: Session, first_on: date, last_on: date) -> Decimal:
-    """What was noted as paid for places from one day to another, less what went back."""
-    amounts = select(RegistrationPayment.amount).where(RegistrationPayment.paid_on.between(first_on, last_on))
-    return sum(session.scalars(amounts), ZERO)
+def in_no_account(session: Session, first_on: date, last_on: date) -> Decimal:
+    """What was noted as paid for places from one day to another, and no line of the bank has brought since.
+
+    What was classed under events by hand in those days is taken for it; but a transfer is neither cash nor cheques.
+    """
+    of_days = select(RegistrationPayment.registration_id).where(RegistrationPayment.paid_on.between(first_on, last_on))
+    boxed = sent = ZERO
+    for of_place in moneys(session, Registration.id.in_(of_days.correlate(None))).values():
+        waiting = [each for each in unbanked(of_place) if first_on <= each.on <= last_on]
+        boxed += sum(each.amount for each in waiting if each.method in _IN_THE_BOX)
+        sent += max(ZERO, sum((each.amount for each in waiting if each.method not in _IN_THE_BOX), ZERO))
+    by_hand = select(BankMatch.amount, BankLine.text, BankAccount.is_online).select_from(BankMatch).join(BankLine)
+    by_hand = by_hand.join(BankAccount, BankAccount.id == BankLine.account_id).where(
+        BankMatch.heading == Heading.EVENT, BankMatch.registration_id.is_(None), BankMatch.amount > ZERO,
+        BankLine.booked_on.between(first_on, last_on),
+    )  # fmt: skip
+    for amount, text, is_online in session.execute(by_hand):
+        if is_online or means_in(text) is PaymentMethod.TRANSFER:
+            sent -= amount
+        else:
+            boxed -= amount
+    return max(ZERO, boxed + max(ZERO, sent))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -15,6 +15,8 @@ from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules import CHARGED, EventState, RegistrationState
 
 ZERO = Decimal(0)
+HANDED = (PaymentMethod.CASH, PaymentMethod.CHEQUE, PaymentMethod.CARD)
+"""The means by which money is taken at the door, and reaches the bank in a deposit."""
 YES = N_("Yes")
 """What is answered for an option that is taken."""
 _NO = frozenset(("non", "no", "not", "0", "faux", "false", "aucun", "aucune", "none", "ne", "neant", "ras"))
@@ -95,24 +97,38 @@ class Money(NamedTuple):
 
 
 def paid_of(moneys: Sequence[Money]) -> Decimal:
-    """What a place has received. Money that was noted and that a line of the bank shows too counts once.
+    """What a place has received. Money that was noted and that a line of the bank shows too counts once."""
+    return sum((each.amount for each in (*(each for each in moneys if each.is_at_bank), *unbanked(moneys))), ZERO)
 
-    A line of a ticket site stands for what was noted as paid there, any other for a transfer; either for what was
-    noted without its means.
+
+def unbanked(moneys: Sequence[Money]) -> list[Money]:
+    """What was noted for a place, in or out, and no line of the bank stands for.
+
+    A line stands first for what was noted with its own means; then, unless it is a ticket site's, for a transfer;
+    then for what was noted without its means.
     """
+    rests = [each.amount for each in moneys]
+    pairs = (
+        (rank, at, other)
+        for at, line in enumerate(moneys) if line.is_at_bank
+        for other, noted in enumerate(moneys) if not noted.is_at_bank and (rank := _rank(line, noted))
+    )  # fmt: skip
+    for _first, at, other in sorted(pairs):
+        if rests[at] * rests[other] > 0:
+            same = min(rests[at], rests[other], key=abs)
+            rests[at] -= same
+            rests[other] -= same
+    left = zip(moneys, rests, strict=True)
+    return [each._replace(amount=rest) for each, rest in left if rest and not each.is_at_bank]
 
-    def total(which: Iterable[Money]) -> Decimal:
-        return sum((each.amount for each in which), ZERO)
 
-    noted = [each for each in moneys if not each.is_at_bank]
-    came = [each for each in noted if each.amount > 0]
-    lines = [each for each in moneys if each.is_at_bank]
-    online = total(each for each in lines if each.is_online) - total(each for each in came if each.is_online)
-    by_hand = [each for each in came if not each.is_online]
-    sent = total(each for each in lines if not each.is_online)
-    sent -= total(each for each in by_hand if each.method is PaymentMethod.TRANSFER)
-    untold = total(each for each in by_hand if each.method is PaymentMethod.UNKNOWN)
-    return total(noted) + max(ZERO, max(ZERO, online) + max(ZERO, sent) - untold)
+def _rank(line: Money, noted: Money) -> int:
+    """From 1 on, how well a line stands for what was noted; 0 if it cannot."""
+    if noted.is_online:
+        return int(line.is_online)
+    if noted.method is PaymentMethod.UNKNOWN:
+        return 3
+    return 0 if line.is_online else 1 if line.method is noted.method else 2 * (noted.method is PaymentMethod.TRANSFER)
 
 
 def left_of(price: Decimal, paid: Decimal, kept: Decimal, state: RegistrationState, event: EventState) -> Decimal:

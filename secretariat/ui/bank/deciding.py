@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from secretariat.bank.phrases import amount_text, typed_in
 from secretariat.bank.rows import MatchRow
 from secretariat.bank.rules.kinds import Heading, MatchKind
-from secretariat.bank.rules.proposals import Proposal, Share, classed, is_guess
+from secretariat.bank.rules.proposals import Proposal, Share, classed, gathered, is_guess
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _, pgettext
@@ -198,7 +198,7 @@ class LinePane(Panel):
     def _explained(self, line: MatchRow) -> Card:
         assert line.matched_on is not None
         made = Card(_("Noted on {day} by {name}", day=date_text(line.matched_on), name=line.matched_by), spacing=8)
-        made.add(*(share_line(each, line.currency) for each in line.shares))
+        made.add(*(share_line(each, line.currency) for each in gathered(line.shares)))
         buttons = [] if line.is_locked else [
             button(_("Decide again"), icon="undo", on=partial(self.reopened.emit, line))
         ]

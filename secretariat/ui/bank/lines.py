@@ -11,7 +11,7 @@ from decimal import Decimal
 from secretariat.bank.phrases import amount_text, proof_text, share_texts
 from secretariat.bank.rows import AccountSheet, MatchRow
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.proposals import PROBABLE, TWICE, Proposal
+from secretariat.bank.rules.proposals import PROBABLE, TWICE, Proposal, gathered
 from secretariat.bank.rules.texts import halves
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import _, ngettext, pgettext
@@ -112,7 +112,7 @@ def _state(row: MatchRow) -> State:
         return pgettext("cheque", "Unpaid"), "bad", "act"
     if any(clue.message == TWICE for clue in first.clues):
         return _("Twice"), "bad", "act"
-    return (_("To share"), "warn", "part") if len(first.shares) > 1 else degree(first)
+    return (_("To share"), "warn", "part") if len(gathered(first.shares)) > 1 else degree(first)
 
 
 def _short_day(day: date | None) -> str:

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.bank.phrases import amount_text, clue_text, share_texts
 from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.proposals import Proposal, Share
+from secretariat.bank.rules.proposals import Proposal, Share, gathered
 from secretariat.base.i18n import _, ngettext
 from secretariat.ui import theme
 from secretariat.ui.bank.lines import degree
@@ -67,7 +67,7 @@ class ProposalCard(Card):
         self.title = ElidedLabel(_title(proposal.shares), "strong")
         key = [KeyCap(str(rank))] if buttons is None else []
         body = column(row((self.title, 1), *key, Pill(*state)), spacing=4)
-        for share in proposal.shares:
+        for share in gathered(proposal.shares):
             body.addWidget(share_line(share, currency))
         clues = column(spacing=4)
         for clue in proposal.clues:

@@ -59,7 +59,8 @@ class _Part(QWidget):
             if not (amount := self.amount.checked_value()):
                 return None
             if (heading := self.kind.value()) is not None:
-                return classed(amount * self._sign, heading, self.words.text())
+                place_id = self._first.registration_id if heading is Heading.EVENT else None
+                return classed(amount * self._sign, heading, self.words.text())._replace(registration_id=place_id)
             field = self.member
             if (party_id := self.member.checked_value()) is None:
                 raise Refusal(N_("Choose who pays."))

@@ -19,7 +19,7 @@ from secretariat.dues.rules import PaymentMethod
 from secretariat.events.commands.tickets import EditRegistration, NotePayment, Renaming, SetOffers
 from secretariat.events.rows import EventSheet, RegistrationRow
 from secretariat.events.rules.catering import answer_to, questions
-from secretariat.events.rules.tickets import YES, ZERO, Offer, is_taken
+from secretariat.events.rules.tickets import HANDED, YES, ZERO, Offer, is_taken
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page import Page
 from secretariat.ui.widgets.basics import label
@@ -28,7 +28,7 @@ from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.form import Form, write
 from secretariat.ui.widgets.values import MoneyEdit
 
-_AT_THE_DOOR = (PaymentMethod.CASH, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.TRANSFER)
+_AT_THE_DOOR = (*HANDED, PaymentMethod.TRANSFER)
 _EMPTY_LINES, _LEAST_LINES = 2, 3
 _LONGEST_LABEL = 40
 _FRAME, _LINE = 190, 66
