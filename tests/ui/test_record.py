@@ -12,13 +12,16 @@ from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt, QUrl
 from PySide6.QtGui import QDragEnterEvent, QDropEvent
 from PySide6.QtWidgets import QApplication
 
+from secretariat.base.formats import phone
 from secretariat.directory.places import Home, InJournal, Members, NewTask, NotingCall
 from secretariat.directory.rows import JournalLine
-from secretariat.members.commands import EditMember
+from secretariat.members.commands import AddMember, EditMember
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.notes.journal import PAGE, JournalView
+from secretariat.ui.widgets.lines import Fact
+from tests.services.twins_sample import merge
 from tests.ui.forms import members
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
@@ -58,6 +61,50 @@ def test_a_call_is_noted_once_with_the_task_that_was_shown(opened: MainWindow, p
     assert (page.app.notes.notes_of(row.id), page.inspector.box.isVisible()) == ((), False)
 
 
+@pytest.mark.parametrize("size", [(1366, 728), (911, 485)])
+def test_the_telephone_is_in_sight_once(
+    opened: MainWindow, page: MembersPage, hands: Hands, size: tuple[int, int]
+) -> None:
+    opened.resize(*size)
+    hands.press("Up", "Ctrl+J")
+    hands.wait(300)
+    assert page.inspector.box.isVisible()
+    shown = [each for each in page.findChildren(Fact) if each.visibleRegion().boundingRect() == each.rect()]
+    assert [each.text() for each in shown].count(phone(page.sheet.detail.phone)) == 1
+
+
+@pytest.mark.parametrize("is_typing", [True, False])
+def test_a_note_follows_its_record_into_a_merge(page: MembersPage, hands: Hands, is_typing: bool) -> None:
+    app = page.app
+    kept, absorbed = (
+        app.members.add_member(AddMember(name=name, category_id=app.members.categories()[0].id))
+        for name in ("Zinc", "Plomb")
+    )
+    for party_id, text in ((kept, "Devis"), (absorbed, "Un st")):
+        page.go_to(NotingCall(party_id))
+        hands.wait(300)
+        hands.type(text)
+    if not is_typing:
+        page.go_to(NotingCall(kept))
+    merge(app, kept, absorbed)
+    hands.wait(500)
+    hands.type("and")
+    hands.press("Ctrl+Return")
+    assert ([each.text for each in app.notes.notes_of(kept)], page.context.drafts.names()) == (["Devis\nUn stand"], ())
+
+
+def test_a_call_is_recorded_by_a_key_struck_before_the_members_are_read(opened: MainWindow, hands: Hands) -> None:
+    app = opened.context.opened
+    row = app.directory.rows()[3]
+    caller = app.members.member(row.id).contacts[-1]
+    with hands.slow_computer():
+        opened.go_to(NotingCall(row.id, caller.person_id))
+        hands.type("Rappeler demain")
+        hands.press("Ctrl+Return", "Ctrl+Return")
+    hands.wait(300)
+    assert [each.text for each in app.notes.tasks(row.id)] == [f"Rappeler {caller.name}"]
+
+
 def test_a_draft_stays_with_its_member_and_so_does_a_task_left_out(page: MembersPage, hands: Hands) -> None:
     composer, row = page.inspector.composer, page.view.current_row()
     hands.press("Ctrl+J", "Ctrl+Return")
@@ -78,8 +125,8 @@ def test_a_second_line_enlarges_the_record_and_echap_gives_the_list_back(
 ) -> None:
     opened.resize(*size)
     hands.wait()
-    columns, inspector = page.view.shown_columns(), page.inspector
     hands.press("Ctrl+J")
+    columns, inspector = page.view.shown_columns(), page.inspector
     hands.type("Rappeler")
     hands.press("Return")
     hands.type("ok")
