@@ -45,6 +45,7 @@ def sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
         "sqlite://",
         creator=lambda: sqlite3.connect(uri, uri=True, check_same_thread=False, timeout=BUSY_MS / 1000),
         pool_size=5,
+        query_cache_size=2_000,  # the usual 500 are fewer than the statements of the program
         poolclass=_queue_pool(),
         hide_parameters=True,  # an error that is logged shows no personal data
     )

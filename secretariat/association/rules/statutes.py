@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import enum
+import json
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, fields, replace
 from datetime import date
 from fractions import Fraction
+from functools import lru_cache
 from typing import Any, Protocol, TypeVar
 
 from secretariat.association.rules.days import quorum_threshold
@@ -212,6 +214,13 @@ class Statutes:
     @classmethod
     def from_json(cls, plain: Mapping[str, Any]) -> Statutes:
         """The rules that :meth:`to_json` wrote; of a rule that it did not know yet, nothing was said."""
+        return cls._from_text(json.dumps(plain))
+
+    @classmethod
+    @lru_cache(32)
+    def _from_text(cls, text: str) -> Statutes:
+        """A sitting reads its rules again at each arrival and each vote."""
+        plain = json.loads(text)
         values = {name: PARAMETER_OF[name].restore(value) for name, value in plain.items() if name in PARAMETER_OF}
         unsaid = frozenset(plain.get("unsaid", ())) | (PARAMETER_OF.keys() - values.keys())
         return cls(**values, articles=_articles(plain.get("articles", {})), unsaid=unsaid)

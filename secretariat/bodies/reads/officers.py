@@ -14,7 +14,7 @@ from secretariat.base.dates import add_months
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import _
 from secretariat.bodies.reads import mandate_rows
-from secretariat.bodies.records import Declaration
+from secretariat.bodies.records import Declaration, Mandate
 from secretariat.bodies.rows import DeclarationRow, MandateRow, OfficerRow, OfficersChange
 from secretariat.bodies.rules import PROTOCOL_ORDER, SEATED, BodyKind, Function, SignaturePower
 from secretariat.bodies.rules.terms import declaration_deadline
@@ -47,6 +47,8 @@ def officers_change(session: Session, since: date, on: date) -> OfficersChange:
 
 def left_in_bureau(session: Session, day: date) -> list[str]:
     """A sentence on each who leaves the board on a day, and stays on the list for the prefecture by an office."""
+    if not (record_with(session, Mandate.ended_on, day) or record_with(session, Mandate.planned_end_on, day)):
+        return []
     rows = [each for each in _seated(session, day) if each.starts_on <= day]
     board = [each for each in rows if each.body_kind is BodyKind.BOARD]
     staying = {each.person_id for each in board if _runs(each, day)}

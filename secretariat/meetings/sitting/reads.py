@@ -54,8 +54,10 @@ def chair_at(session: Session, meeting_id: int, at: datetime) -> int | None:
     return None if sitting is None else officers_at(officers_of(session, sitting), at).chair_id
 
 
-def sitting_sheet(session: Session, meeting: Meeting, *, now: datetime, today: date) -> SittingSheet:
-    """Everything that the sitting of a meeting rests on."""
+def sitting_sheet(
+    session: Session, meeting: Meeting, *, now: datetime, today: date, reads_codes: bool = True
+) -> SittingSheet:
+    """Everything that the sitting of a meeting rests on; only one that ``reads_codes`` knows every member's cards."""
     sitting = sitting_record(session, meeting.id)
     statutes = meeting_reads.statutes_of(session, meeting)
     roll = rolls.roll_sheet(session, meeting, statutes, today)
@@ -83,7 +85,7 @@ def sitting_sheet(session: Session, meeting: Meeting, *, now: datetime, today: d
         president_id=president_of(session, meeting, sitting),
         proxies_due_at=proxy_reads.due_at(meeting, statutes),
         now=now,
-        codes=code_reader(session, meeting, today),
+        codes=code_reader(session, meeting, today) if reads_codes else CodeReader(),
     )
 
 
@@ -100,7 +102,7 @@ def code_reader(session: Session, meeting: Meeting, today: date) -> CodeReader:
 
 def moment(session: Session, meeting: Meeting, at: datetime, *, today: date | None = None) -> Moment:
     """What is true at an instant of a meeting; the roll is the frozen one once somebody came."""
-    return sitting_sheet(session, meeting, now=at, today=today or meeting.held_on).moment(at)
+    return sitting_sheet(session, meeting, now=at, today=today or meeting.held_on, reads_codes=False).moment(at)
 
 
 def electors_of(roll: RollSheet) -> tuple[Elector, ...]:

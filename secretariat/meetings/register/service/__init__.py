@@ -29,7 +29,8 @@ from secretariat.meetings.rules import HELD, LOCKED_MINUTES, MeetingState, Minut
 from secretariat.meetings.service import end
 from secretariat.meetings.service.sealing import refuse_sealed
 from secretariat.meetings.writing import reads as writing_reads
-from secretariat.meetings.writing.reads.living import checks, plain_body
+from secretariat.meetings.writing.reads.living import checks_on
+from secretariat.meetings.writing.rules.minutes import plain_text
 from secretariat.meetings.writing.service.text import minutes_of
 from secretariat.store.attachments import content_of
 from secretariat.store.undo import UndoLog
@@ -84,15 +85,14 @@ class RegisterService(AfterwardsActions, ProvingActions):
                     N_("Minutes are signed after their meeting: choose {date} or a later day."),
                     date=date_text(meeting.held_on),
                 )
-            found = checks(session, meeting, now=unit.now, today=today)
+            facts = writing_reads.meeting_facts(session, meeting, now=unit.now, today=today)
+            found = checks_on(session, meeting, facts, today)
             if lacking := [each.text for each in found if each.is_required and not each.is_met]:
                 raise MinutesIncomplete(
                     N_("The minutes are not signed without this: {things}."), things=enumeration(lacking)
                 )
-            facts = writing_reads.meeting_facts(session, meeting, now=unit.now, today=today)
-            body = plain_body(session, meeting, now=unit.now, today=today)
             minutes = minutes_of(unit, meeting)
-            minutes.body, minutes.signed_on = body, day
+            minutes.body, minutes.signed_on = plain_text(facts, minutes.body), day
             minutes.chaired_by = minutes.chaired_by or (facts.signing_chair.text if facts.signing_chair else "")
             minutes.secretary = minutes.secretary or (facts.signing_secretary.text if facts.signing_secretary else "")
             if minutes.approved_on is None and (later := adopted_in(session, meeting)) is not None:

@@ -136,7 +136,7 @@ class SittingService(DoorActions, NoteActions):
             if pause is not None:
                 pause.to_at = closed_at
             assert sitting.opened_at is not None
-            sheet = self._sitting(unit, meeting)
+            sheet = self._sitting(unit, meeting, reads_codes=False)
             draw_attendance(unit, meeting, sheet, opened_at=sitting.opened_at, closed_at=closed_at)
             if not without_quorum:
                 self._end_votes(unit, meeting)

@@ -40,8 +40,9 @@ class SittingPart(MeetingsPart):
         super().__init__(store)
         self._votes = votes
 
-    def _sitting(self, unit: ReadUnit, meeting: Meeting) -> SittingSheet:
-        sheet = reads.sitting_sheet(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
+    def _sitting(self, unit: ReadUnit, meeting: Meeting, *, reads_codes: bool = True) -> SittingSheet:
+        now, today = self._store.clock.now(), self._today(unit)
+        sheet = reads.sitting_sheet(unit.session, meeting, now=now, today=today, reads_codes=reads_codes)
         if not sheet.statutes.quorum_counts_advance:
             return sheet
         return replace(sheet, advance=self._votes(unit.session, meeting.id).in_advance())

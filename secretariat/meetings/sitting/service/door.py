@@ -224,7 +224,7 @@ class DoorActions(SittingPart):
                 is_given_in_session=True,
             )
         )
-        judged = self._sitting(unit, meeting).moment(unit.now).judged
+        judged = self._sitting(unit, meeting, reads_codes=False).moment(unit.now).judged
         standing = next(each.standing for each in judged if each.proxy_id == proxy.id)
         if standing is not ProxyStanding.COUNTS:
             raise ProxyRefused(

@@ -87,7 +87,7 @@ def moment_of_part(
     session: Session, meeting: Meeting, part: Part, at: datetime, today: date, item_id: int | None = None
 ) -> Moment:
     """What is true at an instant, with the quorum that the part of the meeting, or its item, asks for (AG-22)."""
-    sheet = sitting_reads.sitting_sheet(session, meeting, now=at, today=today)
+    sheet = sitting_reads.sitting_sheet(session, meeting, now=at, today=today, reads_codes=False)
     other = statutes_of_part(session, meeting, part, item_id)
     if other != sheet.statutes:
         rules = replace(sheet.statutes, **{name: getattr(other, name) for name in _OF_QUORUM})

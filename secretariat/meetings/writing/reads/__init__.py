@@ -45,7 +45,8 @@ from secretariat.store.statements import records_with
 def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MeetingFacts:
     """Everything the minutes of a meeting tell; figures of proclaimed votes are those that were kept."""
     association = association_reads.association_sheet(session)
-    sheet = with_advance(session, sitting_reads.sitting_sheet(session, meeting, now=now, today=today))
+    sheet = sitting_reads.sitting_sheet(session, meeting, now=now, today=today, reads_codes=False)
+    sheet = with_advance(session, sheet)
     names = Names(session, sheet)
     timeline = Timeline(sheet, names)
     minutes = meeting_reads.minutes_row(session, meeting.id)

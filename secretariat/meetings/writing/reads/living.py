@@ -22,11 +22,12 @@ from secretariat.meetings.writing.reads.naming import Names
 from secretariat.meetings.writing.reads.speakers import speakers
 from secretariat.meetings.writing.rows import MinutesPage
 from secretariat.meetings.writing.rules import checker
+from secretariat.meetings.writing.rules.facts import MeetingFacts
 from secretariat.meetings.writing.rules.minutes import minutes_entries, plain_text
 from secretariat.meetings.writing.rules.speakers import Speakers
 from secretariat.members.records import Contact, Membership, Party
 
-__all__ = ["annexes", "checks", "minutes_page", "plain_body"]
+__all__ = ["annexes", "checks", "checks_on", "minutes_page", "plain_body"]
 
 _DECLARED = (BodyKind.BOARD, BodyKind.BUREAU)
 
@@ -52,7 +53,11 @@ def plain_body(session: Session, meeting: Meeting, *, now: datetime, today: date
 
 def checks(session: Session, meeting: Meeting, *, now: datetime, today: date) -> tuple[checker.Check, ...]:
     """All that is asked of the minutes as they are kept, met or not."""
-    facts = meeting_facts(session, meeting, now=now, today=today)
+    return checks_on(session, meeting, meeting_facts(session, meeting, now=now, today=today), today)
+
+
+def checks_on(session: Session, meeting: Meeting, facts: MeetingFacts, today: date) -> tuple[checker.Check, ...]:
+    """The same, for who has read the facts already."""
     return checker.checks(facts, meeting_reads.minutes_row(session, meeting.id).body, _known(session, meeting, today))
 
 
