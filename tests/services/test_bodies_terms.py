@@ -287,6 +287,14 @@ def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: 
     assert set(refused.value.errors) == {"person_id", "given_on", "minutes", "task"}
 
 
+def test_many_hours_are_taken_over_in_one_step(app: Application) -> None:
+    found(app)
+    ali = person(app, "Ali Zeller")
+    entries = [SaveHours(person_id=ali, given_on=date(2027, 1, day), minutes=45, task="Stand") for day in (4, 5)]
+    assert_undoable(app, lambda: app.bodies.add_hours_in_bulk(entries))
+    assert [(row.name, row.minutes) for row in app.bodies.hours_by_member(2027)] == [("Ali Zeller", 90)]
+
+
 def test_hours_given_to_an_event_count_with_those_given_to_a_body(app: Application) -> None:
     board = found(app)
     ali, member = person(app, "Ali Zeller"), company(app, "Abeille")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -45,6 +46,12 @@ class HoursActions(Actions):
             person = unit.get(Party, command.person_id)
             unit.label(N_("Hours of {person} recorded"), person=person.name)
             return unit.save(HoursGiven, command.hours_id, command).id
+
+    def add_hours_in_bulk(self, entries: Sequence[SaveHours]) -> None:
+        """Take over many new entries in one action."""
+        names = ("person_id", "organisation_id", "body_id", "event_id", "given_on", "minutes", "task")
+        with self._store.write(N_("Hours given")) as unit:
+            unit.insert_rows(HoursGiven, [{name: getattr(each, name) for name in names} for each in entries])
 
     def remove_hours(self, hours_id: int, version: int | None = None) -> None:
         """Take an entry away."""
