@@ -130,7 +130,8 @@ class BodiesService(HoursActions):
                     N_("Somebody took the seat of {person} over: the mandate is kept for the record."),
                     person=person.name,
                 )
-            unit.delete(mandate)
+            used = N_("{person} was elected in a sitting: the mandate is kept for the record. End it instead.")
+            unit.delete(mandate, while_used=BodyInUse(used, person=person.name))
 
     def board(self, on: date | None = None, assembly_on: date | None = None) -> tuple[BodySheet, ...]:
         """Every body on a day (today) with what to look at; ``assembly_on``: the next assembly, where one is known."""
