@@ -178,6 +178,18 @@ def test_a_call_for_tenders_is_never_told_past_its_deadline(app: Application, cl
     assert_undoable(app, lambda: app.newsletter.remove_tender(made))
 
 
+def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(app: Application, known: dict[str, int]) -> None:
+    """TV-NET-13, as far as domains and deadlines go: decision 036 tells what is not done of it."""
+    for title, domain, days in (("c", SAFETY, 28), ("a", WEB, 7)):
+        app.newsletter.save_tender(SaveTender(
+            title=title, link=f"https://marches.example/{title}", domains=(domain,),
+            answer_by=app.today + timedelta(days=days),
+        ))  # fmt: skip
+    letters = app.newsletter.letters()
+    told = {each.name: [call.title for call, _own in letters.offers(each)] for each in letters.addressees}
+    assert told == {WOMAN: ["a", "c"], MAN: ["a"], PAPER: []}
+
+
 def test_a_call_for_tenders_needs_a_title_a_page_and_a_domain(app: Application, known: dict[str, int]) -> None:
     with pytest.raises(Invalid) as refused:
         SaveTender(title=" ", link="le site")
