@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from itertools import count
 from typing import Any
 
-from secretariat.bodies.commands import EndMandate, SaveBody, SaveHours, SaveMandate
+from secretariat.bodies.commands import EndMandate, SaveBody, SaveMandate
 from secretariat.bodies.rules import BodyKind, Function, Origin, SignaturePower
 from secretariat.demo.figures import Profile
 from secretariat.demo.words import FIRST_NAMES
@@ -30,15 +30,10 @@ _SIGNATURES = {
     Function.PRESIDENT: SignaturePower.SEPARATE,
     Function.CO_PRESIDENT: SignaturePower.SEPARATE,
 }
-_COMMISSION = (8, 9, 10, 12)
+RAPPORTEURS = (2, 4, 5, 6, 7)
+COMMISSION = (8, 9, 10, 12, *RAPPORTEURS)
+"""The seats of the board whose holders make the commission of the label."""
 _CLUB = (11, 13, 3)
-_TASKS = (
-    ("Tenue du stand au salon régional", 240),
-    ("Accueil de l’atelier du matin", 120),
-    ("Relecture du dossier de label", 90),
-    ("Rendez-vous avec la région", 150),
-    ("Préparation de l’assemblée générale", 180),
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,15 +77,15 @@ def save_bodies(services: Any, profile: Profile, people: Sequence[Any], others: 
     )
 
 
-def save_mandates(services: Any, board: Board, today: date, elected_on: date, coming_on: date) -> None:
+def save_mandates(services: Any, board: Board, elected_on: date, coming_on: date) -> None:
     """Those who sit, but the lot that the assembly of ``elected_on`` elects, and those who sat before them."""
     served: list[tuple[int, date, date]] = []  # who, from when, to when
     for index, person in enumerate(board.people):
         lot = index % LOTS
-        since = _since(today, lot, elected_on)
+        since = _since(lot, elected_on)
         if lot != ELECTED_LOT:
             # A third leaves at the assembly to come: nobody's mandate is over before it.
-            until = coming_on if since.year + TERM_YEARS == today.year else _later(since)
+            until = coming_on if since.year + TERM_YEARS == coming_on.year else _later(since)
             _seat(services, board.id, person, since, until, lot, _function(index), title_of(index, person))
         for rank in count(1):
             if since < _HISTORY_FROM:
@@ -100,10 +95,15 @@ def save_mandates(services: Any, board: Board, today: date, elected_on: date, co
             served.append((who.person_id, since, until))
             function = Function.PRESIDENT if index == 0 else _function(index)
             _seat(services, board.id, who, since, until, lot, function, "", ended_on=until)
+    founded_on = date(elected_on.year - 3, 9, 1)
+    for kind, places in ((BodyKind.COMMISSION, COMMISSION), (BodyKind.CLUB, _CLUB)):
+        for place, index in enumerate(places):
+            function = Function.LEADER if place == 0 else Function.MEMBER
+            _seat(services, board.bodies[kind], board.people[index], founded_on, None, None, function, "")
 
 
 def save_after_assembly(services: Any, board: Board, today: date, elected_on: date) -> None:
-    """What the elected board decided since: its bureau, its commissions, and a seat filled by co-option."""
+    """What the elected board decided since: its bureau, and a seat filled by co-option."""
     elected = {row.person_id: row for row in services.bodies.mandates(board.id) if row.starts_on == elected_on}
     for index, person in enumerate(board.people):
         row = elected.get(person.person_id)
@@ -112,32 +112,11 @@ def save_after_assembly(services: Any, board: Board, today: date, elected_on: da
                 services, board.id, person, elected_on, row.planned_end_on, ELECTED_LOT, _function(index),
                 title_of(index, person), mandate_id=row.id,
             )  # fmt: skip
-    bureau, label, club = (board.bodies[kind] for kind in (BodyKind.BUREAU, BodyKind.COMMISSION, BodyKind.CLUB))
+    bureau = board.bodies[BodyKind.BUREAU]
     for index in range(len(_BUREAU)):
-        person, since = board.people[index], max(_since(today, index % LOTS, elected_on), elected_on)
-        _seat(services, bureau, person, since, None, None, _function(index), title_of(index, person))
-    for body, places in ((label, _COMMISSION), (club, _CLUB)):
-        for place, index in enumerate(places):
-            function = Function.LEADER if place == 0 else Function.MEMBER
-            _seat(services, body, board.people[index], elected_on, None, None, function, "")
+        person = board.people[index]
+        _seat(services, bureau, person, elected_on, None, None, _function(index), title_of(index, person))
     _co_opt(services, board, today)
-
-
-def save_hours(services: Any, board: Board, today: date) -> None:
-    """Time given this year and at the end of the year before."""
-    places = (board.bodies[BodyKind.COMMISSION], board.bodies[BodyKind.CLUB], None)
-    for rank in range(8):
-        person, (task, minutes) = board.people[(rank * 5) % len(board.people)], _TASKS[rank % len(_TASKS)]
-        services.bodies.save_hours(
-            SaveHours(
-                person_id=person.person_id,
-                organisation_id=person.organisation_id,
-                given_on=today - timedelta(days=2 + 16 * rank),
-                minutes=minutes,
-                body_id=places[rank % len(places)],
-                task=task,
-            )
-        )
 
 
 def is_woman(person: Any) -> bool:
@@ -177,9 +156,9 @@ def _co_opt(services: Any, board: Board, today: date) -> None:
         )
 
 
-def _since(today: date, lot: int, elected_on: date) -> date:
+def _since(lot: int, elected_on: date) -> date:
     """When the present mandate of a lot began."""
-    return elected_on if lot == ELECTED_LOT else date(today.year - 2 - lot, 6, 12)
+    return elected_on if lot == ELECTED_LOT else date(elected_on.year - 1 - lot, 6, 12)
 
 
 def _later(since: date) -> date:

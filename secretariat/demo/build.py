@@ -13,20 +13,21 @@ from secretariat.association.rules import Territory
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
-from secretariat.demo.bodies import is_woman
+from secretariat.demo.bodies import COMMISSION, is_woman, save_bodies
 from secretariat.demo.dues import call_and_pay, save_scale
 from secretariat.demo.events import Guest, give_to_groups, make_events, sign_last_training
 from secretariat.demo.figures import PROFILES, Profile
-from secretariat.demo.hours import note_hours, tie_members
+from secretariat.demo.hours import note_hours, save_hours, tie_members
 from secretariat.demo.letter import save_tenders, send_last_letter
 from secretariat.demo.meetings import save_meetings
 from secretariat.demo.members import make_members
 from secretariat.demo.notes import save_notes
 from secretariat.demo.objectives import save_objectives
-from secretariat.demo.past_events import make_past_events, with_habits
+from secretariat.demo.past_events import behind_closed_doors, make_past_events, with_habits
 from secretariat.demo.pledges import save_pledges
-from secretariat.demo.press import save_press
+from secretariat.demo.press import save_earlier_coverage, save_press
 from secretariat.demo.privacy import save_request
+from secretariat.demo.programme import is_over, year_heard
 from secretariat.demo.projects import save_projects
 from secretariat.demo.statutes import demo_statutes
 from secretariat.demo.subsidies import save_subsidies
@@ -93,7 +94,7 @@ def _told(file: Path) -> tuple[bool, str]:
 
 def build(services: Any, *, profile: str, members: int | None, today: date, progress: Progress) -> None:
     """Fill an empty database. ``services`` is the application; ``members`` replaces the profile's number of members."""
-    figures = PROFILES[profile]
+    figures, is_whole = PROFILES[profile], members is None
     random = Random(SEED)
     _report(progress, 0)
     _found(services, figures, today)
@@ -103,7 +104,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     services.members.add_members_in_bulk(made)
     _save_list(services, figures)
     _report(progress, 1)
-    call_and_pay(services, random, save_scale(services, figures, categories, today), today, progress)
+    call_and_pay(services, random, figures, save_scale(services, figures, categories, today), today, progress)
     _report(progress, 2)
     choices = services.bodies.person_choices()[:4000]
     people = [choice for choice in choices if choice.organisation_id is not None]
@@ -119,32 +120,45 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
         for each in people
     ]
     city = "Niort" if figures.territory is Territory.METROPOLE else "Nouméa"
-    events = with_habits(make_events(random, figures, today, guests, city), guests)
-    services.events.add_events_in_bulk(events)
-    sign_last_training(services, today)
-    services.events.add_events_in_bulk(make_past_events(figures, today, events, guests, made))
-    _report(progress, 3)
-    place = {"street": "2, allée des Tilleuls", "postcode": "79000" if city == "Niort" else "98800", "city": city}
-    standing = {row.id for row in services.directory.rows() if row.state is State.ACTIVE}
-    eligible = sorted(people, key=lambda person: person.organisation_id not in standing)
+    joined = {row.id: row.joined_on for row in services.directory.rows() if row.state is State.ACTIVE}
+    long_ago = date(today.year - 4, 1, 1)
+    eligible = sorted(people, key=lambda person: max(long_ago, joined.get(person.organisation_id, date.max)))
     seated = _distinct(eligible, figures.board)
     seated.sort(key=lambda person: not is_woman(person))
     alternating = [person for pair in zip(seated[::2], seated[1::2][::-1], strict=True) for person in pair]
     others = [each for each in _distinct(eligible, figures.board + _OTHERS) if each not in seated]
-    board = save_meetings(services, random, figures, place, today, [*alternating, *others], active=active)
+    board = save_bodies(services, figures, alternating, others)
+    by_id = {each.person_id: each for each in guests}
+    commission = [by_id[board.people[seat].person_id] for seat in COMMISSION]
+    gone = {each.name for each in made if each.left_on}  # they never came, which is why they left
+    guests = [each for each in guests if each.organisation_name not in gone or each is guests[-1]]
+    # Once its programme is over, the whole one has held every event that its report is known for.
+    events = make_events(random, figures, today, guests, city, has_one_today=not (is_whole and is_over(today)))
+    events = [*with_habits(events, guests), *make_past_events(figures, today, city, guests, made)]
+    events = [behind_closed_doors(each, commission) for each in events]
+    saved = dict(zip(services.events.add_events_in_bulk(events), events, strict=True))
+    sign_last_training(services, today)
     give_to_groups(services, board.bodies, today)
-    note_hours(services, figures, board.bodies, today)
+    # What reaches back into the year whose report the last assembly froze comes before the meetings.
+    save_hours(services, figures, board, saved, today)
+    save_pledges(services, figures, today)
+    save_subsidies(services, figures, today, is_whole=is_whole)
+    if is_whole:
+        save_earlier_coverage(services, figures, today)
+    _report(progress, 3)
+    street = f"2, {figures.local('allée des Tilleuls')}"
+    place = {"street": street, "postcode": "79000" if city == "Niort" else "98800", "city": city}
+    save_meetings(services, random, figures, place, today, board, active=active, is_whole=is_whole)
     tie_members(services, figures, {each.organisation_id for each in board.people})
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
     save_objectives(services, board.people, today)
-    save_projects(services, board, today, is_whole=members is None)
+    save_projects(services, board, today, is_whole=is_whole)
+    note_hours(services, range(year_heard(today), today.year + 1), waiting=2)
     save_request(services, people[-1], today)
     save_notes(services, people, today)
-    save_pledges(services, figures, today)
-    save_press(services, figures, today, is_whole=members is None)
-    save_subsidies(services, figures, today)
-    save_tenders(services, today, {domain for each in made for domain in each.domains})
-    if members is None:
+    save_press(services, figures, today, is_whole=is_whole)
+    save_tenders(services, figures, today, {domain for each in made for domain in each.domains})
+    if is_whole:
         send_last_letter(services, today)
     _report(progress, 4)
 

@@ -41,7 +41,9 @@ def save_scale(services: Any, profile: Profile, categories: Mapping[str, int], t
     return int(services.dues.save_scale(command))
 
 
-def call_and_pay(services: Any, random: Random, scale_id: int, today: date, progress: Progress) -> None:
+def call_and_pay(
+    services: Any, random: Random, profile: Profile, scale_id: int, today: date, progress: Progress
+) -> None:
     """Call each year and record what came in: all but a few for the past years, about four in five for this one."""
     joined = {row.id: row.joined_on for row in services.directory.rows(today)}
     for year in range(today.year - YEARS + 1, today.year + 1):
@@ -65,7 +67,7 @@ def call_and_pay(services: Any, random: Random, scale_id: int, today: date, prog
             )
             sheet = services.dues.campaign_sheet(year, today)
         payments = [
-            replace(payment, paid_on=max(payment.paid_on, joined[row.party_id]))
+            replace(payment, paid_on=max(payment.paid_on, joined[row.party_id]), bank=profile.local(payment.bank))
             for row in sheet.rows
             if row.balance > 0
             for payment in _payments(random, row, year, today, called_on)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
@@ -12,15 +12,12 @@ from zoneinfo import ZoneInfo
 
 from secretariat.base.fields import made_from
 from secretariat.bodies.rules import BodyKind
-from secretariat.demo import words
-from secretariat.demo.figures import Profile
+from secretariat.demo.figures import METROPOLE, Profile
+from secretariat.demo.programme import SERIES, Series, programme
 from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
 from secretariat.events.rules import CHARGED, EventKind, EventMode, EventState, RegistrationState
-from secretariat.seasons.rules import Rank
 
-_AHEAD = (28, 33, 35, 40)
-_SECOND_THURSDAY, _NEAR = Rank(2, 3), timedelta(days=14)
-
+_AHEAD = timedelta(days=50)
 _TREATS = {"breakfast": 15, "afterwork": 10, "workshop": 45}
 """What guests paid, in euros, where the dues include the place of a member."""
 
@@ -36,36 +33,21 @@ class Guest:
     email: str
 
 
-def make_events(random: Random, profile: Profile, today: date, guests: Sequence[Guest], city: str) -> list[BulkEvent]:
-    """``profile.events`` events of this year on working days, none in August."""
-    days = [*_days(random, today.year, profile.events, today), *_next_year(today)]
-    events = [_event(random, profile, index, day, today, guests, city) for index, day in enumerate(days)]
-    return list(_with_a_habit(events, today))
-
-
-def _with_a_habit(events: Sequence[BulkEvent], today: date) -> Iterator[BulkEvent]:
-    """The first breakfast of a month is on its second Thursday, where that changes nothing of the weeks at hand."""
-    taken: set[date] = set()
-    for event in events:
-        day = event.details.starts_on
-        usual = _SECOND_THURSDAY.in_month(day)
-        is_far = max(day, usual) < today - _NEAR or min(day, usual) > today + _NEAR
-        if event.details.kind is not EventKind.BREAKFAST or usual in taken or not is_far:
-            yield event
-            continue
-        taken.add(usual)
-        by = usual - day
-        people = tuple(
-            replace(each, arrived_at=each.arrived_at + by, registered_at=each.registered_at + by) if each.arrived_at
-            else replace(each, registered_at=each.registered_at + min(by, timedelta()))
-            for each in event.registrations
-        )  # fmt: skip
-        yield replace(event, details=replace(event.details, starts_on=usual, ends_on=usual), registrations=people)
+def make_events(
+    random: Random, profile: Profile, today: date, guests: Sequence[Guest], city: str, *, has_one_today: bool
+) -> list[BulkEvent]:
+    """``profile.events`` events of this year, and at its end the first ones of the next."""
+    dates = programme(profile, today.year, profile.events)
+    if has_one_today:  # so that the door and the home page have something to show
+        dates.remove(min((each for each in dates if each[1] is SERIES[0]), key=lambda each: abs(each[0] - today)))
+        dates = sorted([(today, SERIES[0]), *dates], key=lambda each: each[0])
+    dates += (each for each in programme(profile, today.year + 1, profile.events) if each[0] <= today + _AHEAD)
+    return [_event(random, profile, index, *each, today, guests, city) for index, each in enumerate(dates)]
 
 
 def give_to_groups(services: Any, bodies: Mapping[BodyKind, int], today: date) -> None:
     """The club and the commission have their events."""
-    rows = services.events.rows(date(today.year, 1, 1), date(today.year + 1, 12, 31))
+    rows = services.events.rows(date(today.year - 2, 1, 1), date(today.year + 1, 12, 31))
     for kind, body in ((EventKind.CLUB, BodyKind.CLUB), (EventKind.COMMISSION, BodyKind.COMMISSION)):
         if ids := [row.id for row in rows if row.kind is kind]:
             services.events.give_events(ids, bodies[body])
@@ -81,54 +63,40 @@ def sign_last_training(services: Any, today: date) -> None:
             services.attendance.note_presence(event.id, came[bool(rank) :], [hours], is_present=True)
 
 
-def _next_year(today: date) -> list[date]:
-    """In December the programme goes on behind the end of the year."""
-    coming = (today + timedelta(days=ahead) for ahead in _AHEAD)
-    return [day - timedelta(days=max(0, day.weekday() - 4)) for day in coming if day.year > today.year]
+def free_event(profile: Profile, series: Series, day: date, city: str) -> EventDetails:
+    """One of a series, without its prices."""
+    is_filmed = series.kind in (EventKind.BREAKFAST, EventKind.CLUB, EventKind.CONFERENCE)
+    mode = EventMode.HYBRID if is_filmed else EventMode.ON_SITE if series.room else EventMode.REMOTE
+    return EventDetails(
+        title=series.title(day),
+        kind=series.kind,
+        starts_on=day,
+        starts=series.starts,
+        ends_on=day,
+        ends=(datetime.combine(day, series.starts) + timedelta(minutes=series.minutes)).time(),
+        mode=mode,
+        place=profile.local(series.room),
+        city=city if series.room else "",
+        link="https://visio.example/rencontre" if mode is not EventMode.ON_SITE else "",
+        capacity=series.capacity,
+    )
 
 
-def working_days(year: int) -> list[date]:
-    """Those on which there may be an event."""
-    first = date(year, 1, 7)
-    return [
-        day
-        for day in (first + timedelta(days=offset) for offset in range(344))
-        if day.weekday() < 5 and day.month != 8 and (day.month, day.day) not in ((5, 1), (5, 8), (7, 14), (11, 11))
-    ]
-
-
-def _days(random: Random, year: int, count: int, today: date) -> list[date]:
-    chosen = sorted(random.choices(working_days(year), k=count - 1))
-    # One event today, so that the door and the home page have something to show.
-    return sorted([*chosen, today])
+def audience(profile: Profile, details: EventDetails) -> int:
+    """The most who would come: a smaller network fills the small rooms, not the large ones."""
+    places = details.capacity or 200
+    return min(places, max(20, min(places, 160) * profile.members // METROPOLE.members))
 
 
 def _event(
-    random: Random, profile: Profile, index: int, day: date, today: date, guests: Sequence[Guest], city: str
-) -> BulkEvent:
-    kind, title, (hour, minute), minutes, capacity = words.EVENTS[0] if day == today else random.choice(words.EVENTS)
-    start = datetime.combine(day, time(hour, minute))
-    end = start + timedelta(minutes=minutes)
-    mode = (
-        EventMode.REMOTE
-        if kind == "webinar"
-        else random.choice((EventMode.ON_SITE, EventMode.ON_SITE, EventMode.HYBRID))
-    )
-    is_free = kind not in ("training", "conference")
-    treat = _TREATS.get(kind, 0) if day < today else 0
+    random: Random, profile: Profile, index: int, day: date, series: Series, today: date, guests: Sequence[Guest],
+    city: str,
+) -> BulkEvent:  # fmt: skip
+    is_free = series.kind not in (EventKind.TRAINING, EventKind.CONFERENCE)
+    treat = _TREATS.get(series.kind, 0) if day < today else 0
     euro = profile.currency == "EUR"
-    details = EventDetails(
-        title=title.format(theme=words.THEMES[index % len(words.THEMES)]),
-        kind=EventKind(kind),
-        starts_on=day,
-        starts=start.time(),
-        ends_on=end.date(),
-        ends=end.time(),
-        mode=mode,
-        place="" if mode is EventMode.REMOTE else random.choice(words.ROOMS),
-        city="" if mode is EventMode.REMOTE else city,
-        link="https://visio.example/rencontre" if mode is not EventMode.ON_SITE else "",
-        capacity=capacity,
+    details = replace(
+        free_event(profile, series, day, city),
         member_price=Decimal(0) if is_free else Decimal(25 if euro else 3_000),
         guest_price=Decimal(treat if euro else 120 * treat) if is_free else Decimal(60 if euro else 7_000),
     )
@@ -145,7 +113,7 @@ def _registrations(
     random: Random, profile: Profile, details: EventDetails, day: date, today: date, guests: Sequence[Guest]
 ) -> tuple[BulkRegistration, ...]:
     zone = ZoneInfo(profile.time_zone)
-    wanted = min(details.capacity or 120, len(guests))
+    wanted = min(audience(profile, details), len(guests))
     nearness = 1.0 if day <= today else max(0.1, 1 - (day - today).days / 120)
     count = max(2, int(wanted * nearness * random.uniform(0.45, 0.95)))
     chosen = random.sample(list(guests), k=min(count, len(guests)))

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
 from random import Random
 
 from secretariat.association.rules import Territory
+from secretariat.base.dates import is_working_day
+from secretariat.demo import words
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,6 +31,15 @@ class Profile:
     domains: int
     brackets: tuple[tuple[int, int | None, Decimal], ...]
     flat: Decimal
+    summer_month: int
+    own_words: Mapping[str, str]
+
+    def local(self, name: str) -> str:
+        """What stands here for a name of mainland France."""
+        return self.own_words.get(name, name)
+
+    def works_on(self, day: date) -> bool:
+        return is_working_day(day, self.territory.value)
 
 
 METROPOLE = Profile(
@@ -44,6 +57,8 @@ METROPOLE = Profile(
     domains=24,
     brackets=((0, 9, Decimal(300)), (10, 25, Decimal(600)), (26, 50, Decimal(900)), (51, None, Decimal(1200))),
     flat=Decimal(250),
+    summer_month=8,
+    own_words={},
 )
 CALEDONIE = Profile(
     territory=Territory.CALEDONIE,
@@ -65,6 +80,8 @@ CALEDONIE = Profile(
         (51, None, Decimal(143_000)),
     ),
     flat=Decimal(30_000),
+    summer_month=1,
+    own_words=words.CALEDONIAN,
 )
 PROFILES = {"metropole": METROPOLE, "caledonie": CALEDONIE}
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from datetime import date, timedelta
 from random import Random
 
@@ -28,7 +29,7 @@ def make_members(
     colleges: Mapping[str, int],
 ) -> list[NewMember]:
     """The active members first, then candidates and former ones; numbers are left to the counter."""
-    names = _names(random)
+    names = _names(random, profile)
     places = words.PLACES if profile.territory is Territory.METROPOLE else words.CALEDONIAN_PLACES
     jobs = profile.jobs if active == profile.members else round(profile.jobs * active / profile.members)
     counts = headcounts(random, active, jobs)
@@ -36,10 +37,12 @@ def make_members(
     for index in range(active + CANDIDATES + FORMER):
         is_active = index < active
         kind = _kind_of(index)
-        name, form = (words.PUBLIC[index // 13], "") if kind == "public" else next(names)
+        name, form = (profile.local(words.PUBLIC[index // 13]), "") if kind == "public" else next(names)
         count = counts[index] if is_active else random.randint(1, 60)
         joined = _joined(random, today, index)
         state, since, left = _life(random, today, index - active, joined)
+        if left:
+            joined = min(joined, left - timedelta(days=500))
         members.append(
             _member(
                 random,
@@ -59,7 +62,19 @@ def make_members(
                 colleges,
             )
         )
+    if active == profile.members:
+        _size_public(members, counts, largest=jobs // 18)
     return members
+
+
+def _size_public(members: list[NewMember], counts: list[int], largest: int) -> None:
+    """No school has one employee: each trades its headcount with the company that is nearest to its size."""
+    public, firms = ([at for at in range(len(counts)) if _kind_of(at) == kind] for kind in ("public", "company"))
+    for own, staff in zip(public, words.PUBLIC_STAFF, strict=False):
+        _gap, other = min((abs(counts[at] - min(staff, largest)), at) for at in firms)
+        counts[own], counts[other] = counts[other], counts[own]
+        for at in (own, other):
+            members[at] = replace(members[at], headcount=counts[at])
 
 
 def _kind_of(index: int) -> str:
@@ -70,8 +85,8 @@ def _kind_of(index: int) -> str:
     return "company"
 
 
-def _names(random: Random) -> Iterator[tuple[str, str]]:
-    pairs = [(head, tail) for head in words.HEADS for tail in words.TAILS]
+def _names(random: Random, profile: Profile) -> Iterator[tuple[str, str]]:
+    pairs = [(profile.local(head), tail) for head in words.HEADS for tail in words.TAILS]
     random.shuffle(pairs)
     serial = 0
     while True:
@@ -82,9 +97,10 @@ def _names(random: Random) -> Iterator[tuple[str, str]]:
 
 
 def _joined(random: Random, today: date, index: int) -> date:
-    if index % 20 == 11:  # nine or so joined during the year
-        start = date(today.year, 1, 1)
-        return start + timedelta(days=random.randint(0, max(0, (today - start).days)))
+    if index % 20 == 11:  # nine or so joined during the year; in January the board has admitted nobody yet
+        last = today if today.month > 1 else date(today.year - 1, 12, 20)
+        start = date(last.year, 1, 1)
+        return start + timedelta(days=random.randint(0, (last - start).days))
     return date(
         today.year - random.randint(1, 12), random.choice((1, 1, 2, 3, 4, 5, 6, 9, 10, 11)), random.randint(1, 28)
     )
@@ -96,9 +112,10 @@ def _life(random: Random, today: date, beyond: int, joined: date) -> tuple[State
     if beyond < CANDIDATES:
         return State.CANDIDATE, today - timedelta(days=random.randint(3, 40)), None
     left = date(today.year - 1, random.randint(3, 12), random.randint(1, 28))
-    if left <= joined:
-        left = joined + timedelta(days=200)
-    left = min(left, today)
+    if beyond % 2 and left.replace(year=today.year) < today:  # every year has its departures
+        left = left.replace(year=today.year)
+    elif beyond % 2:
+        left = left.replace(year=today.year - 2)
     return random.choice((State.RESIGNED, State.RESIGNED, State.STRUCK_OFF, State.DISSOLVED)), left, left
 
 
@@ -126,7 +143,7 @@ def _member(
     is_metropole = profile.territory is Territory.METROPOLE
     domain = fold(name).replace("’", "").replace("&", "").replace(".", "").replace("'", "")
     host = "-".join(domain.split()) + ".example"
-    contacts = _contacts(random, index, host, count, is_metropole)
+    contacts = _contacts(random, profile, index, host, count)
     return NewMember(
         kind=PartyKind.ORGANISATION,
         name=name,
@@ -135,9 +152,10 @@ def _member(
         ridet="" if is_metropole else f"{random.randint(100_000, 1_599_999):07d}001",
         ape=random.choice(("6201Z", "6202A", "6209Z", "6311Z", "7112B", "8559A")) if kind == "company" else "",
         email=f"contact@{host}",
-        phone=_phone(random, is_metropole),
+        phone=_phone(random, profile),
         website=f"https://www.{host}",
-        street=f"{random.randint(1, 98)}{random.choice(('', '', '', ' bis'))}, {random.choice(words.STREETS)}",
+        street=f"{random.randint(1, 98)}{random.choice(('', '', '', ' bis'))}, "
+        + profile.local(random.choice(words.STREETS)),
         locality=f"BP {random.randint(10, 4990)}" if index % 9 == 4 else "",
         postcode=postcode,
         city=city,
@@ -166,7 +184,7 @@ def _consents(index: int, joined: date) -> tuple[NewConsent, ...]:
     return ()
 
 
-def _contacts(random: Random, index: int, host: str, count: int, is_metropole: bool) -> tuple[NewContact, ...]:
+def _contacts(random: Random, profile: Profile, index: int, host: str, count: int) -> tuple[NewContact, ...]:
     roles: list[tuple[Role, ...]] = [(Role.REPRESENTATIVE, Role.CONVOCATIONS)]
     if count > 9:
         roles.append((Role.ALTERNATE,))
@@ -177,7 +195,7 @@ def _contacts(random: Random, index: int, host: str, count: int, is_metropole: b
     used: set[tuple[str, str]] = set()
     for given in roles:
         civility, first = random.choice(words.FIRST_NAMES)
-        last = random.choice(words.LAST_NAMES)
+        last = profile.local(random.choice(words.LAST_NAMES))
         if (first, last) in used:
             last = next(other for other in words.LAST_NAMES if (first, other) not in used)
         used.add((first, last))
@@ -188,7 +206,7 @@ def _contacts(random: Random, index: int, host: str, count: int, is_metropole: b
                 first_name=first,
                 last_name=last,
                 email=f"{local}@{host}",
-                phone=_phone(random, is_metropole) if random.random() < 0.5 else "",
+                phone=_phone(random, profile) if random.random() < 0.5 else "",
                 function=functions[given[0]] or _agreed(random.choice(words.FUNCTIONS), civility),
                 roles=given,
             )
@@ -196,9 +214,9 @@ def _contacts(random: Random, index: int, host: str, count: int, is_metropole: b
     return tuple(contacts)
 
 
-def _phone(random: Random, is_metropole: bool) -> str:
+def _phone(random: Random, profile: Profile) -> str:
     """A number from the ranges set aside for fiction; New Caledonia has none, so an unassigned one."""
-    if is_metropole:
+    if profile.territory is Territory.METROPOLE:
         return f"+3353649{random.randint(0, 9999):04d}"
     return f"+68729{random.randint(0, 9999):04d}"
 

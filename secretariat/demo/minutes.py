@@ -1,8 +1,8 @@
 """The words of the fictional meetings: notes taken, decisions to follow up."""
 
 ASSEMBLY_NOTES = (
-    "La coprésidence salue les adhérents présents, en salle et à distance, et remercie l’équipe bénévole : trois "
-    "nouveaux clubs, un salon régional, et un réseau qui dépasse pour la première fois cent quatre-vingts organisations.",
+    "La coprésidence salue les adhérents présents, en salle et à distance, et remercie l’équipe bénévole : un "
+    "club très suivi, un salon réussi, et un réseau qui n’a jamais compté autant d’organisations.",
     "Un adhérent demande que les ateliers aient lieu aussi le matin : le bureau en prend note.",
 )
 BOARD_NOTES = (
@@ -12,7 +12,7 @@ BOARD_NOTES = (
 )
 # Text, days until it is due, horizon; two of each meeting, the earliest meeting first.
 DECISIONS = (
-    ("Renouveler la convention avec la région", 45, "medium"),
+    ("Renouveler la convention de financement", 45, "medium"),
     ("Relancer les cotisations en retard de plus de soixante jours", 20, "short"),
     ("Choisir le lieu de l’assemblée générale", 40, "short"),
     ("Rédiger la charte des clubs", 200, "long"),
@@ -21,3 +21,13 @@ DECISIONS = (
     ("Préparer l’appel à candidatures au conseil", 30, "short"),
     ("Demander trois devis pour l’impression de l’annuaire", 12, "short"),
 )
+FORMER_AGENDA = ("Rapport moral", "Approbation des comptes", "Quitus au conseil d’administration", "Budget prévisionnel")
+# What the board looks into in each quarter, and its minutes.
+QUARTERS = ("le budget de l’année", "les comptes de l’exercice", "les demandes de subvention", "le programme à venir")
+SHORT_MINUTES = """Convoqué par e-mail, le conseil se réunit à 12 h. Le quorum est atteint.
+
+Ordre du jour : les demandes d’adhésion ; {subject}.
+
+Le conseil admet les candidats dont le dossier est complet, puis examine {subject}, sans objection.
+
+La séance est levée à 14 h."""

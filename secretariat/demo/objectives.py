@@ -1,4 +1,4 @@
-"""The fictional objectives that last year's assembly voted, and where their actions stand."""
+"""The fictional objectives that the last assembly voted, and where their actions stand."""
 
 from __future__ import annotations
 
@@ -33,14 +33,15 @@ _PLAN = (
 
 def save_objectives(services: Any, people: Sequence[Any], today: date) -> None:
     """Three of them; members of the board are in charge."""
-    assembly, rank = services.objectives.plan().last_assembly, 0
+    plan, rank = services.objectives.plan(), 0
+    funded = {each.name: each.id for each in plan.actions}
     for title, details, actions in _PLAN:
         objective_id = services.objectives.save_objective(
-            SaveObjective(title=title, details=details, meeting_id=assembly.meeting_id)
+            SaveObjective(title=title, details=details, meeting_id=plan.last_assembly.meeting_id)
         )
         for name, horizon, days, state, standing in actions:
             rank, due_on = rank + 1, today + timedelta(days=days)
             services.objectives.save_action(SaveAction(
                 name=name, objective_id=objective_id, horizon=horizon, person_id=people[rank % len(people)].person_id,
-                due_on=due_on, state=state, closed_on=due_on, standing=standing,
+                due_on=due_on, state=state, closed_on=due_on, standing=standing, action_id=funded.get(name),
             ))  # fmt: skip

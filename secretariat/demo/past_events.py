@@ -5,25 +5,22 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 from datetime import UTC, date, datetime, timedelta
-from decimal import Decimal
-from itertools import groupby
 from random import Random
 from zoneinfo import ZoneInfo
 
 from secretariat.base.fields import made_from
-from secretariat.demo import words
-from secretariat.demo.events import Guest, working_days
+from secretariat.demo.events import Guest, audience, free_event
 from secretariat.demo.figures import Profile
-from secretariat.events.commands import BulkEvent, BulkRegistration
-from secretariat.events.rules import EventState, RegistrationState
+from secretariat.demo.programme import programme, year_heard
+from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
+from secretariat.events.rules import EventKind, EventState, RegistrationState
 from secretariat.members.commands import NewMember
 
 _SEED = 39
-_YEARS = ((1, 0.945, 1.0), (2, 0.86, 0.96))
-"""So many years ago there was this share of today's events, each with this share of today's people."""
-_NEVER, _SELDOM, _FAITHFUL, _EXCUSED = 0.12, 0.3, 0.9, 0.17
+_SHARES = (1, 0.945, 0.86)
+"""Of the events of the year that the coming assembly hears, the share that there was so many years before it."""
+_NEVER, _SELDOM, _FAITHFUL, _EXCUSED = 0.12, 0.3, 0.75, 0.17
 _IN_SIGHT, _POOL = 60, 600
-_TITLES = {kind: title for kind, title, *_others in words.EVENTS}
 
 
 def with_habits(events: Sequence[BulkEvent], guests: Sequence[Guest]) -> list[BulkEvent]:
@@ -50,27 +47,31 @@ def with_habits(events: Sequence[BulkEvent], guests: Sequence[Guest]) -> list[Bu
     ]
 
 
+def behind_closed_doors(event: BulkEvent, commission: Sequence[Guest]) -> BulkEvent:
+    """Only who sits in the commission comes to its events."""
+    if event.details.kind is not EventKind.COMMISSION:
+        return event
+    places = zip(event.registrations, commission, strict=False)
+    return replace(event, registrations=tuple(replace(each, **asdict(guest)) for each, guest in places))
+
+
 def make_past_events(
-    profile: Profile, today: date, models: Sequence[BulkEvent], guests: Sequence[Guest], members: Sequence[NewMember]
+    profile: Profile, today: date, city: str, guests: Sequence[Guest], members: Sequence[NewMember]
 ) -> list[BulkEvent]:
     """Much like those of this year, all held, and free; who joined later came now and then."""
     random, luck = Random(_SEED), _luck(guests)
     joined = {each.name: each.joined_on or date.max for each in members}
-    models = [each for each in models if each.details.starts_on.year == today.year]
     found: list[BulkEvent] = []
-    for back, events, share in _YEARS:
+    for back in (1, 2):
         year = today.year - back
         pool: list[Guest] = []
         for guest in guests[:_POOL]:
-            has_joined = joined.get(guest.organisation_name, date.max).year <= year
+            has_joined = joined.get(guest.organisation_name, date.max) < date(year, 5, 1)
             pool += [guest] * _keenness(luck[guest.organisation_id] - 0.04 * back, has_joined=has_joined)
-        chosen = random.sample(models, k=round(len(models) * events))
-        mood = {kind: share * random.uniform(0.8, 1.2) for kind in _TITLES}
-        working = {month: list(days) for month, days in groupby(working_days(year), lambda day: day.month)}
-        days = [random.choice(working.get(each.details.starts_on.month, working[9])) for each in chosen]
+        dates = programme(profile, year, round(profile.events * _SHARES[year_heard(today) - year]))
         found += (
-            _event(random, profile, model, rank, day, pool, mood[model.details.kind])
-            for rank, (model, day) in enumerate(zip(chosen, days, strict=True))
+            _event(random, profile, free_event(profile, series, day, city), rank, pool)
+            for rank, (day, series) in enumerate(dates)
         )
     return found
 
@@ -84,20 +85,12 @@ def _luck(guests: Sequence[Guest]) -> dict[int, float]:
 
 def _keenness(luck: float, *, has_joined: bool) -> int:
     if not has_joined:
-        return int(luck > _SELDOM) * 2
-    return 0 if luck < _NEVER else 1 if luck < _SELDOM else 12 if luck > _FAITHFUL - 0.08 else 5
+        return int(luck > _SELDOM)
+    return 0 if luck < _NEVER else 1 if luck < _SELDOM else 9 if luck > _FAITHFUL - 0.08 else 5
 
 
-def _event(
-    random: Random, profile: Profile, model: BulkEvent, rank: int, day: date, pool: Sequence[Guest], share: float
-) -> BulkEvent:
-    details = replace(
-        model.details, title=_TITLES[model.details.kind].format(theme=random.choice(words.THEMES)), starts_on=day,
-        ends_on=day, member_price=Decimal(0), guest_price=Decimal(0),
-    )  # fmt: skip
-    places = details.capacity or 120
-    usual = len(model.registrations) if model.state is EventState.HELD else places * random.uniform(0.45, 0.95)
-    wanted = min(places, round(usual * share))
+def _event(random: Random, profile: Profile, details: EventDetails, rank: int, pool: Sequence[Guest]) -> BulkEvent:
+    day, wanted = details.starts_on, round(audience(profile, details) * random.uniform(0.55, 0.82))
     came = list(dict.fromkeys(random.choices(pool, k=3 * wanted) if pool else ()))[:wanted]
     begins = datetime.combine(day, details.starts, ZoneInfo(profile.time_zone)).astimezone(UTC)
     return BulkEvent(

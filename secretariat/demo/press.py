@@ -9,6 +9,7 @@ from typing import Any
 from secretariat.association.rules import Territory
 from secretariat.base.clock import FixedClock
 from secretariat.demo.figures import Profile
+from secretariat.demo.programme import thursday, year_heard
 from secretariat.press.commands import SaveCoverage, SavePressContact, SaveRelease
 from secretariat.press.rows import ReleaseStart
 from secretariat.press.rules import ContactKind
@@ -28,6 +29,24 @@ _MEDIA = {
     False: (("Le Courrier du Lagon", "Grand Nouméa"), ("L’Éco du Caillou", "Nouvelle-Calédonie"), ("Radio Niaouli", "Province Sud"),
             ("La Gazette de la Côte Est", "Province Nord"), ("Atolls Magazine", "Îles Loyauté"), ("Agence Essor Pacifique", "Nouvelle-Calédonie")),
 }  # fmt: skip
+# Month, medium, and what it wrote in even years and in odd ones.
+_EARLIER = (
+    (2, 1, "Le numérique cherche ses alternants", "Ces petites entreprises qui recrutent des développeurs"),
+    (4, 0, "Des collégiennes à la rencontre des codeuses", "Le salon du numérique a fait le plein"),
+    (5, 2, "Cyberattaques : les bons réflexes", "L’intelligence artificielle entre à l’atelier"),
+    (7, 1, "Le cluster du numérique grandit encore", "Concurrents le matin, partenaires l’après-midi"),
+    (10, 3, "Ils répondent à plusieurs aux marchés publics", "Une seconde vie pour les ordinateurs"),
+)
+
+
+def save_earlier_coverage(services: Any, figures: Profile, today: date) -> None:
+    """What the media told of their own accord, year after year."""
+    media = _MEDIA[figures.territory is Territory.METROPOLE]
+    for year in (year_heard(today) - 1, year_heard(today)):
+        for month, rank, *titles in _EARLIER:
+            services.press.save_coverage(SaveCoverage(
+                medium=media[rank][0], title=titles[year % 2], published_on=thursday(date(year, month, 15)),
+            ))  # fmt: skip
 
 
 def save_press(services: Any, figures: Profile, today: date, *, is_whole: bool) -> None:

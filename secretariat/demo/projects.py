@@ -13,9 +13,8 @@ from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.dates import next_working_day, previous_working_day
-from secretariat.bodies.commands import SaveMandate
 from secretariat.bodies.rules import BodyKind
-from secretariat.demo.bodies import Board
+from secretariat.demo.bodies import RAPPORTEURS, Board
 from secretariat.demo.sittings import SECRETARY, Sitting
 from secretariat.meetings.sitting.commands import OpenSitting
 from secretariat.members.rules import State
@@ -23,8 +22,6 @@ from secretariat.projects.commands import GiveMarks, NameRapporteurs, SaveFollow
 from secretariat.projects.rules import Advance, Opinion
 
 _FRANCS = 120  # about so many to a euro
-_SEATS = (2, 4, 5, 6, 7)
-"""Of the board, those who join the four of the commission."""
 
 
 class _Told(NamedTuple):
@@ -147,19 +144,15 @@ def _closing(held_on: date) -> date:
 
 
 def save_projects(services: Any, board: Board, today: date, *, is_whole: bool) -> None:
-    """The commission of the label gets nine members and a quorum, and sits.
+    """The commission of the label gets a quorum, and sits.
 
     Only the whole demonstration has sent anything: in the others the opinions of last month wait to be notified.
     """
     association, body_id = services.association.sheet(), board.bodies[BodyKind.COMMISSION]
-    since, seated = date(today.year - 3, 9, 1), [board.people[rank] for rank in _SEATS]
+    since, seated = date(today.year - 3, 9, 1), [board.people[rank] for rank in RAPPORTEURS]
     services.association.set_statute(SetStatute(
         meeting_kind=MeetingKind.COMMISSION, name="quorum", value="1/2", article="art. 15", effective_on=since,
     ))  # fmt: skip
-    for each in seated:
-        services.bodies.save_mandate(SaveMandate(
-            body_id=body_id, person_id=each.person_id, organisation_id=each.organisation_id, starts_on=since,
-        ))  # fmt: skip
     tied = {each.organisation_id for each in board.people}
     rows = [each for each in services.directory.rows(today) if each.state is State.ACTIVE and each.id not in tied]
     reached = {each.party_id for each in services.member_letters.to([each.id for each in rows[:200]]).addressees

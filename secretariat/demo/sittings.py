@@ -9,13 +9,15 @@ from random import Random
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from secretariat.association.rules import MeetingKind
 from secretariat.demo.bodies import ELECTED_LOT, TERM_YEARS, Board
-from secretariat.demo.minutes import ASSEMBLY_NOTES, BOARD_NOTES, DECISIONS
-from secretariat.meetings.commands import RecordPresence, SaveMinutes
+from secretariat.demo.minutes import ASSEMBLY_NOTES, BOARD_NOTES, DECISIONS, FORMER_AGENDA, QUARTERS, SHORT_MINUTES
+from secretariat.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.decisions.rules import Horizon
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import Ballot, Presence
+from secretariat.meetings.rules.subjects import standard_text, subject_of
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting, TakeNote
 from secretariat.meetings.sitting.rules import Mode
 from secretariat.meetings.voting.commands import (
@@ -27,7 +29,6 @@ from secretariat.meetings.voting.commands import (
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.writing.commands import TellConvocation
-from secretariat.meetings.writing.rules.entries import woven
 from secretariat.members.rules import Channel
 
 SECRETARY = "Camille Morel"
@@ -54,21 +55,21 @@ class Sitting:
         ]
         self.services.sitting.check_in_all(self.meeting_id, arrivals)
 
-    def vote(self, resolution_id: int, at: datetime, against: int = 0, abstentions: int = 0) -> None:
-        """A vote by show of hands: all those there are for it, but so many."""
+    def vote(self, resolution_id: int, at: datetime, against: int = 0, abstentions: int = 0, votes: int = 0) -> int:
+        """A show of hands: all those there are for it, but so many. Their ``votes`` are counted unless known."""
         voting = self.services.voting
         voting.open_vote(resolution_id, at)
-        votes = voting.vote_sheet(resolution_id).votes_present
+        votes = votes or voting.vote_sheet(resolution_id).votes_present
         against, abstentions = min(against, votes // 4), min(abstentions, votes // 4)
         tally = Tally(for_count=votes - against - abstentions, against_count=against, abstention_count=abstentions)
         voting.record_counts(RecordCounts(resolution_id=resolution_id, counts=(Counted(tally=tally),)))
         voting.proclaim(resolution_id, at + timedelta(minutes=1))
+        return votes
 
     def write_up(self, chaired_by: str) -> None:
-        """Keep the minutes that the sitting wrote."""
-        text = woven("", self.services.writing.page(self.meeting_id).entries)
+        """Keep the minutes that the sitting wrote: telling the convocation weaves them into an empty text."""
         self.services.meetings.save_minutes(
-            SaveMinutes(meeting_id=self.meeting_id, body=text, chaired_by=chaired_by, secretary=SECRETARY)
+            SaveMinutes(meeting_id=self.meeting_id, body="", chaired_by=chaired_by, secretary=SECRETARY)
         )
         sent_on = self.services.meetings.sheet(self.meeting_id).convened_on
         self.services.writing.tell_convocation(
@@ -123,11 +124,13 @@ def hold_assembly(sitting: Sitting, random: Random, board: Board, convened_on: d
         services.sitting.take_note(TakeNote(meeting_id=meeting_id, text=text))
     sitting.come(late, sitting.at(18, 44))
     dissent = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))
+    votes = 0
     for rank, resolution_id in enumerate(resolutions):
         against, abstentions = dissent[rank % len(dissent)]
-        sitting.vote(resolution_id, sitting.at(18, 50) + timedelta(minutes=7 * rank), against, abstentions)
+        at = sitting.at(18, 50) + timedelta(minutes=7 * rank)
+        votes = sitting.vote(resolution_id, at, against, abstentions, votes)
         if rank in (2, 4):
-            hour = sitting.at(18, 54) + timedelta(minutes=7 * rank)
+            hour, votes = at + timedelta(minutes=4), 0
             leaver, holder = room[-3 - rank], room[-4 - rank] if rank == 4 else None
             services.sitting.check_out(CheckOut(meeting_id=meeting_id, party_id=leaver, holder_id=holder, at=hour))
     _elect(sitting, election_id, candidates, sitting.at(19, 58))
@@ -182,6 +185,48 @@ def hold_board(sitting: Sitting, random: Random, board: Board, rank: int) -> Non
         )
     services.sitting.close_sitting(meeting_id, sitting.at(13, 50))
     sitting.write_up(board.people[0].name)
+
+
+def hold_former_assembly(sitting: Sitting, random: Random, board: Board) -> None:
+    """A quiet one: a good third of the members, and a few votes."""
+    services, meeting_id, chair = sitting.services, sitting.meeting_id, board.people[0].name
+    for title in FORMER_AGENDA:
+        text = standard_text(subject_of(title), MeetingKind.ORDINARY)
+        services.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title, details=text))
+    resolutions = services.voting.make_resolutions(meeting_id)
+    services.meetings.convene(meeting_id, on=sitting.held_on - timedelta(days=22))
+    voters = [entry.party_id for entry in services.meetings.roll(meeting_id).entries if entry.may_vote]
+    sitting.come(random.sample(voters, k=len(voters) * 3 // 8), sitting.at(18, 10))
+    services.sitting.open_sitting(
+        OpenSitting(meeting_id=meeting_id, chaired_by=chair, secretary=SECRETARY, at=sitting.at(18, 35))
+    )
+    votes = 0
+    for rank, resolution_id in enumerate(resolutions):
+        votes = sitting.vote(resolution_id, sitting.at(19, 15 * rank), abstentions=rank, votes=votes)
+    services.sitting.close_sitting(meeting_id, sitting.at(20, 5))
+    sitting.write_up(chair)
+    _file(sitting)
+
+
+def record_board(sitting: Sitting, random: Random, board: Board) -> None:
+    """Who came, and a few lines: nothing was put to the vote."""
+    meetings, meeting_id, chair = sitting.services.meetings, sitting.meeting_id, board.people[0]
+    meetings.convene(meeting_id, on=sitting.held_on - timedelta(days=10))
+    others = [entry.party_id for entry in meetings.roll(meeting_id).entries if entry.party_id != chair.person_id]
+    sitting.come((chair.person_id, *random.sample(others, k=random.randint(9, 12))), sitting.at(11, 52))
+    sitting.services.sitting.open_sitting(
+        OpenSitting(meeting_id=meeting_id, chaired_by=chair.name, secretary=SECRETARY, at=sitting.at(12, 0))
+    )
+    sitting.services.sitting.close_sitting(meeting_id, sitting.at(14, 0))
+    text = SHORT_MINUTES.format(subject=QUARTERS[(sitting.held_on.month - 1) // 3])
+    meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body=text, chaired_by=chair.name, secretary=SECRETARY))
+    _file(sitting)
+
+
+def _file(sitting: Sitting) -> None:
+    """Minutes from before the register was begun: signed and approved, not sealed."""
+    sitting.services.register.sign(sitting.meeting_id, sitting.held_on + timedelta(days=7))
+    sitting.services.register.approve(sitting.meeting_id, on=sitting.held_on + timedelta(days=28))
 
 
 def prepare_coming(services: Any, board: Board, meeting_id: int, today: date) -> None:

@@ -37,7 +37,7 @@ _EXPENSES = (
 _REPORT = {
     "reached": "Dirigeants et salariés des entreprises adhérentes, étudiants, élus.",
     "places": "Toute l’année, sur tout le territoire et en ligne.",
-    "results": "Deux rencontres par semaine, comme prévu ; un nouveau club d’entraide.",
+    "results": "Les rencontres prévues ont été tenues ; un nouveau club d’entraide.",
 }
 _REQUEST = {
     "aims": "Aider 40 petites entreprises à mesurer puis à réduire l’empreinte de leur informatique en deux ans.",
@@ -47,17 +47,14 @@ _REQUEST = {
 }  # fmt: skip
 
 
-def save_subsidies(services: Any, figures: Profile, today: date) -> None:
-    """Each step has its day in the year, and is done once that is past."""
+def save_subsidies(services: Any, figures: Profile, today: date, *, is_whole: bool) -> None:
+    """Each step has its day in the year, and is done once that is past; where it ``is_whole``, all give every year."""
     is_metropole = figures.territory is Territory.METROPOLE
     region, town, europe = (("Région Nouvelle-Aquitaine", "Niort Agglo", "Europe, FEDER") if is_metropole
                             else ("Province Sud", "Ville de Nouméa", "Gouvernement de la Nouvelle-Calédonie"))
-    making, last = _Making(services, today, 1 if is_metropole else 40), today.year - 1
-    main = making.ask(region, _MAIN, 120_000, last)
-    fair, firms = making.ask("État", _FAIR, 45_000, last), making.ask(town, _FIRMS, 20_000, last)
-    for label, nature, paid, *parts in _EXPENSES:
-        shares = tuple((name, part[0]) for name, part in zip((_MAIN, _FAIR, _FIRMS), parts, strict=True) if part[0])
-        making.spend(label, nature, last, paid, shares, dict(zip((main, fair, firms), parts, strict=True)))
+    making, last = _Making(services, today, 1 if is_metropole else 60), today.year - 1
+    funders = (region, "État", town)
+    main, fair, firms = making.year(funders, last, 100)
     making.answer(main)
     making.follow(main, last, 120_000, 72_000, date(today.year, 6, 30), cap_percent=75, reference=f"{last}-118")
     sent_on = max(date(today.year, 1, 1), min(date(today.year, 6, 24), today - timedelta(days=7)))
@@ -66,9 +63,14 @@ def save_subsidies(services: Any, figures: Profile, today: date) -> None:
     making.keep(main, StepKind.REPORT, Paper.CONVENTION, f"Convention {last}-118")
     making.keep(main, StepKind.REPORT, Paper.VOUCHERS, f"Factures et paies {last}")
     again, gone = services.subsidies.repeat(main), today.timetuple().tm_yday - 1
+    renewed = [making.ask(*each, today.year) for each in (("État", _FAIR, 45_000), (town, _FIRMS, 22_000)) if is_whole]
     for cost, (_label, _nature, paid, *parts) in zip(services.subsidies.sheet(again).costs, _EXPENSES, strict=True):
         making.spend(cost.label, cost.nature, today.year, paid * gone // 36_600 * 100,
-                     tuple((each.action, each.percent) for each in cost.shares), {again: parts[0]}, cost.id)
+                     tuple((each.action, each.percent) for each in cost.shares),
+                     dict(zip((again, *renewed), parts, strict=False)), cost.id)
+    if is_whole:
+        making.follow(renewed[0], today.year, 42_000, 42_000, date.max, reference=f"FNADT-{today.year}-11")
+        making.follow(renewed[1], today.year, 22_000, 22_000, date.max)
     making.follow(again, today.year, 120_000, 72_000, date.max, cap_percent=75, reference=f"{today.year}-096")
     if services.subsidies.sheet(again).row.step(StepKind.CONVENTION).done_on:
         making.keep(again, StepKind.REPORT, Paper.CONVENTION, f"Convention {today.year}-096")
@@ -81,6 +83,12 @@ def save_subsidies(services: Any, figures: Profile, today: date) -> None:
     making.keep(green, StepKind.REQUEST, Paper.BUDGET, f"Budget {today.year}")
     services.subsidies.save_answers(SaveAnswers(subsidy_id=green, answers=_REQUEST))
     services.subsidies.date_step(DateStep(subsidy_id=green, kind=StepKind.REQUEST, due_on=today + timedelta(days=75)))
+    if is_whole:
+        first, sent_on = last - 1, date(last, 6, 24)
+        main, fair, firms = making.year(funders, first, 98)
+        making.follow(main, first, 110_000, 66_000, sent_on, cap_percent=75, reference=f"{first}-131")
+        making.follow(fair, first, 40_000, 40_000, sent_on, reference=f"FNADT-{first}-04")
+        making.follow(firms, first, 18_000, 18_000, sent_on)
 
 
 class _Making:
@@ -92,6 +100,15 @@ class _Making:
     def ask(self, funder: str, action: str, asked: int, year: int) -> int:
         command = SaveSubsidy(funder=funder, action=action, asked=asked * self._units, year_from=year)
         return int(self._service.save_subsidy(command))
+
+    def year(self, funders: tuple[str, ...], year: int, percent: int) -> list[int]:
+        """One request for each of the three actions, of whose usual expenses so many ``percent`` were paid."""
+        actions = (_MAIN, _FAIR, _FIRMS)
+        ids = [self.ask(*each, year) for each in zip(funders, actions, (120_000, 45_000, 20_000), strict=True)]
+        for label, nature, paid, *parts in _EXPENSES:
+            shares = tuple((name, part[0]) for name, part in zip(actions, parts, strict=True) if part[0])
+            self.spend(label, nature, year, paid * percent // 100, shares, dict(zip(ids, parts, strict=True)))
+        return ids
 
     def spend(self, label: str, nature: Nature, year: int, paid: int, shares: tuple[tuple[str, int], ...],
               parts: dict[int, tuple[int, int]], expense_id: int | None = None) -> None:  # fmt: skip

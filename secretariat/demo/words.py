@@ -136,6 +136,8 @@ PUBLIC = (
     "Campus connecté de la Boutonne",
     "Association Numérique pour tous",
 )
+PUBLIC_STAFF = (6, 90, 13, 40, 41, 250, 400, 3, 8, 550, 30, 60, 4, 2)
+"""About so many work in each of them."""
 FIRST_NAMES = (
     ("Mme", "Claire"),
     ("M.", "Thomas"),
@@ -319,18 +321,10 @@ DOMAINS = (
     "Énergie",
     "Recrutement",
 )
-EVENTS = (
-    ("breakfast", "Petit déjeuner {theme}", (8, 30), 90, 60),
-    ("workshop", "Atelier {theme}", (14, 0), 180, 20),
-    ("club", "Club Cybersécurité : {theme}", (14, 0), 120, 40),
-    ("training", "Formation {theme}, niveau 1", (9, 0), 420, 12),
-    ("afterwork", "Afterwork {theme}", (18, 0), 150, 80),
-    ("conference", "Conférence {theme}", (18, 30), 120, 150),
-    ("commission", "Commission Label", (10, 0), 120, 15),
-    ("webinar", "Webinaire {theme}", (11, 0), 60, 200),
-    ("visit", "Visite d’entreprise : {theme}", (14, 0), 150, 25),
-    ("fair", "Salon régional {theme}", (9, 0), 540, None),
-)
+CLUB_THEMES = (
+    "rançongiciels", "mots de passe", "sauvegardes", "hameçonnage", "gestion de crise", "télétravail", "assurances",
+    "sous-traitants", "tests d’intrusion", "chiffrement", "objets connectés", "plan de reprise",
+)  # fmt: skip
 THEMES = (
     "IA",
     "Cyber",
@@ -357,4 +351,38 @@ TENDERS = (
 GREETING = """Bonjour {{{{ first_name }}}},
 
 L’assemblée générale approche : pensez à rendre votre pouvoir avant le {day}."""
-ROOMS = ("Salle Lavande", "Amphi Cassin", "Salle Tilleul", "Le Préau", "Siège", "Salle des Ateliers", "La Fabrique")
+CALEDONIAN = {
+    "Observatoire régional des usages et des métiers du numérique": "Observatoire calédonien des usages et des métiers du numérique",
+    "Communauté de communes du Val d’Arvenne": "Syndicat intercommunal des Trois Baies",
+    "Agglomération du Haut-Estuaire": "Agence de développement de la Chaîne",
+    "Université libre des Deux-Rives": "Institut supérieur du Lagon",
+    "Syndicat mixte Arvenne Très Haut Débit": "Syndicat mixte Brousse Très Haut Débit",
+    "Chambre des métiers d’Arvenne": "Maison des métiers du Caillou",
+    "Campus connecté de la Boutonne": "Campus connecté des Îles",
+    "CHU Sainte-Ondine : audit de sécurité": "Clinique Sainte-Ondine : audit de sécurité",
+    "Haut-Estuaire : capteurs connectés": "Trois Baies : capteurs connectés",
+    "haut-estuaire/capteurs": "trois-baies/capteurs",
+    "Val d’Arvenne : site accessible": "Institut du Lagon : site accessible",
+    "val-d-arvenne/site": "institut-du-lagon/site",
+    "Banque du Val": "Banque du Lagon",
+    "Crédit de l’Estuaire": "Crédit des Trois Baies",
+    "rue des Tisserands": "rue des Frangipaniers",
+    "avenue de l’Estuaire": "avenue du Lagon",
+    "quai des Lavandières": "quai des Caboteurs",
+    "rue du Moulin-Neuf": "rue des Flamboyants",
+    "place du Minage": "place des Banians",
+    "impasse des Tanneurs": "impasse des Bougainvillées",
+    "allée des Tilleuls": "allée des Niaoulis",
+    "chemin de la Saulaie": "chemin de la Mangrove",
+    "rue de l’Abreuvoir": "rue des Santaliers",
+    "zone artisanale des Chênes": "zone artisanale des Kaoris",
+    "Salle Lavande": "Salle Hibiscus",
+    "Salle Tilleul": "Salle Niaouli",
+    "Le Préau": "Le Faré",
+    "Calanque": "Cagou", "Écluse": "Récif", "Estuaire": "Lagon", "Galerne": "Gaïac", "Genêt": "Kaori",
+    "Goémon": "Nautile", "Jonquille": "Hibiscus", "Loutre": "Dugong", "Marais": "Mangrove", "Mistral": "Notou",
+    "Orme": "Banian", "Pertuis": "Pirogue", "Tilleul": "Niaouli", "Tramontane": "Santal",
+    "Quéré": "Wamalo", "Kervella": "Poadja", "Chollet": "Nguyen", "Drouet": "Tuilagi", "Esnault": "Waheo",
+    "Hérault": "Kromo", "Jarry": "Goromido", "Ozanne": "Teriitahi", "Texier": "Tran", "Ybert": "Hnawia",
+}  # fmt: skip
+"""What takes the place of names that nobody would meet in New Caledonia."""

@@ -13,17 +13,23 @@ import pypdf
 import pytest
 
 from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import language, set_language
 from secretariat.bodies.rules import BodyKind, Function, Origin
 from secretariat.demo.build import refuse_too_few
+from secretariat.demo.figures import PROFILES, Profile
+from secretariat.demo.programme import is_over, programme
 from secretariat.events.rules import EventStatus
 from secretariat.meetings.rules import MeetingState, MinutesState, Presence
 from secretariat.meetings.sitting.rules import MovementKind
 from secretariat.members.rules import Channel
 from secretariat.newsletter.rules import IssueState
 from secretariat.reports.rules import Card
+from secretariat.seasons.rules import Rank
+from secretariat.seasons.rules.plans import season_to_plan, whole_season
+from secretariat.store.plain import raw_connection
 from secretariat.store.store import Store
 from tests.helpers.reading import pages_of
 from tests.services.conftest import NOON
@@ -57,24 +63,67 @@ def test_the_caledonian_report_has_its_domains_its_provinces_and_its_francs(cale
     report, paper = caledonian.reports.report(2027), io.BytesIO()
     assert (report.value("members"), report.value("jobs"), len(report.of(Card.DOMAINS))) == (108, 1874, 32)
     assert {each.name for each in report.of(Card.PLACES)} <= {"Sud", "Nord", "Îles Loyauté"}
-    assert caledonian.reports.report(2026).value("events") == 54
+    assert caledonian.reports.report(2026).value("events") == 57
     caledonian.reports.write_pdf(report, paper)
     text = pages_of(paper.getvalue())
     assert ("€" in text, "département" in text.lower(), "par province" in text) == (False, False, True)
 
 
-@pytest.mark.parametrize(("month", "day"), [(1, 1), (6, 20), (12, 31)])
-def test_a_board_sits_and_events_are_to_come_on_any_day(tmp_path: Path, month: int, day: int) -> None:
-    today = FixedClock(datetime(2027, month, day, 12, tzinfo=ZoneInfo("Europe/Paris")))
-    app = Application(Store.create(tmp_path / "demo.secretariat", clock=today, actor="A", seat="s"))
+def test_nothing_in_the_caledonian_one_is_of_the_mainland(caledonian: Application) -> None:
+    with raw_connection(Path(caledonian.store.target)) as connection:
+        text = "\n".join(connection.iterdump())
+    foreign = ("Agglo", "Communauté de communes", "Arvenne", "Estuaire", "Niort", "régional", "la région", "Tilleul")
+    assert [word for word in foreign if word in text] == []
+
+
+@pytest.mark.parametrize("profile", PROFILES.values(), ids=PROFILES)
+def test_the_programme_of_any_year_is_whole_and_on_working_days(profile: Profile) -> None:
+    for year in range(2024, 2052):
+        dates = programme(profile, year, profile.events)
+        assert len(set(dates)) == profile.events
+        assert all(profile.works_on(day) and not is_over(day) for day, _series in dates)
+
+
+@pytest.fixture(scope="module", params=[(1, 1), (6, 20), (12, 31)], ids=str)
+def any_day(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
+    month, day = request.param
+    early = FixedClock(datetime(2027, month, day, 6, tzinfo=ZoneInfo("Europe/Paris")))
+    file = tmp_path_factory.mktemp("day") / "demo.secretariat"
+    app = Application(Store.create(file, clock=early, actor="A", seat="s"))
     app.build_demonstration()
+    yield app
+    app.close()
+
+
+def test_the_report_in_hand_is_that_of_a_full_year_beside_another(any_day: Application) -> None:
+    app, year = any_day, any_day.reports.year_in_hand()
+    report, approved = app.reports.report(year), app.reports.sheet(year - 1)
+    assert (report.value("events"), report.value("areas")) == (110, 4)
+    if app.today.month in (1, 12):  # later, members have come and gone since its last day
+        assert (report.value("members"), report.value("jobs")) == (184, 9891)
+    assert (approved.report.approved_on is not None, approved.changed) == (True, ())
+    for each in (report, approved.report):
+        held = Counter(row.kind for row in app.meetings.meetings() if row.is_past and row.held_on.year == each.year)
+        assert (held[MeetingKind.ORDINARY], held[MeetingKind.BOARD] >= 4) == (1, True)
+        assert 1000 < each.value("hours") / 60 < 1400
+        assert sum(funder.value > 0 for funder in each.of(Card.FUNDERS)) == 3
+        assert each.value("press") >= 5
+
+
+def test_its_clubs_come_back_on_the_first_tuesday(any_day: Application) -> None:
+    ground, _models = any_day.seasons.ground()
+    wishes = whole_season(ground, season_to_plan(ground, any_day.today))
+    assert {each.habit.rank for each in wishes if each.model.title.startswith("Club")} == {Rank(1, 1)}
+
+
+def test_a_board_sits_and_events_are_to_come_on_any_day(any_day: Application) -> None:
+    app = any_day
     assert len(app.events.rows(date(2027, 1, 1), date(2027, 12, 31))) == 110
     coming = app.events.rows(app.today, date(2028, 6, 1))
     assert any(row.status is EventStatus.OPEN and row.counts.registered for row in coming)
     board = next(body for body in app.bodies.bodies() if body.kind is BodyKind.BOARD)
     assert board.sitting_count == 16
-    assert sum(row.is_sitting for row in app.bodies.mandates(board.id, on=today.today() + timedelta(days=10))) == 16
-    app.close()
+    assert sum(row.is_sitting for row in app.bodies.mandates(board.id, on=app.today + timedelta(days=10))) == 16
 
 
 @pytest.fixture(scope="module")
@@ -135,6 +184,7 @@ def test_minutes_go_through_every_step_to_the_register(shown: Application) -> No
     assert states.pop("2026-AGO-01") is MinutesState.SEALED
     assert {states.pop(reference) for reference in [*states] if "-COM-" in reference} == {MinutesState.SIGNED}
     assert [states[reference] for reference in sorted(states)] == [
+        *[MinutesState.APPROVED] * 8,  # from before the register
         MinutesState.SEALED, MinutesState.SEALED, MinutesState.APPROVED, MinutesState.DRAFT,
     ]  # fmt: skip
     assert len(shown.register.entries()) == 3
@@ -163,7 +213,7 @@ def test_the_demonstration_is_the_same_for_the_same_day(tmp_path: Path, shown: A
     app.build_demonstration()
     assert app.check() == shown.check()
     # Later fingerprints hold the digest of the PDF before them, which tells the second at which it was made.
-    first = app.register.entries()[0].meeting_id
+    first = app.meetings.find("2025-AGO-01")
     assert app.register.approval(first).papers[0].fingerprint == shown.register.approval(first).papers[0].fingerprint
     for row in app.meetings.meetings():
         assert app.meetings.minutes(row.id).body == shown.meetings.minutes(row.id).body

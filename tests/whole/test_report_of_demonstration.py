@@ -184,10 +184,12 @@ def test_each_figure_is_its_lines_and_each_card_adds_up(sheet: ReportSheet) -> N
         assert {sum(each.value for each in report.of(card)) for card in cards} == {report.value(total)}
 
 
-def test_last_year_is_believable_and_the_one_before_was_approved(app: Application, sheet: ReportSheet) -> None:
-    report = sheet.report
+def test_the_year_before_the_last_assembly_is_believable_and_was_approved(app: Application) -> None:
+    held = app.objectives.plan().last_assembly
+    assert held is not None
+    report = app.reports.report(held.held_on.year)
     head = {each.key: each for each in report.of(Card.HEAD)}
     assert (head["events"].before, 3500 < (head["participations"].before or 0) < 6000) == (104, True)
-    approved = app.reports.sheet(report.year - 2)
+    approved = app.reports.sheet(report.year - 1)
     assert (approved.report.approved_on is not None, approved.changed) == (True, ())
     assert app.reports.write_pdf(report, io.BytesIO()) == 6
