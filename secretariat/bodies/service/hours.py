@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import fields, replace
 from datetime import date
 from pathlib import Path
 
@@ -49,7 +49,7 @@ class HoursActions(Actions):
 
     def add_hours_in_bulk(self, entries: Sequence[SaveHours]) -> None:
         """Take over many new entries in one action."""
-        names = ("person_id", "organisation_id", "body_id", "event_id", "given_on", "minutes", "task")
+        names = [each.name for each in fields(SaveHours) if each.name not in ("hours_id", "version")]
         with self._store.write(N_("Hours given")) as unit:
             unit.insert_rows(HoursGiven, [{name: getattr(each, name) for name in names} for each in entries])
 
