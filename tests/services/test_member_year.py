@@ -65,6 +65,8 @@ def test_each_figure_of_the_184_pages_is_that_of_the_tables(demonstration: Path,
     file = Path(shutil.copy(demonstration, tmp_path / "a.secretariat"))
     app, made = Application(Store.open(file, actor="A", seat="s")), io.BytesIO()
     today, now = app.today, app.clock.now()
+    if today.month == 1:  # nobody may have come yet, and the same 184 were members at the end of the year
+        today = date(today.year - 1, 12, 31)
     assert app.member_years.print_pages(made, today.year) == 184
     worded = app.member_years.pages(today.year)
     app.let_go()
@@ -87,7 +89,7 @@ def test_each_figure_of_the_184_pages_is_that_of_the_tables(demonstration: Path,
                 (id_, f"{today.year}-01-01", str(today)),
             ).fetchone()
             assert f"{name}, votre " in text
-            assert (f"donné {minutes // 60} h" in text) if minutes else ("donné" not in text)
+            assert (f"donné {minutes // 60} h" in text) if minutes else ("donné" not in text.replace(name, ""))
             if not came:
                 assert "appelez" in text
                 continue

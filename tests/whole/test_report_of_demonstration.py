@@ -185,9 +185,8 @@ def test_each_figure_is_its_lines_and_each_card_adds_up(sheet: ReportSheet) -> N
 
 
 def test_the_year_before_the_last_assembly_is_believable_and_was_approved(app: Application) -> None:
-    held = app.objectives.plan().last_assembly
-    assert held is not None
-    report = app.reports.report(held.held_on.year)
+    held = [row for row in app.meetings.meetings() if "-AGO-" in row.reference and row.state == "closed"]
+    report = app.reports.report(max(row.held_on.year for row in held))
     head = {each.key: each for each in report.of(Card.HEAD)}
     assert (head["events"].before, 3500 < (head["participations"].before or 0) < 6000) == (104, True)
     approved = app.reports.sheet(report.year - 1)
