@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from random import Random
-from typing import Any
+from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from secretariat.base.fields import made_from
@@ -22,8 +22,7 @@ _TREATS = {"breakfast": 15, "afterwork": 10, "workshop": 45}
 """What guests paid, in euros, where the dues include the place of a member."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Guest:
+class Guest(NamedTuple):
     """A person of the directory who may be registered."""
 
     person_id: int

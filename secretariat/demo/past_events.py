@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict, replace
+from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from random import Random
 from zoneinfo import ZoneInfo
@@ -38,7 +38,7 @@ def with_habits(events: Sequence[BulkEvent], guests: Sequence[Guest]) -> list[Bu
                 if free := free or [guest for guest in others if guest.person_id not in there]:
                     guest = random.choice(free)
                     there.add(guest.person_id)
-                    yield replace(each, **asdict(guest))
+                    yield replace(each, **guest._asdict())
                     continue
             yield each
 
@@ -52,7 +52,7 @@ def behind_closed_doors(event: BulkEvent, commission: Sequence[Guest]) -> BulkEv
     if event.details.kind is not EventKind.COMMISSION:
         return event
     places = zip(event.registrations, commission, strict=False)
-    return replace(event, registrations=tuple(replace(each, **asdict(guest)) for each, guest in places))
+    return replace(event, registrations=tuple(replace(each, **guest._asdict()) for each, guest in places))
 
 
 def make_past_events(
