@@ -110,17 +110,21 @@ def act(
     lane: Lane = "database",
     title: str = "",
     owner: QObject | None = None,
+    is_quiet: bool = False,
 ) -> Job:
     """Run ``work(progress)`` in a lane, then ``on_done(result)`` in the GUI thread.
 
     A refusal goes to ``on_refused``, or is said in the notice bar; a fault of the computer is said with what can help;
     a bug goes to ``sys.excepthook``. ``title`` is shown with the progress of a long action. Nothing is answered once
-    ``owner`` was destroyed.
+    ``owner`` was destroyed. No notice tells of what ``is_quiet``: the screen shows it, or nobody asked for it.
     """
     if owner is None:
         bound = getattr(on_done, "__self__", None)
         owner = bound if isinstance(bound, QObject) else None
-    return _Action(context, work, on_done, on_refused, lane, title, owner, Operation()).start()
+    operation = Operation()
+    if is_quiet:
+        context.notices.quiet.add(operation.number)
+    return _Action(context, work, on_done, on_refused, lane, title, owner, operation).start()
 
 
 def send(
@@ -133,6 +137,7 @@ def send(
     on_refused: Callable[[Refusal], Any] | None = None,
     title: str = "",
     owner: QObject,
+    is_quiet: bool = False,
 ) -> Job:
     """Have the ``command`` that was typed in a form carried out by ``call``: once, however often it is sent.
 
@@ -143,6 +148,8 @@ def send(
     if sending.job is not None:
         return sending.job
     operation = sending.operation(command)
+    if is_quiet:
+        context.notices.quiet.add(operation.number)
 
     def work(_progress: Progress) -> T:
         return call(command)

@@ -65,6 +65,10 @@ class NoticeBoard(QObject):
 
     posted = Signal(object)
 
+    def __init__(self) -> None:
+        super().__init__()
+        self.quiet: set[str] = set()  # the operations of which nothing is said
+
 
 def _ask_open(*arguments: Any, **options: Any) -> Path | None:
     # The dialogs are loaded at the first question: the window does not wait for them.

@@ -86,22 +86,19 @@ class Overlay(QObject):
             for bar in [bar for bar, stands in self._stands.items() if stands is watched]:
                 self._bring(bar, self._below(watched) if bar is self.notice else self._host)  # it would go along
         elif event.type() == QEvent.Type.ShowToParent and watched is self.jobs:
-            dialog = self._dialog()
+            dialog = self.dialog()
             if dialog is None or not dialog.findChildren(JobBar):  # those that work long have a bar of their own
                 self._bring(self.jobs, dialog or self._host)
         if event.type() in (QEvent.Type.Resize, QEvent.Type.Show, QEvent.Type.Hide, QEvent.Type.LayoutRequest):
             self._later.start(0)
         return False
 
-    def say(self, notice: Notice) -> QWidget | None:
-        """Show a notice where people look: over the dialog that stands before the window, which is given back, or
-        over the page."""
-        dialog = self._dialog()
-        self._bring(self.notice, dialog or self._host)
+    def say(self, notice: Notice) -> None:
+        """Show a notice where people look: over the dialog that stands before the window, or over the page."""
+        self._bring(self.notice, self.dialog() or self._host)
         self.notice.show_notice(notice)
-        return dialog
 
-    def _dialog(self) -> QWidget | None:
+    def dialog(self) -> QWidget | None:
         """The dialog that stands before the window."""
         front = QApplication.activeModalWidget()
         return front if front is not None and _stands_before(front, self._host.window()) else None

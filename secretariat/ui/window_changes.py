@@ -77,6 +77,8 @@ class WindowChanges:
         self._last_typed.forget()
         if changes.kind == "undo":
             self.context.notify(_("Undone: {label}", label=changes.label))
+        elif changes.operation in self.context.notices.quiet and not changes.entailed:
+            self._lend_undo()
         elif changes.label and not changes.is_typing:
             label = _("Done again: {label}", label=changes.label) if changes.kind == "redo" else changes.label
             # What follows for others stays in sight until it was read.
@@ -86,8 +88,13 @@ class WindowChanges:
             self.context.notify(text, undo=changes.is_undoable, kind=kind, on_action=take_back)
 
     def _notice(self, notice: Notice) -> None:
-        dialog = self.overlay.say(notice)
-        if dialog is not None and notice.is_undoable:  # from the keyboard too, while it stays open
+        self.overlay.say(notice)
+        if notice.is_undoable:
+            self._lend_undo()
+
+    def _lend_undo(self) -> None:
+        """What is done in a dialog is taken back from the keyboard too, while it stays open."""
+        if (dialog := self.overlay.dialog()) is not None:
             dialog.addActions([self.menus.actions["undo"], self.menus.actions["redo"]])
 
     def _look_around(self) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, time
 from threading import Event
 
 import pytest
@@ -13,10 +13,14 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
+from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.progress import Progress
+from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.meetings.rules import Ballot
 from secretariat.members.commands import SaveCollege
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.online.opening import open_desk
 from secretariat.ui.overlay import MARGIN, free_place
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.widgets.basics import KeyCap
@@ -183,3 +187,16 @@ def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWind
     notice, dialog = opened.overlay.notice, section.window()
     assert (notice.isVisible(), notice.window()) == (True, dialog)
     dialog.close()
+
+
+def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(opened: MainWindow, hands: Hands) -> None:
+    app, today = opened.context.opened, opened.context.today()
+    meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=today, starts=time(18)))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Budget", ballot=Ballot.OPEN))
+    hands.wait()
+    opened.overlay.notice.dismiss()
+    desk = open_desk(opened, opened.context, meeting)
+    hands.wait()
+    desk.accept()
+    assert app.voting.resolutions(meeting)
+    assert not opened.overlay.notice.isVisible()

@@ -226,3 +226,15 @@ def test_rules_are_found_by_a_word_and_printed(opened: MainWindow) -> None:
     dialog.print_rules()
     settle(opened)
     assert opened.findChildren(PrintPreview)
+
+
+def test_an_answer_brings_no_notice_over_the_next_question_and_is_taken_back_by_its_key(
+    new: MainWindow, hands: Hands
+) -> None:
+    open_statutes(new)
+    waiting = new.context.opened.statutes.interview().open_keys()
+    hands.press("Alt+N")
+    assert new.context.opened.statutes.interview().open_keys() == waiting[1:]
+    assert not new.overlay.notice.isVisible()
+    hands.press("Ctrl+Z")
+    assert new.context.opened.statutes.interview().open_keys() == waiting

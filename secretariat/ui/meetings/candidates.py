@@ -221,7 +221,7 @@ class CandidatesDialog(SheetDialog):
             else:
                 self._read()
 
-        self._send((election_command, candidate), work, added)
+        self._send((election_command, candidate), work, added, is_quiet=not closes)
 
     def _withdraw(self, candidate_id: int) -> None:
         voting = self._app.voting
@@ -253,9 +253,12 @@ class CandidatesDialog(SheetDialog):
             version=election.version if election is not None else None,
         )
 
-    def _send(self, command: Any, call: Callable[[Any], Any], on_done: Callable[[Any], Any]) -> None:
+    def _send(
+        self, command: Any, call: Callable[[Any], Any], on_done: Callable[[Any], Any], *, is_quiet: bool = False
+    ) -> None:
         self.fault.hide()
-        send(self._context, self.form, command, call, on_done=on_done, on_refused=self._refused, owner=self)
+        send(self._context, self.form, command, call, on_done=on_done, on_refused=self._refused, owner=self,
+             is_quiet=is_quiet)  # fmt: skip
 
     def _refused(self, refusal: Refusal) -> None:
         self.fault.set_result("bad", str(refusal))

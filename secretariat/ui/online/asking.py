@@ -35,6 +35,7 @@ class LineBar(Panel):
 
     def __init__(self) -> None:
         super().__init__("soft", margins=(12, 6, 10, 6), spacing=6)
+        self.setProperty("is_needed", True)
         self.text, self.detail = label("", "medium", wrap=True), label("", "small", wrap=True)
         self.yes = button("", icon="check", compact=True, on=self.agreed.emit)
         self.key = KeyCap(pgettext("key", "Enter"))
@@ -88,6 +89,7 @@ class AskBar(Panel):
 
     def __init__(self) -> None:
         super().__init__("soft", margins=(12, 6, 10, 8), spacing=4)
+        self.setProperty("is_needed", True)
         self._asks: Sequence[Ask] = ()
         self.combos: dict[str, ComboField] = {}
         self.text = label("", "medium", wrap=True)

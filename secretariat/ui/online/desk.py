@@ -95,7 +95,7 @@ class OnlineDesk(SheetDialog):
         VoteDrops(self, self.read_files, lambda: not self._app.store.is_read_only, endings=("",))
         self._live = Live(self, context)
         self._refresh()
-        act(context, self._prepare, on_done=lambda _none: self._ask(), owner=self)
+        act(context, self._prepare, on_done=lambda _none: self._ask(), owner=self, is_quiet=True)
 
     def _empty_page(self) -> QWidget:
         self.choose = button(_("Choose a file"), icon="upload", on=self.choose_file)

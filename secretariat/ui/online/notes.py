@@ -36,6 +36,7 @@ class NoteStrip(ResultStrip):
 
     def __init__(self) -> None:
         super().__init__()
+        self.setProperty("is_needed", True)
         self._told: dict[str, object] = {}
         self.has_question = False
         self.action = button("", compact=True, on=lambda: self.said.emit(self._told))

@@ -316,6 +316,7 @@ class ProxiesView(MeetingPart, TakesScans):
             on_done=done,
             on_refused=refused,
             owner=self,
+            is_quiet=True,
         )
 
     def _clear(self) -> None:

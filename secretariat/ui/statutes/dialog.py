@@ -227,7 +227,8 @@ class StatutesDialog(StatutesFrame):
             then()
 
         self._is_recording = True
-        act(self._context, work, on_done=done, on_refused=self.refuse, owner=self).ended.connect(self._recorded)
+        job = act(self._context, work, on_done=done, on_refused=self.refuse, owner=self, is_quiet=self.is_asking)
+        job.ended.connect(self._recorded)
 
     def _recorded(self) -> None:
         self._is_recording = False
