@@ -119,7 +119,8 @@ class SaveElection:
     """Add an election, or change the one with ``election_id``; what is None follows the meeting's statutes.
 
     ``mandate_ends_on`` None is the body's usual term; ``lot`` is the lot of renewal of the seats (CA-3). In the
-    place of ``body_id`` the kind of a body that is not recorded yet makes it, with mandates of ``term_months``.
+    place of ``body_id`` the kind of a body that is not recorded yet makes it, with mandates of ``term_months``;
+    a recorded body takes that term too, 0 for none.
     """
 
     meeting_id: int

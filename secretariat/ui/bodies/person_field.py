@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.base.i18n import _
 from secretariat.base.text import is_found
 from secretariat.bodies.rows import PersonChoice
 from secretariat.ui.widgets.completion import completion
+from secretariat.ui.widgets.recording import records
 
 
 class PersonField(QLineEdit):
@@ -24,6 +26,12 @@ class PersonField(QLineEdit):
         """The persons that may be chosen."""
         self._choices = {_shown(choice): choice for choice in choices}
         self.setCompleter(completion(list(self._choices), self, is_closed=True))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if records(event):
+            event.ignore()  # it is no Entrée of this field
+        else:
+            super().keyPressEvent(event)
 
     def value(self) -> PersonChoice | None:
         meant = self._meant()

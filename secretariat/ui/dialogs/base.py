@@ -6,7 +6,17 @@ from collections.abc import Callable
 from typing import Any
 
 from PySide6.QtCore import QEvent, QObject, QSize, Qt
-from PySide6.QtGui import QHideEvent, QKeySequence, QPainter, QPaintEvent, QPen, QResizeEvent, QShortcut, QShowEvent
+from PySide6.QtGui import (
+    QHideEvent,
+    QKeyEvent,
+    QKeySequence,
+    QPainter,
+    QPaintEvent,
+    QPen,
+    QResizeEvent,
+    QShortcut,
+    QShowEvent,
+)
 from PySide6.QtWidgets import QDialog, QPushButton, QWidget
 
 from secretariat.base.i18n import _
@@ -15,6 +25,7 @@ from secretariat.ui.drafts import Drafts
 from secretariat.ui.widgets.basics import button, column, icon_button, label, line, row, set_shown
 from secretariat.ui.widgets.draft_pill import DraftPill
 from secretariat.ui.widgets.form import Form
+from secretariat.ui.widgets.recording import records
 
 LOW = 600
 """In a window that is less high, every line counts."""
@@ -55,6 +66,7 @@ class SheetDialog(QDialog):
         self.setAccessibleName(title)
         self._veil: Veil | None = None
         self._wanted = size
+        self._typed_in: Form | None = None
         self.title = label(title, "title", wrap=True)
         self.subtitle = label(subtitle, "small", wrap=True)
         set_shown(self.subtitle, bool(subtitle))
@@ -86,6 +98,7 @@ class SheetDialog(QDialog):
         """Keep what is typed in a form until the dialog is accepted or it is forgotten on purpose; called once the form
         shows what it starts from, over which is shown what was kept before."""
         pill = DraftPill(drafts, name, form)
+        self._typed_in = form
 
         def forget() -> None:
             pill.forget()
@@ -105,6 +118,12 @@ class SheetDialog(QDialog):
                 find()
 
             QShortcut(QKeySequence("Ctrl+K"), self, autoRepeat=False).activated.connect(answer_call)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if self._typed_in is not None and records(event):  # from beside the form too
+            self._typed_in.submitted.emit()
+        else:
+            super().keyPressEvent(event)
 
     def set_subtitle(self, text: str) -> None:
         """Say more below the title."""

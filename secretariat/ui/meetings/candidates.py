@@ -27,7 +27,20 @@ from secretariat.ui.act import act, send
 from secretariat.ui.bodies.person_field import PersonField
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
-from secretariat.ui.widgets.basics import boxed, button, clear, column, fill, icon_button, label, named, named_line, row
+from secretariat.ui.sight import keep_in_sight
+from secretariat.ui.widgets.basics import (
+    boxed,
+    button,
+    clear,
+    column,
+    fill,
+    icon_button,
+    label,
+    named,
+    named_line,
+    row,
+    show_added,
+)
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.form import Form
@@ -35,7 +48,7 @@ from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import ScrollColumn
 from secretariat.ui.widgets.recording import recorded_command
 
-_SIZE = QSize(620, 600)
+_SIZE = QSize(760, 600)
 _MOST_SEATS = 999
 
 
@@ -59,18 +72,20 @@ class CandidatesDialog(SheetDialog):
         self._context, self._app, self._sheet, self._item = context, context.opened, sheet, item
         self._election: ElectionRow | None = None
         self._is_shown = False
+        self._are_seats_said = True  # by somebody, or by the mandates that end
+        self._with_term: set[int] = set()  # the bodies that had one before
         self._kind = kind or (ElectionKind.APPROVAL if sheet.statutes.candidates_approved else ElectionKind.SEVERAL)
         self.form = Form()
         seats = QLineEdit()
         seats.setValidator(QIntValidator(1, _MOST_SEATS, seats))
         self.form.add("body_id", _("Body"), body := ComboField(), 8)
-        self.form.add("seats", _("Seats to fill"), seats, 4, required=True)
+        self.form.add("seats", _("Seats to fill"), seats, 4, required=True, check=self._judge_seats)
         kinds = [(each, _(ELECTION_KIND_LABELS[each])) for each in ElectionKind]
-        self.form.add("kind", _("Way of voting"), way := ComboField(kinds), 6)
-        self.form.add("rounds", _("Rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 3)
-        self.form.add("is_secret", _("Secret ballot"), QCheckBox(_("Yes")), 3)
+        self.form.add("kind", _("Way of voting"), way := ComboField(kinds), 5)
+        self.form.add("rounds", _("Rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 2)
+        self.form.add("is_secret", _("Secret ballot"), QCheckBox(_("Yes")), 2)
         terms = [(12 * count, ngettext("{count} year", "{count} years", count)) for count in range(1, 7)]
-        self.form.add("term_months", _("Mandates of"), ComboField([(0, _("no set length")), *terms]), 6)
+        self.form.add("term_months", _("Mandates of"), ComboField([(0, _("no set length")), *terms]), 3)
         self.fault = ResultStrip("bad", "")
         self.count = label("", "group")
         holder = QWidget()
@@ -87,15 +102,33 @@ class CandidatesDialog(SheetDialog):
              row(self.list_name, self.person, self.received, self.add), self.fault)
         self.record = self.add_button(_("Record"), "primary", icon="check", on=self.save)
         self.form.submitted.connect(self.save)
+        seats.textEdited.connect(self._hear_seats)
         context.feed.changed.connect(self._changed)
         self._read()
 
     def _follow(self) -> None:
-        """A body that is still to make is given its term; rival lists have names; one vote has no rounds."""
+        """A body without a term is given one; rival lists have names; one vote has no rounds."""
         kind = self.form.value("kind")
-        self.form.fields["term_months"].setVisible(isinstance(self.form.value("body_id"), BodyKind))
+        self.form.fields["term_months"].setVisible(self._asks_term)
         self.form.fields["rounds"].setEnabled(kind is not ElectionKind.TOGETHER)
         self.list_name.setVisible(kind is ElectionKind.LIST)
+        if self.form.value("seats"):
+            self.form.validate("seats")
+
+    @property
+    def _asks_term(self) -> bool:
+        has_end = self._election is not None and self._election.mandate_ends_on is not None
+        return not has_end and self.form.value("body_id") not in self._with_term
+
+    def _hear_seats(self) -> None:
+        self._are_seats_said = True
+        self._follow()
+
+    def _judge_seats(self, seats: str) -> tuple[str, str] | None:
+        count = len(self._election.standing) if self._election is not None else 0
+        if self.form.value("kind") is ElectionKind.TOGETHER and seats.isdecimal() and count > int(seats):
+            return "warning", _("The list has {count} names.", count=count)
+        return None
 
     # Reading
 
@@ -116,20 +149,25 @@ class CandidatesDialog(SheetDialog):
         act(self._context, read, on_done=self._show, owner=self)
 
     def _show(self, found: _Read) -> None:
+        before = {each.id for each in self._election.standing} if self._election is not None else set()
         is_first, self._is_shown, self._election = not self._is_shown, True, found.election
         election, body = found.election, self.form.fields["body_id"].control
         assert isinstance(body, ComboField)
         known = [(each.id, each.name) for each in found.bodies if each.kind is not BodyKind.ASSEMBLY]
         lacking = [kind for kind in (BodyKind.BOARD, BodyKind.BUREAU) if all(e.kind is not kind for e in found.bodies)]
+        typed = self.form.edited()  # before the body that was to be made leaves the list
         body.set_options([*known, *((kind, _("{body} (to be made)", body=_(kind.label))) for kind in lacking)])
         self.person.set_choices(found.people)
+        if is_first:
+            self._with_term = {each.id for each in found.bodies if each.term_months}
         if election is not None:
-            typed = self.form.edited()
-            self.form.set_values({key: getattr(election, key) for key in self.form.fields})
+            values = {key: getattr(election, key) for key in self.form.fields}
+            self.form.set_values(values | {"term_months": election.term_months or 0})
             is_made = isinstance(typed.get("body_id"), str)  # the body, with the election
             self.form.set_typed({} if is_first else {k: v for k, v in typed.items() if k != "body_id" or not is_made})
         elif is_first:
             board = next((each.id for each in found.bodies if each.kind is BodyKind.BOARD), None)
+            self._are_seats_said = bool(found.open_seats.get(board or 0))
             seats = str(max(1, found.open_seats.get(board or 0, 1)))
             is_secret = self._sheet.statutes.elections_are_secret or self._item.ballot is Ballot.SECRET
             self.form.set_values({"body_id": board or BodyKind.BOARD, "seats": seats, "rounds": 2, "kind": self._kind,
@@ -142,8 +180,11 @@ class CandidatesDialog(SheetDialog):
         self.count.setText(ngettext("{count} candidate", "{count} candidates", len(candidates)))
         clear(self._rows)
         for candidate in candidates:
-            self._rows.addWidget(self._line(candidate))
+            self._rows.addWidget(line := self._line(candidate))
+            if not is_first and candidate.id not in before:
+                keep_in_sight(line)
         self._rows.addStretch(1)
+        show_added(self._rows)
 
     def _line(self, candidate: CandidateRow) -> QWidget:
         received = candidate.received_on
@@ -207,12 +248,15 @@ class CandidatesDialog(SheetDialog):
             position=sum(each.list_name == list_name for each in before) if list_name else 0,
         )
 
-        is_changed = self._election is not None and self._election.kind is not election_command.kind
+        edited = self.form.edited()
+        self._are_seats_said |= "seats" in edited
+        brings_seat = election_command.kind is ElectionKind.TOGETHER and not self._are_seats_said
 
         def work(given: tuple[SaveElection, SaveCandidate]) -> int:
             election, stands = given
-            known = None if closes or is_changed else election.election_id
-            return voting.save_candidate(replace(stands, election_id=known or voting.save_election(election)))
+            known = None if closes or edited else election.election_id
+            stands = replace(stands, election_id=known or voting.save_election(election))
+            return voting.save_candidate(stands, brings_seat=brings_seat)
 
         def added(_id: int) -> None:
             self.person.clear()
@@ -247,7 +291,7 @@ class CandidatesDialog(SheetDialog):
             mandate_ends_on=election.mandate_ends_on if election is not None else None,
             lot=election.lot if election is not None else None,
             is_secret=values["is_secret"],
-            term_months=values["term_months"] or None,
+            term_months=values["term_months"] if self._asks_term else None,
             tie_break=election.tie_break if election is not None else None,
             election_id=election.id if election is not None else None,
             version=election.version if election is not None else None,

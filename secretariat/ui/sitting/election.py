@@ -38,7 +38,7 @@ from secretariat.ui.sitting.election_words import (
     vacant_text,
 )
 from secretariat.ui.sitting.reading import Preview
-from secretariat.ui.sitting.resolution import ballot_link, flowing, import_link, way_tag
+from secretariat.ui.sitting.resolution import ballot_link, candidates_link, flowing, import_link, way_tag
 from secretariat.ui.sitting.round_boxes import fill_boxes, with_online
 from secretariat.ui.sitting.seat import StripSeat
 from secretariat.ui.sitting.state import LiveSitting
@@ -79,7 +79,7 @@ class ElectionView(QWidget):
         self.card = Card(margins=(20, 14, 20, 14), spacing=8)
         self.place, self.secret = Pill(), Pill()
         self.way, self.ballot = way_tag(self.way_pressed.emit), ballot_link(self.print_asked.emit)
-        self.stand = button(_("Candidates…"), "link", icon="plus", compact=True, on=self.candidates_asked.emit)
+        self.stand = candidates_link(self.candidates_asked.emit)
         self.whole = button(_("A seat for each: vote the whole list at once"), "link", icon="people", compact=True,
                             on=self.whole_asked.emit)  # fmt: skip
         self.bring = import_link(self.import_asked.emit)

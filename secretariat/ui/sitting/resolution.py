@@ -12,7 +12,7 @@ from secretariat.meetings.voting.phrases.proposals import way_text
 from secretariat.meetings.voting.rows import ElectionRow, VoteSheet
 from secretariat.meetings.voting.rules.words import METHOD_LABELS, ResolutionState, VoteMethod, Way
 from secretariat.ui.sitting import words
-from secretariat.ui.widgets.basics import Pill, button, label, row
+from secretariat.ui.widgets.basics import Pill, button, column, label, row
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.tags import FlowLayout
 
@@ -40,6 +40,10 @@ def ballot_link(on: Callable[[], object]) -> QPushButton:
     return button(_("Ballot to print"), "link", icon="printer", compact=True, on=on)
 
 
+def candidates_link(on: Callable[[], object]) -> QPushButton:
+    return button(_("Seats and candidates…"), "link", icon="people", compact=True, on=on)
+
+
 def import_link(on: Callable[[], object]) -> QPushButton:
     made = button(_("Import the result…"), "link", icon="upload", compact=True, on=on)
     made.setToolTip(_("The result file of votes cast in advance (I)"))
@@ -56,6 +60,7 @@ class ResolutionCard(Card):
     recuse_asked = Signal()
     import_asked = Signal()
     amend_asked = Signal()
+    candidates_asked = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(20, 14, 20, 14), spacing=8, parent=parent)
@@ -71,13 +76,14 @@ class ResolutionCard(Card):
         self.way = way_tag(self.way_pressed.emit)
         self.ballot = ballot_link(self.print_asked.emit)
         self.part = button(_("Vote one by one"), "link", icon="list", compact=True, on=self.parting_asked.emit)
+        self.stand = candidates_link(self.candidates_asked.emit)
         self.recuse = button(_("Does not take part…"), "link", compact=True, on=self.recuse_asked.emit)
         self.recuse.setToolTip(_("Somebody in a conflict of interests steps aside for this vote (D)"))
         self.amend = button(_("Amend…"), "link", icon="edit", compact=True, on=self.amend_asked.emit)
         self.bring = import_link(self.import_asked.emit)
         self.whole = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle)
         pills = flowing(self.place, self.rule, self.way, self.method, self.late)
-        head = row((pills, 1), *((each, Qt.AlignmentFlag.AlignTop) for each in (self.part, self.whole)), spacing=4)
+        head = row((pills, 1), column(self.stand, self.part, self.whole, spacing=0), spacing=4)
         self.links = (self.amend, self.bring, self.recuse, self.ballot)  # they stand below the result
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
@@ -114,6 +120,8 @@ class ResolutionCard(Card):
         self.bring.setVisible(self.takes_files)
         self.recuse.setVisible(not is_done)
         self.amend.setVisible(resolution.state is ResolutionState.PENDING and whole is None)
+        has_item = whole is not None and whole.agenda_item_id is not None
+        self.stand.setVisible(has_item and resolution.state is ResolutionState.PENDING)
         self.title.setText(resolution.title)
         text = resolution.text
         if stage.is_final:

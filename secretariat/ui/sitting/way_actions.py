@@ -87,6 +87,8 @@ class WayActions:
         if election is not None:
             if way is not election.way:
                 self._set_kind(election, _kind(way, election))
+            elif way in _OF_CANDIDATES and not point.is_running:
+                self.edit_candidates()
         elif way in _OF_CANDIDATES:
             self.edit_candidates(ElectionKind.APPROVAL if way is Way.EACH else ElectionKind.TOGETHER)
         elif resolution is not None:

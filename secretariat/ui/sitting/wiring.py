@@ -77,5 +77,5 @@ def connect(page: SittingPage) -> None:
     vote.tie_asked.connect(ways.settle_tie)
     page.election.whole_asked.connect(lambda: ways.choose(Way.WHOLE_LIST))
     page.election.import_asked.connect(actions.take_online)
-    for asked in (page.election.candidates_asked, page.centre.nobody_stands.asked):
+    for asked in (page.election.candidates_asked, vote.card.candidates_asked, page.centre.nobody_stands.asked):
         asked.connect(ways.edit_candidates)

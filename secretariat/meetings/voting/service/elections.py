@@ -102,9 +102,10 @@ class ElectionActions(VotingPart):
                 unit.delete(candidate)
             unit.delete(election)
 
-    def save_candidate(self, command: SaveCandidate) -> int:
+    def save_candidate(self, command: SaveCandidate, *, brings_seat: bool = False) -> int:
         """Add a candidate, or change one; the id. What the statutes would say against it stands in its warnings.
 
+        Who ``brings_seat`` adds one to the election where none is left.
         Raises :class:`CandidacyBarred` where they refuse such a candidacy, :class:`StandsAlready`, :class:`ListNeeded`.
         """
         with self._store.write("") as unit:
@@ -129,6 +130,9 @@ class ElectionActions(VotingPart):
                 joined_on=command.joined_on or joined.get(member_id or 0),
             )  # fmt: skip
             self._refuse_barred(unit, meeting, election, candidate)
+            if brings_seat:
+                standing = election_reads.standing(election_reads.candidate_records(unit.session, election.id))
+                election.seats = max(election.seats, len(standing))
             return candidate.id
 
     def withdraw_candidate(self, candidate_id: int, version: int | None = None) -> None:
@@ -177,10 +181,13 @@ class ElectionActions(VotingPart):
 def _body(unit: WriteUnit, command: SaveElection) -> Body:
     """The body of an election; the first assembly of an association makes it."""
     if not isinstance(command.body_id, BodyKind):
-        return unit.get(Body, command.body_id)
+        body = unit.get(Body, command.body_id)
+        if command.term_months is not None:
+            body.term_months = command.term_months or None
+        return body
     name = _(command.body_id.label)
     known = bodies_reads.body_by_name(unit.session, name)
-    return known or unit.add(Body(name=name, kind=command.body_id, term_months=command.term_months))
+    return known or unit.add(Body(name=name, kind=command.body_id, term_months=command.term_months or None))
 
 
 def _refuse_twice(unit: WriteUnit, command: SaveCandidate, name: str) -> None:

@@ -65,7 +65,7 @@ def refuse_unfit(unit: WriteUnit, resolution: Resolution) -> None:
         raise ListUnfit(N_("Nobody stands in “{title}”: record the candidates first."), title=election.title)
     if count > election.seats:
         raise ListUnfit(
-            N_("There are more candidates ({count}) than seats ({seats}): vote on them one by one."),
+            N_("There are more candidates ({count}) than seats ({seats}): correct the seats, or vote one by one."),
             count=count,
             seats=election.seats,
         )
