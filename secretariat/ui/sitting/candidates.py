@@ -116,6 +116,9 @@ class CandidatesCard(Card):
         last = election.round_rows[-1] if election.round_rows else None
         is_full = all(field.text() for field in self.boxes)
         is_over = last is not None and last.figures is not None
+        level = last.figures.level if last is not None and last.figures is not None else ()
+        if outcome is not None and outcome.tie is not None:
+            level = outcome.tie.contender_ids
         seated = {each.id for each in election.candidates if keeps_seat(each)} | set(outcome.elected if outcome else ())
         yes, no = ({id_: field.number for id_, field in each.items()} for each in (self.fields, self.noes))
         if last is not None and not is_over:  # the boxes hold the room alone
@@ -143,7 +146,7 @@ class CandidatesCard(Card):
                 own.state.set_state(said.format(number=each.elected_in), "ok", "done")
             elif each.id in seated:
                 own.state.set_state(_("She would be elected") if is_woman else _("Would be elected"), "info", "part")
-            elif outcome is not None and outcome.tie is not None and each.id in outcome.tie.contender_ids:
+            elif each.id in level:
                 own.state.set_state(_("As many votes"), "warn", "act")
             elif is_told and yes[each.id] <= no[each.id]:
                 own.state.set_state(_("More no") if yes[each.id] < no[each.id] else _("As many no"), "bad", "none")

@@ -56,7 +56,7 @@ class ElectionView(QWidget):
 
     open_asked = Signal(int)
     counts_typed = Signal(object)
-    close_asked = Signal(int, object, bool)
+    close_asked = Signal(int, object, bool, bool)
     way_pressed = Signal()
     whole_asked = Signal()
     print_asked = Signal()
@@ -191,7 +191,7 @@ class ElectionView(QWidget):
         round_ = self._open_round
         if round_ is not None:
             self._keep.stop()
-            self.close_asked.emit(round_.id, self._command(round_), self._is_approved)
+            self.close_asked.emit(round_.id, self._command(round_), self._is_approved, self._may_leave_tie)
         elif election.is_closed:
             self.next_asked.emit()
         elif self._is_to_end:
@@ -234,6 +234,11 @@ class ElectionView(QWidget):
     @property
     def _is_approved(self) -> bool:
         return self._election is not None and self._election.kind is ElectionKind.APPROVAL
+
+    @property
+    def _may_leave_tie(self) -> bool:
+        outcome = self._preview.outcome if self._preview is not None else None
+        return outcome is not None and outcome.tie is not None and outcome.tie.may_wait
 
     @property
     def _expressed(self) -> int:
@@ -350,7 +355,7 @@ class ElectionView(QWidget):
             is_enabled, tone, text = False, "warn", _("The sitting is suspended")
             detail, verb = _("Resume it to go on."), _("Close the round")
         elif round_ is not None and whole is not None:
-            verb = _("Close the round")
+            verb = _("On to round {number}", number=round_.number + 1) if self._may_leave_tie else _("Close the round")
             is_enabled, tone, text, detail = judged(
                 0 if is_waited else whole.ballot_count,
                 expressed,

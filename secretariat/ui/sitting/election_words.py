@@ -38,6 +38,8 @@ def judged(
     if asks_age:
         return False, "warn", _("As many votes for the last seat: the eldest is elected."), _("Ask who that is.")
     if preview is not None and preview.outcome is not None and preview.outcome.tie is not None:
+        if preview.outcome.tie.may_wait:
+            return True, "warn", _("A tie: draw lots, or vote again."), ""
         return False, "warn", _("As many votes for the last seat: draw lots."), ""
     if marked and ballots > marked:
         text = _("{ballots} ballots for {marked} on the list of those who voted: count again.",

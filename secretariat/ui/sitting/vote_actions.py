@@ -194,13 +194,13 @@ class VoteActions:
         command, voting = MarkVoted(party_ids=(party_id,), round_id=round_id), self._app.voting
         self._do(lambda: voting.mark_voted(command) if is_on else voting.unmark_voted(command))
 
-    def _close_round(self, round_id: int, command: RecordRound, proclaims: bool) -> None:
+    def _close_round(self, round_id: int, command: RecordRound, proclaims: bool, leaves_tie: bool) -> None:
         """Close a round; where its button said that it ``proclaims``, the election ends if no seat is left."""
         voting = self._app.voting
 
         def work() -> None:
             voting.record_round(command)
-            voting.close_round(round_id, proclaims=proclaims)
+            voting.close_round(round_id, proclaims=proclaims, leaves_tie=leaves_tie)
 
         self._do(work, then=self._focus_again)
 

@@ -56,10 +56,14 @@ class RoundCount:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tie:
-    """Contenders with as many votes, of whom ``seats`` are elected once a lot was drawn among them."""
+    """Contenders with as many votes, of whom ``seats`` are elected once a lot was drawn among them.
+
+    It ``may_wait`` for the next round where there is one, and the lot is no rule of the statutes.
+    """
 
     contender_ids: tuple[int, ...]
     seats: int
+    may_wait: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

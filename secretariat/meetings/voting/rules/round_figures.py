@@ -16,7 +16,7 @@ class RoundFigures:
     """All that was true when a round was closed; candidates by their ids, ``elected`` in the order of votes.
 
     ``expressed`` are neither blank nor null; ``needed`` votes elected; ``by_tie_break`` were preferred to others
-    with as many votes; ``vacant`` seats were left.
+    with as many votes; ``vacant`` seats were left; those ``level`` for them were left to the next round.
     """
 
     at: datetime
@@ -33,6 +33,7 @@ class RoundFigures:
     staying: tuple[int, ...]
     vacant: int
     needs_next: bool
+    level: tuple[int, ...] = ()
 
     def to_json(self) -> dict[str, Any]:
         """Plain values: instants in ISO form."""
@@ -45,6 +46,7 @@ class RoundFigures:
             "elected": list(self.elected),
             "by_tie_break": list(self.by_tie_break),
             "staying": list(self.staying),
+            "level": list(self.level),
         }
 
     @classmethod
@@ -59,5 +61,6 @@ class RoundFigures:
                 "elected": tuple(plain["elected"]),
                 "by_tie_break": tuple(plain["by_tie_break"]),
                 "staying": tuple(plain["staying"]),
+                "level": tuple(plain.get("level", ())),
             }
         )

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from random import SystemRandom
 
+from secretariat.association.rules import TieBreak
 from secretariat.base.errors import Refusal
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
@@ -109,9 +110,12 @@ class RoundActions(VotingPart):
             election = unit.get(Election, round_.election_id)
             return self._outcome(unit, unit.get(Meeting, election.meeting_id), election, round_)
 
-    def close_round(self, round_id: int, at: datetime | None = None, *, proclaims: bool = False) -> RoundFigures:
+    def close_round(
+        self, round_id: int, at: datetime | None = None, *, proclaims: bool = False, leaves_tie: bool = False
+    ) -> RoundFigures:
         """Close a round and keep its figures; a tie that only a lot breaks is refused until it is drawn.
 
+        Where the statutes are silent on ties, the meeting that ``leaves_tie`` votes again in the next round.
         Where it ``proclaims`` and no seat is left, the same action ends the election and gives the mandates.
         """
         with self._store.write("") as unit:
@@ -121,7 +125,7 @@ class RoundActions(VotingPart):
             if when < round_.opened_at:
                 raise WrongInstant(N_("This minute is before the vote was opened: correct it."))
             moment = self._moment_with_quorum(unit, meeting, Part.ORDINARY, when)
-            figures = self._close_round(unit, meeting, election, round_, moment, when)
+            figures = self._close_round(unit, meeting, election, round_, moment, when, leaves_tie=leaves_tie)
             if proclaims and not figures.vacant:
                 unit.label(N_("Election “{title}” closed"), title=election.title)
                 end_election(unit, meeting, election)
@@ -129,13 +133,14 @@ class RoundActions(VotingPart):
 
     def _close_round(
         self, unit: WriteUnit, meeting: Meeting, election: Election, round_: ElectionRound, moment: Moment,
-        when: datetime,
+        when: datetime, *, leaves_tie: bool = False,
     ) -> RoundFigures:  # fmt: skip
         voters = reads.electorate(unit.session, meeting, moment, round_id=round_.id)
         self._check_round(unit, meeting, election, round_, _count(unit, round_), when)
         outcome = self._outcome(unit, meeting, election, round_)
-        if outcome.tie is not None:
-            names = [unit.get(Candidate, id_).name for id_ in outcome.tie.contender_ids]
+        level = outcome.tie.contender_ids if outcome.tie is not None else ()
+        if outcome.tie is not None and not (leaves_tie and outcome.tie.may_wait):
+            names = [unit.get(Candidate, id_).name for id_ in level]
             raise LotNeeded(
                 N_("{names} have as many votes for the last seats: draw lots among them."), names=", ".join(names)
             )
@@ -149,6 +154,8 @@ class RoundActions(VotingPart):
             quorum=quorum_then(moment.quorum),
             expressed=_count(unit, round_).expressed,
             seats=len(outcome.elected) + outcome.vacant,
+            needs_next=outcome.needs_next or bool(level),
+            level=level,
         )
         for candidate_id in outcome.elected:
             unit.get(Candidate, candidate_id).elected_in = round_.number
@@ -221,16 +228,21 @@ class RoundActions(VotingPart):
 
     def _outcome(self, unit: ReadUnit, meeting: Meeting, election: Election, round_: ElectionRound) -> RoundOutcome:
         candidates = election_reads.candidate_records(unit.session, election.id)
-        return round_outcome(
+        statutes = meeting_reads.statutes_of(unit.session, meeting)
+        outcome = round_outcome(
             election_reads.standing(candidates),
             _count(unit, round_),
             kind=election.kind,
             seats=seats_left(election.seats, candidates),
             number=round_.number,
             rounds=election.rounds,
-            is_first_absolute=meeting_reads.statutes_of(unit.session, meeting).first_round_is_absolute,
+            is_first_absolute=statutes.first_round_is_absolute,
             tie_break=election.tie_break,
         )
+        is_free = election.tie_break is TieBreak.LOT and not statutes.says("tie_break")
+        if outcome.tie is not None and is_free and round_.number < election.rounds:
+            return replace(outcome, tie=replace(outcome.tie, may_wait=True))
+        return outcome
 
     def _check_round(
         self,

@@ -56,12 +56,14 @@ class RecountActions(TextActions):
             votes = reads.electorate(unit.session, meeting, moment, round_id=round_.id).votes
             check_count(count, election.kind, kept.seats, votes_present=votes)
             stood = (each for each in election_reads.candidate_records(unit.session, election.id) if each.id in ids)
+            undrawn = {"drawn_rank": None} if kept.level else {}  # a lot was of a later round
             outcome = round_outcome(
-                (made_from(Contender, each) for each in stood), count, kind=election.kind, seats=kept.seats,
+                (made_from(Contender, each, **undrawn) for each in stood), count, kind=election.kind, seats=kept.seats,
                 number=round_.number, rounds=election.rounds, is_first_absolute=kept.is_absolute,
                 tie_break=election.tie_break,
             )  # fmt: skip
-            if outcome.tie is not None or set(outcome.elected) != set(kept.elected):
+            level = outcome.tie.contender_ids if outcome.tie is not None else ()
+            if level != kept.level or set(outcome.elected) != set(kept.elected):
                 raise ResultStays(OTHERS_ELECTED)
             keep_count(unit, round_, count)
             round_.figures = replace(
