@@ -270,3 +270,17 @@ def test_no_word_of_the_desk_is_cut(
     type_proxy(desk, settle, "bru", "tra")
     assert page.width() == size[0]
     assert_no_cut_text(page, allow_elided=True)
+
+
+def test_on_a_small_window_nothing_is_squeezed_and_names_come_first(desk: ProxiesView, settle: Settle) -> None:
+    desk.window().setFixedSize(911, 430)
+    type_proxy(desk, settle, "abe", "tra")
+    assert desk.giver.height() >= desk.giver.field.height()
+    assert desk.said.height() >= desk.said.heightForWidth(desk.said.width())
+    assert min(map(desk.table.columnWidth, (0, 1))) >= 140
+    assert desk.table.horizontalScrollBar().maximum() == 0
+
+
+def test_one_pouvoir_in_a_hand_is_no_cause_for_a_warning(desk: ProxiesView, settle: Settle) -> None:
+    type_proxy(desk, settle, "abe", "tra")
+    assert "entre les mains" not in desk.watch.detail.text()

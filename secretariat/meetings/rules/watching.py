@@ -50,7 +50,8 @@ def watch(
         if giver in voters and giver != holder:
             held.setdefault(holder, []).append(voters[giver].votes)
     for holder, votes in sorted(held.items(), key=lambda item: (-sum(item[1]), item[0])):
-        if holder in names and _reaches(sum(votes), total, statutes.proxies_watch):
+        is_gathering = len(votes) > 1 or statutes.says("proxies_watch")
+        if holder in names and is_gathering and _reaches(sum(votes), total, statutes.proxies_watch):
             found.append(
                 (
                     N_("Proxies in the hands of {name}: {count}, that is {votes} of {total} votes."),

@@ -9,6 +9,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import Qt
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
@@ -36,10 +37,11 @@ from secretariat.ui.widgets.basics import button, column, fill, label, named, ro
 from secretariat.ui.widgets.chips import ChipBar
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.notices import ResultStrip
-from secretariat.ui.widgets.panels import Card, framed
+from secretariat.ui.widgets.panels import Card, Panel, ScrollColumn, framed
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 
+_NARROW, _LOWEST_TABLE = 820, 176
 _UNFINISHED = N_("This scan was not taken: finish the proxy that is begun, then scan again.")
 
 
@@ -107,7 +109,7 @@ class ProxiesView(MeetingPart, TakesScans):
             fields.addLayout(column(label(text, "field"), control, None, spacing=4), 1)
         fill(fields, column(label(_("Dated"), "field"), self.dated, None, spacing=4),
              column(label("", "field"), self.record, None, spacing=4))
-        typed.add(fields, self.said)
+        typed.add(fields, self.giver.answers, self.holder.answers, self.said)  # names are read whole
         table = framed(self.table)
         for picker in (self.giver, self.holder, self.target):
             picker.most_lines = 3
@@ -115,7 +117,15 @@ class ProxiesView(MeetingPart, TakesScans):
         self.remove = button(_("Typed by mistake: remove"), "quiet", icon="trash", on=self._remove)
         foot = row((self.target, 1), (self.withdraw, Qt.AlignmentFlag.AlignTop),
                    (self.remove, Qt.AlignmentFlag.AlignTop), spacing=8)
-        fill(self.body, self.watch, typed, row(self.chips, None), (table, 1), foot)
+        table.setMinimumHeight(self._context.theme.px(_LOWEST_TABLE))
+        page = Panel("window", margins=(24, 12, 24, 16), spacing=12)
+        page.add(typed, self.watch, row(self.chips, None), (table, 1), foot)
+        self.body.setContentsMargins(0, 0, 0, 0)
+        self.body.addWidget(ScrollColumn(page))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self.table.layout_of_columns.set_shown("dated", self.width() >= self._context.theme.px(_NARROW))
 
     def _connect(self) -> None:
         self._live = Live(self, self._context)

@@ -34,6 +34,7 @@ def proxy_columns() -> tuple[Column, ...]:
             title=lambda: _("Gives the proxy"),
             kind="two_lines",
             width=220,
+            min_width=160,
             stretch=2,
             second=lambda row: " · ".join(
                 part for part in (row.giver_number, votes_text(row.giver_votes)) if part
@@ -46,6 +47,7 @@ def proxy_columns() -> tuple[Column, ...]:
             text=_holder,
             kind="two_lines",
             width=200,
+            min_width=160,
             stretch=2,
             second=lambda row: _("named: {name}", name=row.named) if row.named else "",
         ),
@@ -62,6 +64,8 @@ def proxy_columns() -> tuple[Column, ...]:
             text=lambda row: capitalised(_(STANDING_LABELS[row.standing])),
             kind="pill",
             width=300,
+            max_width=300,
+            stretch=1,
             tone=lambda row: _TONES.get(row.standing, ("bad", "act"))[0],
             sign=lambda row: _TONES.get(row.standing, ("bad", "act"))[1],
         ),
