@@ -286,3 +286,11 @@ def test_at_150_percent_long_addresses_give_way_and_questions_come_by_rows(held:
     (asked,) = desk.findChildren(AskBar)
     assert len(asked.combos) == 3
     desk.reject()
+
+
+def test_on_a_small_window_escape_goes_from_the_result_back_to_the_list(held: Held) -> None:
+    held.page.resize(911, 485)
+    desk = drop(held.page, held.settle, FILES / "limesurvey.csv")
+    desk.flip.click()
+    press(desk, held.settle, Qt.Key.Key_Escape)
+    assert (open_desk(), desk.flip.text()) == (desk, "Résultat")

@@ -299,6 +299,8 @@ class OnlineDesk(SheetDialog):
         if records(event):
             if self.main.isEnabled():
                 press(self.main, self._act)
+        elif event.key() == Qt.Key.Key_Escape and self._shows_cards and self.flip.isVisible():
+            self._show_cards(False)
         elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             super().keyPressEvent(event)
         elif isinstance(focus, QPushButton) and not event.isAutoRepeat():
