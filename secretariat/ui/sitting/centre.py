@@ -51,7 +51,7 @@ class Centre(QStackedWidget):
             holder.add(part, None)
             self._columns[part] = ScrollColumn(holder)
             self._pages[part] = self._columns[part]
-            if isinstance(part, (VoteView, ElectionView)):
+            if isinstance(part, (OpeningCard, VoteView, ElectionView)):
                 self._pages[part] = boxed(column((self._columns[part], 1), part.seat.foot, spacing=0))
             add_page(self, self._pages[part])
         self._holders[self.vote].content.insertWidget(0, self.doubt)
@@ -96,6 +96,7 @@ class Centre(QStackedWidget):
         """Entrée proclaims nothing that is out of sight."""
         entry, lines = self.vote.entry, len(self.election.candidates.lines)
         self.vote.seat.pin(self._is_compact or (entry is not None and len(entry.sheet.resolution.stage.letters) > 3))
+        self.opening.seat.pin(self._is_compact)
         self.election.seat.pin(self._is_compact or lines > _FEW)
 
     def act(self) -> bool:

@@ -20,8 +20,9 @@ from secretariat.ui.sitting.finder import Finder
 from secretariat.ui.sitting.officer_names import half_names, whole_names
 from secretariat.ui.sitting.picker import PersonPicker
 from secretariat.ui.sitting.resolution import plain_text
+from secretariat.ui.sitting.seat import StripSeat
 from secretariat.ui.sitting.state import LiveSitting
-from secretariat.ui.widgets.basics import KeyCap, Pill, button, column, label, row, spaced
+from secretariat.ui.widgets.basics import KeyCap, Pill, boxed, button, column, label, row, spaced
 from secretariat.ui.widgets.fields import FieldRow
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card
@@ -74,8 +75,9 @@ class OpeningCard(Card):
         self.noted = ResultStrip("info")
         self.take_noted = button(_("Check them in"), icon="check", compact=True, on=self._take_noted)
         self.noted.add_action(self.take_noted)
-        self.add(self.title, self.said, self.noted, grid, self.strip, self.unsent, row(self.advance, None),
-                 row(self.open, KeyCap(pgettext("key", "Enter")), 8, self.failed, self.keep, self.back, None))
+        key = KeyCap(pgettext("key", "Enter"))
+        self.seat = StripSeat(boxed(row(self.open, key, 8, self.failed, self.keep, self.back, None)))
+        self.add(self.title, self.said, self.noted, grid, self.strip, self.unsent, row(self.advance, None), self.seat)
         self.chair.picked.connect(self._choose_chair)
         self.chair.nobody.connect(lambda _text: self._go_to_secretary())
         self.chair.field.textEdited.connect(lambda _text: self._forget_chair())
@@ -197,7 +199,7 @@ class OpeningCard(Card):
             self._take_noted()
         elif self.keep.hasFocus():
             self._give_officers()
-        elif self.open.isVisibleTo(self) and self.open.isEnabled():
+        elif not self.open.isHidden() and self.open.isEnabled():
             self.open_asked.emit(self.command())
 
     def _take_noted(self) -> None:
@@ -211,7 +213,7 @@ class OpeningCard(Card):
         self.officers_given.emit(self.command())
 
     def _next(self) -> None:
-        target = self.keep if self.keep.isVisibleTo(self) else self.open
+        target = self.open if self.keep.isHidden() else self.keep
         wanted = target if target.isEnabled() else self.failed
         # Once this Entrée is over: it goes to a button, and does not press it.
         QTimer.singleShot(0, wanted, wanted.setFocus)

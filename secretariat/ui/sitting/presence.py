@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
@@ -25,6 +25,7 @@ from secretariat.ui.widgets.panels import Panel
 
 WIDTH = 336
 GAUGE, SMALL_GAUGE = 226, 140
+_DOUBLED = 1500  # milliseconds: an Entrée too many after a name or a card opens no sitting
 
 
 class QuorumPanel(Panel):
@@ -83,10 +84,12 @@ class DoorPanel(Panel):
     leaves = Signal(int, object)
     undo_asked = Signal(int)
     newcomers_asked = Signal()
+    opening_asked = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("surface", margins=(16, 10, 16, 8), spacing=8, parent=parent)
         self._undoes = 0
+        self._resting = QTimer(self, singleShot=True, interval=_DOUBLED)
         self._lender: QWidget | None = None  # what had the cursor when an arrival was begun there
         self._live: LiveSitting | None = None
         self._finder = Finder(())
@@ -133,6 +136,7 @@ class DoorPanel(Panel):
         """Work on another sitting, or on the same one read again."""
         meeting = live.sheet.meeting
         if self._live is None or self._live.sheet.meeting.id != meeting.id:
+            self._resting.start()
             is_by_video = bool(meeting.video_link) and not meeting.place and live.sheet.statutes.remote_allowed
             self.mode.choose((Mode.REMOTE if is_by_video else Mode.ROOM).value)
         self._live, self._finder = live, finder
@@ -264,8 +268,13 @@ class DoorPanel(Panel):
         )  # fmt: skip
 
     def _arrive(self, party_id: int, with_control: bool) -> None:
-        live = self._live
-        if live is None or not party_id:
+        live, is_doubled = self._live, self._resting.isActive()
+        self._resting.start()
+        if live is None:
+            return
+        if not party_id:
+            if not is_doubled and not live.is_open and live.there():
+                self.opening_asked.emit()
             return
         mode = self.chosen_mode
         if with_control:

@@ -27,6 +27,7 @@ def connect(page: SittingPage) -> None:
     page.presence.door.correction.given.connect(actions.correct_roll)
     page.presence.door.newcomers_asked.connect(actions.add_newcomers)
     page.presence.door.undo_asked.connect(actions.undo)
+    page.presence.door.opening_asked.connect(page.opening.act)
     page.opening.open_asked.connect(actions.open_sitting)
     page.opening.failed_asked.connect(actions.record_failure)
     page.opening.officers_given.connect(actions.change_officers)
