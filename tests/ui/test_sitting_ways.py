@@ -257,9 +257,11 @@ def test_the_first_election_of_an_association_makes_its_body(assembly: Held, han
     page.opening.act()
     page.activateWindow()
     hands.wait()
+    page.choose_point(page.points[0].key)
+    hands.wait()
     page.choose_point(next(each.key for each in page.points if each.title == title))
     hands.wait()
-    page.take_focus()
+    assert page.focusWidget() is page.centre.nobody_stands.enter
     assert page.centre.nobody_stands.enter.isVisible()
     assert not page.vote.enter_key.isVisible()
     look(assembly)

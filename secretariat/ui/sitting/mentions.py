@@ -112,7 +112,7 @@ class _Line(QWidget):
 
 
 class MentionsPanel(QWidget):
-    """``typed`` gives the place, the box and its votes; ``ended`` by Entrée in the last box.
+    """``typed`` gives the place, the box and its votes; ``ended`` by Entrée in the last box, or once all is counted.
 
     Its owner places the ``steps`` of the computation.
     """
@@ -192,6 +192,12 @@ class MentionsPanel(QWidget):
             holder.setVisible(bool(said.text()))
         self.steps.setVisible(bool(steps))
 
+    def set_counted(self, is_counted: bool) -> None:
+        """Tell whether nothing is left to type."""
+        last = list(self.lines.values())[-1].cells[-1]
+        for cell in self.cells.values():
+            cell.ends = is_counted or cell is last
+
     def go_to(self, box: Choice | str) -> None:
         """Give the keyboard to a box, or to the first one of a letter."""
         cell = self.cells.get(box) or self.lines[box].cells[0]
@@ -228,7 +234,6 @@ class MentionsPanel(QWidget):
         clear(self._rows)
         self.lines = {letter: _Line(stage, letter) for letter in stage.letters}
         self.cells = {cell.choice: self._connected(cell) for each in self.lines.values() for cell in each.cells}
-        list(self.cells.values())[-1].ends = True
         self.cells.update(self._aside.items())
         for each in self.lines.values():
             each.bar.reached.connect(lambda is_back, cells=each.cells: self.go_to(cells[-1 if is_back else 0].choice))

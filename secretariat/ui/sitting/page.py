@@ -256,6 +256,7 @@ class SittingPage(Page, TakesScans):
         self.keep_counts()
         self.current = key
         self.focus_when_read |= self.point() is None  # it was just added
+        self.centre.nobody_stands.show_point(self.point())  # it takes the focus before anything is read
         self.load()
         self.take_focus()
 

@@ -65,6 +65,7 @@ class ResolutionCard(Card):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(20, 14, 20, 14), spacing=8, parent=parent)
         self._text = ""
+        self._versions: list[str] = []
         self._is_whole = False
         self.takes_files = self.is_compact = False
         self.point = 0  # its place in the agenda of the sitting
@@ -83,14 +84,15 @@ class ResolutionCard(Card):
         self.bring = import_link(self.import_asked.emit)
         self.whole = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle)
         pills = flowing(self.place, self.rule, self.way, self.method, self.late)
-        head = row((pills, 1), column(self.stand, self.part, self.whole, spacing=0), spacing=4)
+        head = row((pills, 1), column(self.stand, self.part, spacing=0), spacing=4)
         self.links = (self.amend, self.bring, self.recuse, self.ballot)  # they stand below the result
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
         self.recused = label("", "small", wrap=True)
         self.why = label("", "small", wrap=True)
         self.ahead = label("", "small", tone="warn", wrap=True)
-        self.add(head, self.title, self.text, self.why, self.recused, self.ahead)
+        self.add(head, row((self.title, 1), (self.whole, Qt.AlignmentFlag.AlignTop)),
+                 self.text, self.why, self.recused, self.ahead)
 
     def show_resolution(self, sheet: VoteSheet, count: int, whole: ElectionRow | None, *, takes_files: bool) -> None:
         """Show a resolution, the shortened text first; ``takes_files`` of votes that the statutes let cast early."""
@@ -131,6 +133,8 @@ class ResolutionCard(Card):
         if text != self._text:
             self._is_whole = False
         self._text = text
+        letters = stage.letters if stage.way is Way.VERSIONS else ""
+        self._versions = [_("{proposal}: {text}", proposal=each, text=stage.question.text_of(each)) for each in letters]
         names = ", ".join(row.name for row in resolution.recused)
         self.recused.setText(
             ngettext("{names} takes no part in this vote.", "{names} take no part in this vote.",
@@ -144,6 +148,11 @@ class ResolutionCard(Card):
         self.ahead.setText(text)
         self.ahead.setVisible(bool(text))
 
+    def set_compact(self, is_compact: bool) -> None:
+        """On a small window the versions, which stand below the fold, are read here too."""
+        self.is_compact = is_compact
+        self._say_text()
+
     def _toggle(self) -> None:
         self._is_whole = not self._is_whole
         self._say_text()
@@ -151,10 +160,11 @@ class ResolutionCard(Card):
     def _say_text(self) -> None:
         plain = plain_text(self._text)
         is_long = len(plain) > SHORT or "\n" in plain
-        self.whole.setVisible(is_long)
-        self.whole.setText(_("Shorter") if self._is_whole else _("Full text"))
-        self.text.setText(plain if self._is_whole or not is_long else shortened(plain))
-        self.text.setVisible(bool(plain))
+        versions = self._versions if self.is_compact else []
+        self.whole.setVisible(is_long or bool(versions))
+        self.whole.setText(_("Shorter") if self._is_whole else _("Texts") if versions else _("Full text"))
+        self.text.setText("\n".join((plain, *versions)).strip() if self._is_whole else shortened(plain))
+        self.text.setVisible(bool(self.text.text()))
 
 
 def plain_text(markdown: str) -> str:

@@ -35,6 +35,7 @@ from secretariat.ui.widgets.chips import Segment
 from secretariat.ui.widgets.notices import ResultStrip
 
 KEEP_MS = 700
+_NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
 _PAPER = (VoteMethod.PAPER, VoteMethod.SECRET, VoteMethod.ELECTRONIC)
 
 
@@ -271,7 +272,8 @@ class VoteView(QWidget):
 
     def set_compact(self, is_compact: bool) -> None:
         """Take less room on a small window."""
-        self._is_compact = self.card.is_compact = is_compact
+        self._is_compact = is_compact
+        self.card.set_compact(is_compact)
         self._parts.setSpacing(6 if is_compact else 12)
         self.counts.set_compact(is_compact)
         self.people.show_list(self.whole, is_compact=is_compact)
@@ -350,6 +352,7 @@ class VoteView(QWidget):
             self.mentions.steps.setVisible(self._is_judged and not self.mentions.steps.isHidden())
         if self._is_judged:
             self.mentions.show_entry(entry, resolution.figures or outlook.decision, not self.is_running)
+            self.mentions.set_counted(self.is_running and self.proclaim.isEnabled() and not outlook.obstacle)
             self.table.hide()
             return
         self.counts.show_counts(entry, outlook, is_locked=is_locked, has_paper=has_paper)
@@ -385,6 +388,3 @@ class VoteView(QWidget):
         self.strip.set_result(said.tone, said.text, f"{said.detail} {ended}".strip())
         self.proclaim.setText(said.verb)
         self.proclaim.setEnabled(said.may_act)
-
-
-_NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
