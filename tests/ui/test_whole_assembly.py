@@ -327,10 +327,10 @@ class Secretary:
             elif point.election is not None:
                 self.clock.instant += timedelta(minutes=4)
                 self.elect()
+            elif self.sitting.next_point() is None:
+                return
             else:
                 self.key(Qt.Key.Key_Return)
-                if self.sitting.point() is point:
-                    return
 
     def elect(self) -> None:
         """Two rounds: Enter opens, numbers and Enter one after the other, Enter closes, and so on."""

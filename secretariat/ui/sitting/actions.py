@@ -182,7 +182,7 @@ class SittingActions(VoteActions):
         if live is not None and live.is_open:
             self._do(lambda: sitting.resume(meeting_id) if live.is_paused else sitting.pause(meeting_id))
 
-    def close(self) -> None:
+    def close(self, *, asks: bool = False) -> None:
         """Close the sitting, after a question when something was not voted; without a quorum it may have failed."""
         page = self._page
         if page.live is None or not page.live.is_open:
@@ -200,6 +200,8 @@ class SittingActions(VoteActions):
             said.append(_("Not voted yet: {titles}.", titles=", ".join(left)))
         if given_up:
             said.append(_("No further round, seats stay vacant: {titles}.", titles=", ".join(given_up)))
+        if asks and not said:  # Entrée, which led through all the points, is soon struck once too often
+            said.append(_("Nothing can be put to the vote afterwards."))
         if said and not self._context.ask(
             page,
             _("Close the sitting?"),

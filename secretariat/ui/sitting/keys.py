@@ -67,7 +67,7 @@ def answer_key(page: SittingPage, event: QKeyEvent) -> bool:
     if not is_letter and key not in _SHIFTS and page.spelling.end():
         return QCoreApplication.sendEvent(page.focusWidget() or page, event)  # to what the letter before has opened
     if key == Qt.Key.Key_F3:
-        page.presence.door.begin_departure()
+        page.show_door().begin_departure()
         return True
     if key == Qt.Key.Key_F4:
         page.toggle_agenda()

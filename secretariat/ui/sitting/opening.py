@@ -299,12 +299,14 @@ class ClosedCard(Card):
 
 
 class TalkCard(Card):
-    """Title and details of the point; Entrée goes on."""
+    """Title and details of the point; Entrée goes on, after the last one to the closing."""
 
     next_asked = Signal()
+    close_asked = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(20, 16, 20, 16), spacing=10, parent=parent)
+        self._is_last = False
         self.place, self.kind = Pill(), Pill()
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
@@ -334,10 +336,8 @@ class TalkCard(Card):
 
     def act(self) -> None:
         """Entrée."""
-        if not self.next.isHidden():
-            self.next_asked.emit()
+        (self.close_asked if self._is_last else self.next_asked).emit()
 
     def _offer(self, verb: str) -> None:
-        self.next.setText(verb)
-        self.next.setVisible(bool(verb))
-        self.key.setVisible(bool(verb))
+        self._is_last = not verb
+        self.next.setText(verb or _("Close the sitting"))

@@ -55,6 +55,7 @@ class SittingPage(Page, TakesScans):
         self.points: tuple[Point, ...] = ()
         self.current = ""
         self.focus_when_read = False
+        self._is_agenda_lent = False  # shown for a note only
         self.typed_ahead = TypedAhead(self)  # while a vote is being opened
         self.heard = 0  # the last action of this seat; its notice comes before its answer
         self.screen_window: RoomScreen | None = None
@@ -116,7 +117,7 @@ class SittingPage(Page, TakesScans):
 
     def edit_record(self) -> None:
         """F2: somebody arrives."""
-        self.presence.door.begin_arrival()
+        self.show_door().begin_arrival()
 
     def take_scan(self, code: str) -> bool:
         """Somebody arrives, unless the door is closed; the typing goes on where it was."""
@@ -128,7 +129,20 @@ class SittingPage(Page, TakesScans):
         """Ctrl+N: a note for the minutes."""
         if self.agenda.isHidden():
             self.toggle_agenda()
+            self._is_agenda_lent = True
         self.agenda.notes.begin()
+
+    def end_note(self) -> None:
+        """Back to the point, and to the columns as they were."""
+        if self._is_agenda_lent:
+            self.show_door()
+        self.take_focus()
+
+    def show_door(self) -> DoorPanel:
+        """The door, brought back where the agenda had taken its place."""
+        if self.presence.isHidden():
+            self.toggle_agenda()
+        return self.presence.door
 
     def step_back(self) -> None:
         """Échap: out of a field first, then out of the sitting; it stays open."""
@@ -273,7 +287,7 @@ class SittingPage(Page, TakesScans):
             self.choose_point(following.key)
         else:
             self.agenda.notes.keep_typed()
-            self.current = "end"
+            self.current, self.focus_when_read = "end", True
             self.load()
 
     def next_point(self) -> Point | None:
@@ -313,11 +327,13 @@ class SittingPage(Page, TakesScans):
 
     def toggle_agenda(self) -> None:
         """On a narrow window the agenda takes the place of the left column."""
-        is_shown = self.agenda.isHidden()
+        is_shown, self._is_agenda_lent = self.agenda.isHidden(), False
+        if is_shown and self.width() < NARROW:
+            self.presence.hide()  # first: three columns would widen the window
         self.agenda.setVisible(is_shown)
         self._edge.setVisible(is_shown)
-        if self.width() < NARROW:
-            self.presence.setVisible(not is_shown)
+        if not is_shown:
+            self.presence.show()
 
     def _show_notes(self) -> None:
         if self.live is not None:
@@ -346,7 +362,7 @@ class SittingPage(Page, TakesScans):
         elif point is not None and point.election is not None:
             self.election.take_focus()
         else:
-            (self if point is None or self.talk.next.isHidden() else self.talk.next).setFocus()
+            self.talk.next.setFocus()
 
     # Keys
 
