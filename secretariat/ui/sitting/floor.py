@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 from functools import partial
 from typing import Any
@@ -14,18 +14,28 @@ from secretariat.base.i18n import _
 from secretariat.meetings.voting.rows import CandidateRow, ResolutionRow
 from secretariat.ui.context import UiContext
 from secretariat.ui.meetings.minutes_dialog import FactDialog
+from secretariat.ui.sitting.officer_names import whole_names
+from secretariat.ui.widgets.completion import completion
 from secretariat.ui.widgets.dates import DateEdit
 
 
-def ask_amendment(context: UiContext, parent: QWidget, resolution: ResolutionRow) -> FactDialog:
+def ask_amendment(context: UiContext, parent: QWidget, resolution: ResolutionRow, known: Collection[str]) -> FactDialog:
     """Change the text that will be voted; the minutes give it beside the one that was presented."""
     dialog = FactDialog(context, parent, _("Text changed in the sitting"), resolution.title, height=380)
     dialog.form.add("text", _("Text put to the vote"), QPlainTextEdit(), required=True,
                     help=_("The minutes keep the text that was presented."))  # fmt: skip
-    dialog.form.add("amended_by", _("Proposed by"), QLineEdit())
+    author = QLineEdit()
+    author.setCompleter(completion(sorted(known), author, _("Proposals")))
+    author.editingFinished.connect(lambda: author.setText(whole_names(author.text(), known)))
+
+    def judge(typed: str) -> tuple[str, str] | None:
+        name = whole_names(typed, known)
+        return None if name in known or " " in name else ("error", _("Give the first name and the family name."))
+
+    dialog.form.add("amended_by", _("Proposed by"), author, check=judge)
 
     def amend(values: dict[str, Any]) -> None:
-        context.opened.voting.amend(resolution.id, values["text"], values["amended_by"])
+        context.opened.voting.amend(resolution.id, values["text"], whole_names(values["amended_by"], known))
 
     return dialog.ask(f"sitting:amendment:{resolution.id}", {"text": resolution.text}, dict, amend, "text")
 

@@ -55,7 +55,8 @@ def strip_keys(live: LiveSitting, point: Point | None) -> tuple[tuple[str, str],
         counts = ((letters, pgettext("key", "version")), ("S", pgettext("key", "abstention")))
     elif stage.way is Way.MENTIONS:
         counts = ((letters, pgettext("key", "proposal")), ("Tab", pgettext("key", "next mention")))
-    return (*(() if point.is_running else (way,)), *counts, number, ("R", rest), *common)
+    before = (way,) if point.whole is not None else (way, ("T", pgettext("key", "amend")))
+    return (*(() if point.is_running else before), *counts, number, ("R", rest), *common)
 
 
 def answer_key(page: SittingPage, event: QKeyEvent) -> bool:
@@ -123,6 +124,8 @@ def _type_letter(page: SittingPage, letter: str, key: Qt.Key) -> None:
     keys = keys_of(vote.entry.sheet.resolution.stage) if vote.entry is not None else {}
     if vote.card.way.isEnabled():
         asides[Qt.Key.Key_M] = page.ways.offer
+    if not vote.card.amend.isHidden():
+        asides[Qt.Key.Key_T] = page.actions_of.amend
     if vote.card.takes_files:
         asides[Qt.Key.Key_I] = vote.ask_file
     is_roll_call = vote.voters.is_calling

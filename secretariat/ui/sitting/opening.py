@@ -148,10 +148,15 @@ class OpeningCard(Card):
         holders = {seat.person for seat in self._in_office if seat.function is Function.SECRETARY}
         return min(holders & _there(live).keys(), default="") if holders else ""
 
+    def known_names(self) -> set[str]:
+        """Who is named in one word."""
+        there = _there(self._live) if self._live is not None else {}
+        return {*there, *(seat.person for seat in self._in_office), self._actor} - {""}
+
     def _complete_names(self) -> None:
         """Write out, where it was typed, each name that was only begun; say which the minutes would print by half."""
         there = _there(self._live) if self._live is not None else {}
-        known = {*there, *(seat.person for seat in self._in_office), self._actor}
+        known = self.known_names()
         fields: list[QLineEdit] = [self.secretary, self.tellers]
         if self._chair_id is None:
             fields.insert(0, self.chair.field)

@@ -170,7 +170,7 @@ class VoteActions:
     def amend(self) -> None:
         """Change the text in the middle before it is voted."""
         if (entry := self._page.vote.entry) is not None:
-            dialog = ask_amendment(self._context, self._page, entry.sheet.resolution)
+            dialog = ask_amendment(self._context, self._page, entry.sheet.resolution, self._page.opening.known_names())
             dialog.finished.connect(lambda _result: self._page.take_focus())
 
     def _end_election(self, election_id: int) -> None:
