@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtGui import QPalette
-from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton
+from PySide6.QtWidgets import QApplication, QComboBox, QLabel, QLineEdit, QPlainTextEdit, QPushButton, QWidget
+from pytestqt.qtbot import QtBot
 
 import secretariat.ui
 from secretariat.base.resources import resource
@@ -132,3 +133,18 @@ def test_calls_that_return_nothing_keep_the_count_of_none(look: Theme) -> None:
     for _again in range(500):
         made.setObjectName("x")
     assert before - sys.getrefcount(None) < 100
+
+
+@pytest.mark.parametrize("state", ["warning", "error"])
+@pytest.mark.parametrize("kind", [QLineEdit, QComboBox, QPlainTextEdit])
+def test_a_field_that_is_pointed_at_still_shows_the_focus(
+    look: Theme, qtbot: QtBot, kind: type[QWidget], state: str
+) -> None:
+    field = kind()
+    qtbot.addWidget(field)
+    field.setProperty("state", state)
+    field.show()
+    field.activateWindow()
+    field.setFocus()
+    qtbot.waitUntil(field.hasFocus)
+    assert field.grab().toImage().pixelColor(field.width() // 2, 1) == look.color("focus")
