@@ -1,0 +1,193 @@
+"""No dead end in a sitting: the key that is announced acts, and what is refused can be mended from there."""
+
+# ruff: noqa: F811
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from PySide6.QtWidgets import QWidget
+
+from secretariat.association.commands import SetStatute
+from secretariat.association.rules import MeetingKind, TieBreak
+from secretariat.base.fields import made_from
+from secretariat.bodies.rules import BodyKind
+from secretariat.meetings.commands import SaveAgendaItem
+from secretariat.meetings.rules import Ballot
+from secretariat.meetings.voting.commands import RecordRound
+from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.voting.service.rounds import LotNeeded
+from secretariat.ui.meetings.candidates import CandidatesDialog
+from secretariat.ui.meetings.minutes_dialog import FactDialog
+from tests.services.voting_sample import set_rule
+from tests.ui.hands import Hands
+from tests.ui.signing import dialog
+from tests.ui.test_sitting import Held, held, said, seat  # noqa: F401  (fixtures)
+from tests.ui.test_sitting_election import answer, plain
+from tests.ui.test_sitting_ways import HOURS, VERSIONS, elect, look, sit
+from tests.ui.ways_in_sitting import choose_way, count_boxes, strip_of
+
+SMALL = (911, 485)
+
+
+def is_in_sight(widget: QWidget) -> bool:
+    return widget.visibleRegion().boundingRect() == widget.rect()
+
+
+def list_of_three(held: Held, hands: Hands, seats: str = "") -> CandidatesDialog:
+    """A whole list for a body that is still to make; the third name stands in its box."""
+    sit(held, hands, size=SMALL)
+    choose_way(hands, 4)
+    asked = dialog(CandidatesDialog)
+    asked.form.set_typed({"body_id": BodyKind.BUREAU} | ({"seats": seats} if seats else {}))
+    for name in ("Basile", "Clémence"):
+        asked.person.setText(name)
+        asked.add_candidate()
+        hands.wait()
+    hands.type("damien")
+    return asked
+
+
+def test_seats_that_nobody_gave_follow_the_list_and_the_term_can_be_said_last(held: Held, hands: Hands) -> None:
+    asked = list_of_three(held, hands)
+    assert asked.form.fields["term_months"].isVisible()
+    asked.form.set_typed({"term_months": 24})
+    hands.press("Ctrl+Return")
+    hands.wait()
+    (election,) = held.app.voting.elections(held.meeting)
+    assert (election.seats, len(election.standing), election.term_months) == (3, 3, 24)
+    assert held.page.current == f"election:{election.id}"
+
+
+@pytest.mark.parametrize("is_by_keys", [False, True])
+def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, hands: Hands, is_by_keys: bool) -> None:
+    list_of_three(held, hands, seats="2")
+    hands.press("Ctrl+Return")
+    held.page.activateWindow()
+    hands.wait()
+    assert is_in_sight(held.page.vote.card.stand)
+    look(held)
+    if is_by_keys:
+        choose_way(hands, 4)
+    else:
+        hands.click(held.page.vote.card.stand)
+    form = dialog(CandidatesDialog).form
+    assert (form.value("seats"), form.fields["seats"].state) == ("2", "warning")
+    form.set_typed({"seats": "3"})
+    hands.press("Ctrl+Return")
+    hands.wait()
+    assert held.app.voting.elections(held.meeting)[0].seats == 3
+
+
+def tie(held: Held, hands: Hands) -> int:
+    election = elect(held, hands, 2, "Basile", "Clémence", "Damien")
+    choose_way(hands, 3)
+    hands.press("Return")
+    count_boxes(hands, 17, 0, 0, 15, 2, 9, 8, 9, 8)
+    return election
+
+
+def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held, hands: Hands) -> None:
+    held.app.association.set_statute(SetStatute(meeting_kind=MeetingKind.BOARD, name="tie_break", value=None,
+                                                effective_on=date(2021, 1, 1), is_silent=True))  # fmt: skip
+    election, view = tie(held, hands), held.page.election
+    held.page.resize(*SMALL)
+    hands.wait()
+    assert (strip_of(held.page)[2], view.main.isEnabled(), view.lot.isVisible()) == ("Vers le tour 2", True, True)
+    look(held)
+    hands.click(view.main)
+    assert [each.state.text for each in view.candidates.lines.values()] == ["Élu", "Égalité", "Égalité"]
+    hands.press("Return")
+    count_boxes(hands, 17, 0, 0, 9, 8, 9, 8)
+    assert not view.main.isEnabled()
+    hands.click(view.lot)
+    hands.click(view.main)
+    ended = held.app.voting.election(election)
+    assert sorted(each.elected_in or 0 for each in ended.candidates) == [0, 1, 2]
+    held.app.sitting.close_sitting(held.meeting)
+    first = ended.round_rows[0]
+    held.app.writing.correct_round(made_from(RecordRound, first, round_id=first.id, against={}))
+
+
+def test_statutes_that_draw_lots_give_a_tie_no_further_round(held: Held, hands: Hands) -> None:
+    set_rule(held.app, "tie_break", TieBreak.LOT.value)
+    (round_,) = held.app.voting.election(tie(held, hands)).round_rows
+    assert not held.page.election.main.isEnabled()
+    with pytest.raises(LotNeeded):
+        held.app.voting.close_round(round_.id, leaves_tie=True)
+
+
+def test_enter_in_the_empty_box_of_arrivals_opens_the_sitting_unless_struck_twice(held: Held, hands: Hands) -> None:
+    page = held.page
+    page.resize(*SMALL)
+    page.activateWindow()
+    seat(held)
+    assert is_in_sight(page.opening.open)
+    page.presence.door._resting.setInterval(60_000)  # however slow the computer
+    hands.type("gue")
+    hands.press("Return", "Return")
+    assert held.app.sitting.sheet(held.meeting).opened_at is None
+    page.presence.door._resting.stop()
+    hands.press("Return")
+    assert held.app.sitting.sheet(held.meeting).opened_at is not None
+
+
+def test_enter_proclaims_from_any_box_once_all_mentions_are_counted(held: Held, hands: Hands) -> None:
+    sit(held, hands, HOURS)
+    hands.type("a")
+    hands.wait(1000)
+    count_boxes(hands, 9, 8, 0, 0, 0, 4, 4, 4, 3, 2, 1)
+    hands.press("Return")
+    count_boxes(hands, 16)
+    hands.press("Return")
+    assert held.states()[0] is ResolutionState.ADOPTED
+
+
+def test_on_a_small_window_the_versions_are_read_above_their_boxes(held: Held, hands: Hands) -> None:
+    sit(held, hands, VERSIONS, SMALL)
+    card = held.page.vote.card
+    assert card.whole.text() == "Textes"
+    hands.click(card.whole)
+    assert "C : Un seul collège." in plain(card.text.text())
+    assert is_in_sight(card.text)
+
+
+def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, hands: Hands) -> None:
+    held.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Divers", ballot=Ballot.NONE))
+    sit(held, hands)
+    for row in held.app.voting.resolutions(held.meeting):
+        held.app.voting.withdraw_resolution(row.id)
+    hands.wait()
+    held.page.choose_point(next(each.key for each in held.page.points if each.title == "Divers"))
+    hands.wait()
+    assert (held.focus(), held.page.talk.next.text()) == (held.page.talk.next, "Lever la séance")
+    asked = answer(held)
+    hands.press("Return")
+    assert [title for title, _text in asked] == ["Lever la séance ?"]
+    assert held.app.sitting.sheet(held.meeting).closed_at is not None
+
+
+@pytest.mark.parametrize("key", ["Return", "Esc", "F3"])
+def test_on_a_small_window_the_quorum_comes_back_after_a_note(held: Held, hands: Hands, key: str) -> None:
+    sit(held, hands, size=SMALL)
+    held.page.new_record()
+    hands.type("Vu")
+    hands.press(key)
+    assert (held.page.presence.isVisible(), held.page.agenda.isVisible()) == (True, False)
+
+
+def test_an_amendment_takes_one_key_and_its_author_three_letters(held: Held, hands: Hands) -> None:
+    first = sit(held, hands)
+    held.app.voting.amend(first, "Tout.")
+    hands.type("t")
+    hands.wait(1000)
+    asked = dialog(FactDialog)
+    asked.form.set_typed({"text": "Rien.", "amended_by": "xyz"})
+    asked.submit()
+    assert asked.form.wrong_keys() == ("amended_by",)
+    hands.type("gue")
+    hands.press("Return")
+    assert asked.form.value("amended_by") == "Léa Guérin"
+    hands.press("Ctrl+Return")
+    items = held.app.writing.page(held.meeting).facts.all_items
+    assert [each.amended_by for item in items for each in item.resolutions if each.id == first] == ["Léa Guérin"]
