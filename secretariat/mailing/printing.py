@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 from abc import ABC, abstractmethod
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -34,6 +35,15 @@ LETTER = "letter"
 """The key of the letter itself, as a file of an e-mail."""
 
 
+class Remedy(enum.Enum):
+    """Where the obstacle of a correspondence is lifted."""
+
+    TEXT = enum.auto()
+    SUBJECT = enum.auto()  # the meeting or the release that it speaks of
+    IDENTITY = enum.auto()
+    SIGNATORIES = enum.auto()
+
+
 @dataclass(frozen=True, kw_only=True)
 class Correspondence(ABC):
     """One text for many, with all that it may say: read at one moment, it asks no database afterwards.
@@ -63,6 +73,7 @@ class Correspondence(ABC):
     detail_title: str = ""
     versions_title: str = ""
     obstacle: str = ""
+    remedy: Remedy = Remedy.TEXT
     is_erratum: bool = False
     stamp: str = ""
     joined: tuple[File, ...] = ()

@@ -49,6 +49,7 @@ class WindowDialogs:
             PersonalData,
             SameFile,
             SendingAccount,
+            Signatories,
             YourStatutes,
         )
 
@@ -57,6 +58,8 @@ class WindowDialogs:
                 self.import_members(file, payers)
             case Identity():
                 self.show_association()
+            case Signatories():
+                self._settings("signatories")
             case YourStatutes():
                 from secretariat.ui.statutes.dialog import open_statutes
 

@@ -29,12 +29,13 @@ from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.service.agenda import NotForThisAssembly
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.sitting.rules import Mode, MovementKind
+from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rules.questions import QUESTION_OF
 from secretariat.meetings.statutes.service import DayTaken
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.rules.words import VoteMethod
 from secretariat.meetings.voting.service.base import NoQuorum
-from secretariat.meetings.writing.commands import CorrectMovement
+from secretariat.meetings.writing.commands import CorrectMovement, TellConvocation
 from secretariat.members.records import Category, Party
 from secretariat.members.rules import Channel
 from tests.helpers.reading import pages_of, said
@@ -43,7 +44,7 @@ from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import at
 from tests.services.meetings_sample import COMPANIES, HELD_ON, Sample, assembly, convoke, note_left, prepare
-from tests.services.online_sample import file_of, online
+from tests.services.online_sample import FILES, file_of, online
 from tests.services.voting_sample import Room, add_resolution
 
 # How papers give a rule. That the statutes ask for no quorum is no rule, and neither is the law's majority.
@@ -142,6 +143,36 @@ def test_a_notice_that_nobody_recorded_is_advice(app: Application, bare: Sample)
     assert sending_title(soon.sending) == "Envoyer sans attendre"
     assert "délai raisonnable" in sending_sentence(soon.sending, soon.held_on)
     assert not any(each.breaks_rule for each in app.preparing.plan(soon.id).deadlines)
+    text = app.meetings.convocation_letters(soon.id)
+    assert (text.standing(()), "conseillé" in text.subtitle) == (("Délai court", "warn"), True)
+
+
+def test_minutes_call_the_statutes_silent_only_once_somebody_said_so(
+    app: Application, clock: FixedClock, bare: Sample
+) -> None:
+    sit(app, clock, bare.meeting_id, bare.members["Brume"])
+    assert "statuts" not in app.writing.draft_minutes(bare.meeting_id)
+    app.statutes.answer(AnswerQuestion(question="quorum", effective_on=SINCE))
+    assert "Les statuts ne fixent pas de quorum" in app.writing.draft_minutes(bare.meeting_id)
+
+
+@pytest.mark.parametrize(("days", "told"), [(30, []), (8, [False])])
+def test_a_convocation_written_into_the_minutes_is_held_against_the_notice(
+    app: Application, clock: FixedClock, days: int, told: list[bool]
+) -> None:
+    set_language("fr")
+    sample = prepare(app)
+    sit(app, clock, meeting := sample.meeting_id, sample.members["Abeille"], sample.members["Doyenne"])
+    app.writing.tell_convocation(TellConvocation(meeting_id=meeting, sent_on=HELD_ON - timedelta(days), channel=None))
+    assert [each.is_required for each in app.writing.checks(meeting) if "délai" in each.text] == told
+
+
+def test_who_is_imported_without_a_day_stood_for_the_member_before_the_import(app: Application) -> None:
+    app.association.create_association(CreateAssociation(name="Amis"))
+    app.imports.import_file(FILES / "membres.csv")
+    past = assembly(held_on=app.today - timedelta(days=90), proxies_due_on=None, proxies_due_at=None)
+    electors = app.sitting.sheet(app.meetings.save_meeting(past)).electors
+    assert "Lucie Vannier" in {each.representative for each in electors}
 
 
 def test_who_was_sent_a_link_comes_in_and_counts_for_no_quorum_that_does_not_say_so(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from fractions import Fraction
 from pathlib import Path
 from typing import Any
 
@@ -29,6 +30,7 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.online.asking import AskBar
 from secretariat.ui.online.desk import OnlineDesk
 from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.basics import Pill
 from tests.helpers.tables import tables_of
 from tests.services.online_sample import EVENING, FILES, online
 from tests.services.voting_sample import set_rule
@@ -294,3 +296,10 @@ def test_on_a_small_window_escape_goes_from_the_result_back_to_the_list(held: He
     desk.flip.click()
     press(desk, held.settle, Qt.Key.Key_Escape)
     assert (open_desk(), desk.flip.text()) == (desk, "Résultat")
+
+
+def test_nothing_is_called_adopted_without_the_quorum(held: Held) -> None:
+    set_rule(held.app, "quorum", Fraction(1), MeetingKind.ORDINARY)
+    voted_online(held)
+    desk = drop(held.page, held.settle, FILES / "google-forms.csv")
+    assert {each.text for each in desk.taking.result.findChildren(Pill)} == {"Quorum non atteint"}

@@ -62,6 +62,10 @@ class NotingCall(OneMember):
     """The same with the cursor where a call is noted."""
 
 
+class Particulars(OneMember):
+    """The form of that contact, or of the member in person, for what the prefecture asks of officers."""
+
+
 @dataclass(frozen=True)
 class InJournal(OneMember):
     """The journal of a member, at a note or at a file."""
@@ -322,6 +326,10 @@ class MembersImport(Program):
 
 class Identity(Program):
     """The name, the address and the hours of the association."""
+
+
+class Signatories(Program):
+    """Who signs for the association."""
 
 
 @dataclass(frozen=True)

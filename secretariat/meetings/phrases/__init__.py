@@ -240,7 +240,7 @@ def quorum_sentence(figures: QuorumFigures) -> str:
     else:
         base = _("{votes}: {members}.", votes=capitalised(votes), members=members)
     if figures.threshold is None:
-        return base + " " + _("The statutes set no quorum.")
+        return base + " " + _("The recorded rules set no quorum.")
     share = capitalised(quorum_share(figures)) + bounds_text(figures.floor, figures.cap)
     article = f"{NO_BREAK}({figures.article})" if figures.article else ""
     need = _("{share}, that is {threshold}{article}.", share=share, threshold=figures.threshold, article=article)
@@ -299,7 +299,7 @@ def quorum_steps(figures: QuorumFigures) -> tuple[str, ...]:
         _("Base of the quorum: {base}.", base=figures.base),
     ]
     if figures.threshold is None or figures.fraction is None:
-        return (*steps, _("The statutes set no quorum."))
+        return (*steps, _("The recorded rules set no quorum."))
     product = f"{figures.base} × {figures.fraction.numerator} / {figures.fraction.denominator}"
     share = quorum_threshold(figures.base, figures.fraction, figures.is_strict)
     rounded = _("the next whole number above") if figures.is_strict else _("rounded up")

@@ -21,7 +21,7 @@ from secretariat.documents.letter_parts import Letter, Link
 from secretariat.documents.target import Target
 from secretariat.interchange.calendars import calendar_bytes
 from secretariat.mailing.phrases.wordings import one_line
-from secretariat.mailing.printing import Correspondence
+from secretariat.mailing.printing import Correspondence, Remedy
 from secretariat.mailing.rows import Addressee, Enclosure, File
 from secretariat.meetings.phrases import TO_MEETING, gaps_text, when_text
 from secretariat.meetings.phrases.wordings import CONVOCATION
@@ -58,8 +58,10 @@ class ConvocationLetters(Correspondence):
 
     def standing(self, chosen: Collection[Addressee]) -> tuple[str, str]:
         days = (self.draft.issued_on - self.draft.meeting.sending.last_on).days
-        if days <= 0 or self.draft.meeting.sending.is_advised:
+        if days <= 0:
             return _("In time"), "ok"
+        if self.draft.meeting.sending.is_advised:
+            return _("Short notice"), "warn"
         return ngettext("Too late by {count} day", "Too late by {count} days", days), "warn"
 
     def version(self, addressee: Addressee) -> str:
@@ -188,7 +190,9 @@ def convocation_letters(
             filter(None, (_("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""))
         ),
         subtitle=_(
-            "{when} · last day of sending: {last}",
+            N_("{when} · sending advised by {last}")
+            if meeting.sending.is_advised
+            else N_("{when} · last day of sending: {last}"),
             when=when_text(meeting.held_on, meeting.starts),
             last=long_date(meeting.sending.last_on),
         ),
@@ -207,9 +211,18 @@ def convocation_letters(
         obstacle=_("The convocation lacks {what}. Complete it, then try again.", what=gaps_text(meeting.gaps))
         if meeting.gaps
         else "",
+        remedy=_remedy(draft),
         draft=draft,
         documents={**files, _DATE: date_file},
     )
+
+
+def _remedy(draft: ConvocationDraft) -> Remedy:
+    if not draft.meeting.gaps:
+        return Remedy.TEXT
+    if not draft.association.city.strip():
+        return Remedy.IDENTITY
+    return Remedy.SUBJECT if draft.signatories else Remedy.SIGNATORIES
 
 
 def _place(addressee: Addressee) -> tuple[str, str]:

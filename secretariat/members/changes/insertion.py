@@ -98,7 +98,7 @@ def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]
         _insert_domains(unit, ours, columns["domains"])
     _insert_memberships(unit, ours, columns, today)
     if any(contacts):
-        _insert_contacts(unit, ours, columns, persons, today)
+        _insert_contacts(unit, ours, columns, persons)
     _insert_parts(unit, Consent, ours, columns["consents"])
     if any(columns["former_names"]):
         of_each = zip(ours, columns["former_names"], strict=True)
@@ -256,7 +256,7 @@ def _insert_domains(unit: WriteUnit, ours: Sequence[int], domains: Sequence[tupl
     unit.insert_rows(PartyDomain, rows)
 
 
-def _insert_contacts(unit: WriteUnit, ours: Sequence[int], columns: Columns, persons: Persons, today: date) -> None:
+def _insert_contacts(unit: WriteUnit, ours: Sequence[int], columns: Columns, persons: Persons) -> None:
     contacts: list[Row] = []
     roles: list[tuple[int, Row]] = []
     for id_, name, joined_on, found in zip(
@@ -267,7 +267,7 @@ def _insert_contacts(unit: WriteUnit, ours: Sequence[int], columns: Columns, per
                 N_("“{name}” has one representative at a time: keep one and make the other the alternate."), name=name
             )
         for position, contact in enumerate(found):
-            since = contact.since or joined_on or today
+            since = contact.since or joined_on  # the day of an import is not the day on which somebody came
             roles += [(len(contacts), {"role": role, "since": since}) for role in contact.roles]
             contacts.append(contact_row(id_, persons.id_of(contact), contact, position, since))
     contact_ids = unit.insert_rows(Contact, contacts)

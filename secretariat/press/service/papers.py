@@ -15,6 +15,7 @@ from secretariat.base.formats import date_text, phone
 from secretariat.base.i18n import N_, Reason, _
 from secretariat.documents.release import write_release
 from secretariat.documents.target import Target
+from secretariat.mailing.printing import Remedy
 from secretariat.mailing.reads import already
 from secretariat.mailing.rows import Enclosure, addressee, had_already, stranger
 from secretariat.mailing.service.written import WritingActions
@@ -81,7 +82,7 @@ class PressPapersService(WritingActions):
                 **frame, release=release, title=_(RELEASE.label), subtitle=release.title,
                 detail_title=_("Area covered"),
                 called=f"{_(RELEASE.label)} · {release.title}", about_table=Release.__tablename__, about_id=release_id,
-                addressees=tuple(listed), obstacle=unapproved_words(release),
+                addressees=tuple(listed), obstacle=unapproved_words(release), remedy=Remedy.SUBJECT,
             )  # fmt: skip
 
     def _release(self, unit: ReadUnit, release_id: int) -> ReleaseRow:

@@ -9,7 +9,9 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QPushButton, QWidget
 
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import N_, _, ngettext
+from secretariat.directory.places import Identity, PageBefore, Signatories
+from secretariat.mailing.printing import Remedy
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.mailing.desk_compose import Composed, Joined, Wanted, compose, joined
@@ -39,6 +41,13 @@ PAUSE_MS = 150
 HEAD = 49  # pixels above what is read
 _MOST_SEGMENTS = 3
 _NOBODY, _MAIL, _PAGES = range(3)
+_MOST_LETTERS = 56  # of all segments together: longer names would be cut at both ends
+_REMEDIES = {
+    Remedy.TEXT: (N_("Change the text"), None),
+    Remedy.SUBJECT: (N_("Go back and complete it"), PageBefore()),
+    Remedy.IDENTITY: (N_("Give the address"), Identity()),
+    Remedy.SIGNATORIES: (N_("Add a signatory"), Signatories()),
+}
 
 
 class Versions(QWidget):
@@ -64,7 +73,7 @@ class Versions(QWidget):
         self._counts = dict(counts)
         clear(self._choice)
         options = [(name, f"{name} {count}") for name, count in counts.items()]
-        if len(counts) > _MOST_SEGMENTS:
+        if len(counts) > _MOST_SEGMENTS or sum(map(len, counts)) > _MOST_LETTERS:
             counted = [(name, f"{count} · {name}") for name, count in counts.items()]  # the end may not be seen
             combo = named(ComboField(counted), _("Versions of the text"))
             combo.setMinimumContentsLength(16)
@@ -114,9 +123,9 @@ class MessagePane(QFrame):
         bar.setProperty("panel", "surface")
         bar.setFixedHeight(HEAD - 1)
         self.fault = ResultStrip("bad", "")
-        self.change = button(_("Change the text"), "link", icon="edit", on=self.text_asked.emit)
+        self.change = button(_("Change the text"), "link", icon="edit", on=self._mend)
         self.fault.add_action(self.change)
-        self._obstacle = ""
+        self._obstacle, self._remedy = "", Remedy.TEXT
         self.mail = MailView()
         self.pages = PdfPreview(context.runner, has_bar=False)
         self._attached, self._page = ElidedLabel("", "strong"), label("", "small")
@@ -148,10 +157,17 @@ class MessagePane(QFrame):
         if self._stack.currentIndex() == _PAGES:
             self._fit.start()
 
-    def say_obstacle(self, text: str) -> None:
-        """Say above the message why nothing may leave yet."""
-        self._obstacle = text
+    def say_obstacle(self, text: str, remedy: Remedy = Remedy.TEXT) -> None:
+        """Say above the message why nothing may leave yet, with a button that leads to where it is put right."""
+        self._obstacle, self._remedy = text, remedy
+        self.change.setText(_(_REMEDIES[remedy][0]))
         self.fault.set_result("warn", text)
+
+    def _mend(self) -> None:
+        if (place := _REMEDIES[self._remedy][1]) is None:
+            self.text_asked.emit()
+        else:
+            self._context.go_to(place)
 
     def set_brief(self, is_brief: bool) -> None:
         """Keep to what is needed where there is little room."""
@@ -161,6 +177,7 @@ class MessagePane(QFrame):
     def say_place(self, name: str, at: int, count: int) -> None:
         """Say who is being read: « 12 sur 182 »."""
         self.name.setText(name)
+        self.name.setMinimumWidth(self.name.fontMetrics().horizontalAdvance(name[:14]))  # before the versions
         self.place.setText(_("{at} of {count}", at=at, count=count) if at else "")
 
     def say_nobody(self, title: str, text: str, *actions: QPushButton) -> None:

@@ -19,7 +19,7 @@ from secretariat.base.i18n import _
 from secretariat.base.text import squeeze
 from secretariat.directory.phrases import LETTER, OWN
 from secretariat.mailing.phrases.wordings import field_named
-from secretariat.mailing.printing import Correspondence
+from secretariat.mailing.printing import Correspondence, Remedy
 from secretariat.ui.act import act
 from secretariat.ui.letters.replacing import may_replace
 from secretariat.ui.mailing.desk_drafts import typed_name
@@ -311,4 +311,4 @@ def _reworded(text: Correspondence, subject: str, body: str) -> Correspondence:
     try:
         return replace(text.with_body(body), subject=subject)
     except Refusal as refusal:
-        return replace(text, subject=subject, body=body, obstacle=str(refusal))
+        return replace(text, subject=subject, body=body, obstacle=str(refusal), remedy=Remedy.TEXT)

@@ -144,7 +144,10 @@ class LettersPage(Page):
 
     def _say_leaving(self) -> None:
         emails, letters = self.counts()
-        self.message.say_obstacle(self._obstacle() if self.readers.chosen() else "")
+        if self.text is not None and self.text.obstacle and self.readers.chosen():
+            self.message.say_obstacle(self.text.obstacle, self.text.remedy)
+        else:
+            self.message.say_obstacle(self._obstacle() if self.readers.chosen() else "")
         does = verb(emails, letters, are_drafts=self.senders.prefers_drafts)
         lasts = self.senders.lasts(emails, self.context.local(self.context.opened.clock.now()))
         parts = leaving(emails, letters, lasts=lasts, pages=self.counting.pages)

@@ -9,7 +9,7 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QBoxLayout, QMainWindow, QWidget
 
 from secretariat.base.i18n import _
-from secretariat.directory.places import Identity, MeetingStep, OneMeeting, OneMember, Sitting
+from secretariat.directory.places import Identity, MeetingStep, OneMeeting, OneMember, Particulars, Sitting
 from secretariat.meetings.writing.rows import MinutesPage
 from secretariat.meetings.writing.rules.checker import Check, Goal, checks
 from secretariat.ui.context import UiContext
@@ -106,6 +106,8 @@ class MinutesGuide(QObject):
         else:
             if check.goal is Goal.ATTENDANCE:
                 view.step_asked.emit(MeetingStep.ATTEND)
+            elif check.person_id is not None:
+                self._context.go_to(Particulars(check.subject_id, check.person_id))
             else:
                 self._context.go_to(OneMember(check.subject_id) if check.goal is Goal.PERSON else Sitting(sheet.id))
             self._show_bar(check)

@@ -17,7 +17,7 @@ from secretariat.base.leftovers import passing, passing_folder
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.base.writing import replacing
-from secretariat.directory.places import InJournal, NotingCall, OneMember
+from secretariat.directory.places import InJournal, NotingCall, OneMember, Particulars
 from secretariat.directory.rows import NOTES_OF_RECORD, JournalLine, WholeRecord
 from secretariat.members.commands import EditContact
 from secretariat.notes.rows import FileRow
@@ -95,10 +95,25 @@ class Noting(QObject):
             inspector.journal.view.setFocus()
             for line in named[-1:]:
                 inspector.journal.view.choose(line.key)
+        elif isinstance(place, Particulars):
+            if record is None:
+                return
+            self._ask_particulars(place)
         elif isinstance(place, NotingCall) and self.begin() and inspector.composer.is_open:
             self._ahead.replay()
         self._ahead.drop()
         self._place = None
+
+    def _ask_particulars(self, place: Particulars) -> None:
+        from secretariat.ui.members.contact import open_contact
+
+        page = self._page
+        assert page.sheet is not None
+        detail = page.sheet.detail
+        if contact := next((each for each in detail.contacts if each.person_id == place.person_id), None):
+            open_contact(page, detail.id, detail.name, contact).form.focus("profession")
+        elif place.person_id == detail.id:
+            page.editing.open_edit(detail.id)
 
     def begin(self) -> bool:
         """Ctrl+J; false without a record."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from zoneinfo import ZoneInfo
 
 from PySide6.QtWidgets import QWidget
@@ -52,10 +53,12 @@ class ResultCard(Card):
         clear(self._polls)
         boxes = [box for box in reading.boxes if box.whole]
         is_named = any(file is not None and file.tool == "Belenios" for file in (reading.table, reading.result))
+        is_quorate = reading.quorum is None or reading.quorum.is_reached
         for at, box in enumerate(filter(is_shown, boxes)):
             if at:
                 self._polls.addWidget(line())
-            self._polls.addWidget(_result(box, is_held_back=box.poll in reading.swayed, of_belenios=is_named))
+            is_held_back = box.poll in reading.swayed
+            self._polls.addWidget(_result(box, is_held_back=is_held_back, of_belenios=is_named, is_quorate=is_quorate))
         hidden = [box.poll.name for box in boxes if not is_shown(box)]
         if hidden or not boxes:
             said = _("The result is hidden until the vote in the sitting.") if hidden else _("No vote is counted yet.")
@@ -68,7 +71,8 @@ class ResultCard(Card):
         show_added(self._polls)
 
 
-def _result(box: Box, *, is_held_back: bool, of_belenios: bool) -> QWidget:
+def _result(box: Box, *, is_held_back: bool, of_belenios: bool, is_quorate: bool) -> QWidget:
+    awaits_room, box = not box.is_final, replace(box, is_final=box.is_final and is_quorate)
     pill, outcome = Pill(small=True), box.outcome()
     parts: list[Item] = []
     if is_held_back or outcome is None:
@@ -79,7 +83,9 @@ def _result(box: Box, *, is_held_back: bool, of_belenios: bool) -> QWidget:
         parts += _resolution(box, outcome, of_belenios=of_belenios)
         if box.is_final and box.poll.is_plain and not outcome.awaits_casting:
             pill.set_state(*((_("Adopted"), "ok", "done") if outcome.is_adopted else (_("Rejected"), "bad", "none")))
-    if not box.is_final and not is_held_back:
+    if not awaits_room and not is_quorate:
+        pill.set_state(_("Without the quorum"), "warn", "act")
+    if awaits_room and not is_held_back:
         parts.append(label(_("The votes of the room are still to be added."), "small", wrap=True))
     return boxed(column(row(poll_title(box.poll), pill), *parts, spacing=4))
 

@@ -61,7 +61,7 @@ def quorum_unit(quorum: QuorumNow) -> str:
 def margin_sentence(quorum: QuorumNow) -> str:
     """« Marge de 11 voix. », or what is missing."""
     if quorum.threshold is None:
-        return _("The statutes ask for no quorum at this meeting.")
+        return _("The recorded rules set no quorum.")
     margin = quorum.margin
     if quorum.counts_votes:
         said = (

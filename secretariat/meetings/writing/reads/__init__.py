@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.association import reads as association_reads
 from secretariat.association.printing import seat_line
 from secretariat.association.rules import ASSEMBLIES
+from secretariat.association.rules.statutes import in_force, resolve
 from secretariat.base.fields import made_from
 from secretariat.mailing.records import Mailing, Message
 from secretariat.meetings import reads as meeting_reads
@@ -103,6 +104,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         is_remote_possible=bool(meeting.video_link),
         failed_on=meeting_reads.failed_on(session, meeting),
         convened_on=days,
+        last_sending_on=None if sheet.meeting.sending.is_advised else sheet.meeting.sending.last_on,
         channels=channels,
         documents=sheet.meeting.provided,
         agenda=tuple(item.title for item in sheet.meeting.agenda),
@@ -114,6 +116,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
         attendance=_with_files(attendance, names, cast_in_files(session, meeting.id)),
         online=online_sentences(session, meeting, sheet.closed_at),
         quorum=quorum,
+        is_quorum_unknown=sheet.figures.threshold is None and not _asks_no_quorum(session, meeting),
         has_failed=has_failed,
         notes=notes(None),
         items=items,
@@ -152,6 +155,13 @@ def _loose(votes: Votes) -> ItemFact | None:
     if not resolutions and not elections:
         return None
     return ItemFact(number=0, title=votes.loose_title(), resolutions=resolutions, elections=elections)
+
+
+def _asks_no_quorum(session: Session, meeting: Meeting) -> bool:
+    """Whether somebody said so of the statutes: a question that was never answered is no silence of theirs."""
+    recorded = association_reads.statute_rows(session)
+    is_answered = "quorum" in in_force(recorded, meeting.kind, meeting.held_on)
+    return is_answered and resolve(recorded, meeting.kind, meeting.held_on).quorum is None
 
 
 def _quorum(sheet: SittingSheet, opening: Moment | None, attended: Iterable[Attendance]) -> QuorumFact | None:

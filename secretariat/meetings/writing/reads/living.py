@@ -83,7 +83,7 @@ def _unfit(session: Session, meeting: Meeting, election_id: int, today: date) ->
 def _known(session: Session, meeting: Meeting, today: date) -> checker.Known:
     held = select(Election.id, Body).join(Body, Body.id == Election.body_id).where(Election.meeting_id == meeting.id)
     bodies = dict(session.execute(held).all())
-    undeclared: dict[int, tuple[tuple[int, str], ...]] = {}
+    undeclared: dict[int, tuple[tuple[int, str, int], ...]] = {}
     elected = (
         select(Candidate.election_id, Party)
         .join(Party, Party.id == Candidate.person_id)
@@ -92,7 +92,8 @@ def _known(session: Session, meeting: Meeting, today: date) -> checker.Known:
     )
     for election_id, person in session.execute(elected):
         if bodies[election_id].kind in _DECLARED and not (person.profession and person.nationality and person.city):
-            undeclared[election_id] = (*undeclared.get(election_id, ()), (_record_of(session, person.id), person.name))
+            who = _record_of(session, person.id), person.name, person.id
+            undeclared[election_id] = (*undeclared.get(election_id, ()), who)
     ends = {id_: add_months(meeting.held_on, body.term_months) for id_, body in bodies.items() if body.term_months}
     subjects = (
         select(Resolution.id, AgendaItem.subject)

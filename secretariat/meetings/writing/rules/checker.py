@@ -6,7 +6,7 @@ import enum
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.formats import date_text, time_text
@@ -19,7 +19,7 @@ from secretariat.meetings.writing.rules.entries import Entry, Told, key_of
 from secretariat.meetings.writing.rules.facts import ElectionFact, ItemFact, MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import follows_facts, plain_text
 from secretariat.meetings.writing.rules.numbers import resolution_name
-from secretariat.meetings.writing.rules.opening import BY_MOUTH, CHANNELS
+from secretariat.meetings.writing.rules.opening import BY_MOUTH, CHANNELS, convocation_sentence
 from secretariat.meetings.writing.rules.votes import resolution_blocks
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
@@ -46,8 +46,8 @@ class Goal(enum.Enum):
 class Check:
     """One thing that is asked; without one that ``is_required`` minutes are not signed.
 
-    ``key`` is the entry that it concerns, ``subject_id`` the resolution, election or person; ``usual`` the text or
-    the day that may be taken at once.
+    ``key`` is the entry that it concerns, ``subject_id`` the resolution, election or record, ``person_id`` who is
+    to be completed on that record; ``usual`` the text or the day that may be taken at once.
     """
 
     reason: Reason
@@ -57,6 +57,7 @@ class Check:
     is_required: bool = True
     place: str = ""
     subject_id: int = 0
+    person_id: int | None = None
     usual: str | date | None = None
 
     @property
@@ -67,13 +68,13 @@ class Check:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Known:
     """What the file knows beside the facts: the standard text by resolution; by election the day on which mandates
-    usually end, and those elected, with the ids of their records, of whom the prefecture would not be told all."""
+    usually end, and those elected, as (record, name, person), of whom the prefecture would not be told all."""
 
     usual_texts: Mapping[int, str] = field(default_factory=dict)
     usual_ends: Mapping[int, date] = field(default_factory=dict)
-    undeclared: Mapping[int, tuple[tuple[int, str], ...]] = field(default_factory=dict)
+    undeclared: Mapping[int, tuple[tuple[int, str, int], ...]] = field(default_factory=dict)
     unfit: Mapping[int, tuple[tuple[int, str, str], ...]] = field(default_factory=dict)
-    """By election, the same of those elected against whom the statutes say something, and what."""
+    """By election, record and name of those elected against whom the statutes say something, and what."""
 
 
 def missing(facts: MeetingFacts, body: str) -> tuple[Reason, ...]:
@@ -90,6 +91,8 @@ def checks(
     """
     text, is_woven = _plain(plain_text(facts, body, entries)), follows_facts(facts, body)
     found = list(_of_meeting(facts, text))
+    if known is not None and facts.last_sending_on is not None:
+        found += _of_notice(facts, text, facts.last_sending_on)
     for item in () if facts.has_failed else facts.all_items:
         for resolution in item.resolutions:
             found += _of_resolution(resolution, item, facts, "" if is_woven else text, known or Known())
@@ -130,6 +133,16 @@ def _of_meeting(facts: MeetingFacts, text: str) -> Iterator[Check]:
     yield _check(N_("who attended"), facts.attendance.is_recorded, Goal.ATTENDANCE, place=there)
     if facts.attendance.is_recorded:
         yield _check(N_("the quorum at the opening"), facts.quorum, Goal.ATTENDANCE, place=there)
+
+
+def _of_notice(facts: MeetingFacts, text: str, last_on: date) -> Iterator[Check]:
+    """A convocation that left too late, as recorded or as written; it may be what happened, so it bars nothing."""
+    late = (last_on + timedelta(days=each + 1) for each in range((facts.held_on - last_on).days))
+    written = (day for day in late for way in (*CHANNELS, None) if _plain(convocation_sentence(day, way)) in text)
+    sent_on = min(facts.convened_on, default=None) or next(written, None)
+    if sent_on is not None and sent_on > last_on:
+        said = _("sent on {date}; the last day was {last}", date=date_text(sent_on), last=date_text(last_on))
+        yield replace(_check(N_("the notice of the statutes"), False, Goal.TEXT, place=said), is_required=False)
 
 
 def _place(item: ItemFact, *more: str) -> str:
@@ -212,7 +225,7 @@ def _of_elected(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known: 
         names = _("{name} and {count} more", name=people[0][1], count=len(people) - 1) if len(people) > 1 else ""
         yield replace(
             advised, reason=(N_("profession, address and nationality of those elected"), {}), is_met=not people,
-            goal=Goal.PERSON, subject_id=people[0][0] if people else 0,
+            goal=Goal.PERSON, subject_id=people[0][0] if people else 0, person_id=people[0][2] if people else None,
             place=_place(item, names or people[0][1]) if people else _place(item),
         )  # fmt: skip
 

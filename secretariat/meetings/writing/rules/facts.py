@@ -324,6 +324,8 @@ class MeetingFacts:
     tellers: str = ""
     attendance: AttendanceFact = AttendanceFact()
     quorum: QuorumFact | None = None
+    is_quorum_unknown: bool = False  # none was applied, and nobody said that the statutes ask for none
+    last_sending_on: date | None = None  # where the statutes set a notice
     has_failed: bool = False
     second_gap_days: int = 15
     notes: tuple[NoteFact, ...] = ()

@@ -238,6 +238,8 @@ def quorum_text(quorum: QuorumFact, facts: MeetingFacts) -> str:
         return _(
             "On second convocation, {body} can validly deliberate whatever the number of members there.", body=body
         )
+    if facts.is_quorum_unknown:
+        return _("No quorum is applied to this sitting.")
     if quorum.threshold is None:
         return _("The statutes ask for no quorum: {body} can validly deliberate.", body=body)
     rule = quorum_rule(quorum)
