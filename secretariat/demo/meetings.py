@@ -8,10 +8,13 @@ from datetime import date, time, timedelta
 from random import Random
 from typing import Any
 
+from sqlalchemy import select
+
 from secretariat.association.rules import MeetingKind
 from secretariat.base.dates import next_working_day
 from secretariat.bodies.rules import BodyKind
 from secretariat.demo.bodies import Board, save_after_assembly, save_mandates
+from secretariat.demo.documents import specimen
 from secretariat.demo.figures import Profile
 from secretariat.demo.hours import note_hours
 from secretariat.demo.programme import coming_assembly, past_assembly, thursday, year_heard
@@ -24,6 +27,7 @@ from secretariat.demo.sittings import (
     record_board,
 )
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
+from secretariat.reports.records import ReportVersion
 
 _QUORUM_IN_REACH = 240  # members: with more, the assembly is a second one, that decides whatever the number present
 _BOARDS, _SEALED = 4, 2
@@ -44,7 +48,7 @@ def save_meetings(
     heard = year_heard(today)
     held_on, coming_on = past_assembly(profile, today, heard), coming_assembly(today)
     save_mandates(services, board, held_on, coming_on)
-    latest = [_tuesday(profile, today - timedelta(days=21 + 49 * back)) for back in reversed(range(_BOARDS))]
+    latest = board_days(profile, today)
     earlier = _quarterly(profile, heard - 1, latest[0]) if is_whole else []
     if is_whole:
         day = past_assembly(profile, today, heard - 1)
@@ -55,7 +59,14 @@ def save_meetings(
     president = board.people[0].name
     rank = 1 if active <= _QUORUM_IN_REACH else 2
     past = _sitting(services, _assembly(board, place, held_on, president, rank))
+    for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
+        services.meetings.save_document(SaveDocument(
+            meeting_id=past.meeting_id, title=title, content=specimen(services, title), file_name=f"{title}.pdf"
+        ))  # fmt: skip
     hold_assembly(past, random, board, held_on - timedelta(days=22))
+    with services.store.write("") as unit:  # the vote froze the report today, and was on that evening
+        for version in unit.session.scalars(select(ReportVersion).where(ReportVersion.frozen_at.is_not(None))):
+            version.frozen_at = past.at(19, 0)
     save_after_assembly(services, board, today, held_on)
     _record_boards(services, random, board, place, [day for day in earlier if day > held_on])
     _hold_boards(services, random, board, place, latest, past.meeting_id)
@@ -80,6 +91,11 @@ def save_meetings(
             **place,
         )
     )
+
+
+def board_days(profile: Profile, today: date) -> list[date]:
+    """The days of the board's latest meetings, the oldest first."""
+    return [_tuesday(profile, today - timedelta(days=21 + 49 * back)) for back in reversed(range(_BOARDS))]
 
 
 def _sitting(services: Any, meeting: SaveMeeting) -> Sitting:

@@ -16,6 +16,7 @@ _PLAN = (
     ("Faire travailler les adhérents ensemble", "Plus d’affaires et de projets communs entre les entreprises.", (
         ("Annuaire des compétences", _SHORT, -60, _DONE, "En ligne, mis à jour chaque trimestre."),
         ("Animation de la filière", _MEDIUM, 200, _RUNNING, "Clubs et rencontres tenus au rythme prévu."),
+        ("Salon du numérique", _MEDIUM, 180, _RUNNING, "La prochaine édition se prépare avec les exposants."),
         ("Réponses groupées aux marchés publics", _MEDIUM, 150, _RUNNING, "Deux groupements formés."),
         ("Lieu partagé pour les petites entreprises", _LONG, 800, _TO_DO, ""),
     )),
@@ -29,6 +30,7 @@ _PLAN = (
         ("Numérique responsable", _LONG, 700, _RUNNING, "Premiers diagnostics réalisés."),
     )),
 )  # fmt: skip
+VOTED = f"Le rapport moral soumet au vote trois objectifs\u00a0: {', '.join(title.lower() for title, *_rest in _PLAN)}."
 
 
 def save_objectives(services: Any, people: Sequence[Any], today: date) -> None:

@@ -8,11 +8,12 @@ from typing import Any
 
 from secretariat.association.rules import Territory
 from secretariat.demo.figures import Profile
+from secretariat.demo.meetings import board_days
 from secretariat.pledges.commands import NoteApproach, SavePledge, SaveSignature, SignTogether
 from secretariat.pledges.rules import Means, PledgeKind
 
 _SEED, _MOST = 40, 400
-_FIRST, _SECOND, _MANIFESTO = 700, 75, 120  # days ago
+_FIRST, _MANIFESTO = 700, 120  # days ago
 _SIGNED, _OUTDATED, _SUPPORTING = 121 / 184, 40 / 184, 47 / 184  # TV-NET-09
 _CHARTER = (
     "Nous disons clairement ce que nous savons faire.",
@@ -56,14 +57,15 @@ def save_pledges(services: Any, figures: Profile, today: date) -> None:
     early, settled = ({each.id for each in pledges.sheet(charter, ago(days)).lines} for days in (_FIRST - 20, _MANIFESTO))
     first = [each.id for each in members if each.id in early][: count * 3 // 4]
     outdated = set(first[: round(count * _OUTDATED)])
-    sign(charter, first, _FIRST - 20, Means.MEETING)
-    write(charter, _CHARTER, _SECOND)
+    sign(charter, first, _FIRST - 20, Means.FORM)
+    adopted = (today - board_days(figures, today)[-2]).days
+    write(charter, _CHARTER, adopted)
     second = [each.id for each in members if each.id in settled and each.id not in outdated]
     second = sorted(second, key=lambda each: each not in first)[: round(count * _SIGNED)]
     random.shuffle(second)
     half, most, public = len(second) // 2, len(second) * 4 // 5, len(second) * 19 // 20
-    sign(charter, second[:half], _SECOND - 7, Means.MEETING)
-    sign(charter, second[half:most], _SECOND - 22, Means.FORM)
+    sign(charter, second[:half], adopted - 7, Means.MEETING)
+    sign(charter, second[half:most], adopted - 22, Means.FORM)
     sign(charter, second[most:public], 19)
     sign(charter, second[public:], 12, is_public=False)
 

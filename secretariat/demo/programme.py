@@ -41,7 +41,7 @@ SERIES = (
     Series(EventKind.AFTERWORK, "Afterwork {theme}", 11, Rank(3, 1), time(18), 150, 80, "Le Préau"),
     Series(EventKind.AFTERWORK, "Afterwork {theme}", 11, Rank(1, 2), time(18), 150, 80, "La Fabrique"),
     Series(EventKind.CONFERENCE, "Conférence {theme}", 6, Rank(4, 1), time(18, 30), 120, 150, "Amphi Cassin"),
-    Series(EventKind.COMMISSION, "Commission Label", 10, Rank(3, 0), time(16), 120, 15, "Siège"),
+    Series(EventKind.COMMISSION, "Label : audition des porteurs", 10, Rank(3, 0), time(16), 120, 15, "Siège"),
     Series(EventKind.WEBINAR, "Webinaire {theme}", 10, Rank(2, 1), time(11), 60, 200, ""),
     Series(EventKind.WEBINAR, "Webinaire {theme}", 6, Rank(4, 4), time(11), 60, 200, ""),
     Series(EventKind.VISIT, "Visite d’entreprise : {theme}", 10, Rank(4, 3), time(14), 150, 25, "Chez un adhérent"),

@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo
 from secretariat.association.rules import MeetingKind
 from secretariat.demo.bodies import ELECTED_LOT, TERM_YEARS, Board
 from secretariat.demo.minutes import ASSEMBLY_NOTES, BOARD_NOTES, DECISIONS, FORMER_AGENDA, QUARTERS, SHORT_MINUTES
+from secretariat.demo.objectives import VOTED
 from secretariat.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.decisions.rules import Horizon
@@ -120,7 +121,7 @@ def hold_assembly(sitting: Sitting, random: Random, board: Board, convened_on: d
             at=sitting.at(18, 35),
         )
     )
-    for text in ASSEMBLY_NOTES:
+    for text in (*ASSEMBLY_NOTES, VOTED):
         services.sitting.take_note(TakeNote(meeting_id=meeting_id, text=text))
     sitting.come(late, sitting.at(18, 44))
     dissent = ((0, 0), (0, 0), (0, 2), (1, 1), (0, 1), (0, 0), (3, 4), (5, 2), (0, 0))

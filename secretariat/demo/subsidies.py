@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 from decimal import Decimal
-from io import BytesIO
 from typing import Any
 
-from secretariat.association.printing import letterhead
 from secretariat.association.rules import Territory
+from secretariat.demo.documents import specimen
 from secretariat.demo.figures import Profile
-from secretariat.documents.summary import Part, Summary, write_summary
 from secretariat.subsidies.commands import (
     DateStep,
     RecordConvention,
@@ -79,7 +77,7 @@ def save_subsidies(services: Any, figures: Profile, today: date, *, is_whole: bo
     green = making.ask(europe, _GREEN, 54_000, today.year + 1)
     for label, nature, planned in (("Chargée de mission", Nature.STAFF, 52_000), ("Diagnostics", Nature.FEES, 38_000)):
         making.spend(label, nature, today.year + 1, 0, ((_GREEN, 100),), {green: (100, planned)})
-    making.keep(green, StepKind.REQUEST, Paper.ACCOUNTS, f"Comptes {last - 1}")
+    making.keep(green, StepKind.REQUEST, Paper.STATUTES, "Statuts")
     making.keep(green, StepKind.REQUEST, Paper.BUDGET, f"Budget {today.year}")
     services.subsidies.save_answers(SaveAnswers(subsidy_id=green, answers=_REQUEST))
     services.subsidies.date_step(DateStep(subsidy_id=green, kind=StepKind.REQUEST, due_on=today + timedelta(days=75)))
@@ -145,8 +143,4 @@ class _Making:
                                                        amount=(granted - advance) * self._units))  # fmt: skip
 
     def keep(self, subsidy_id: int, step: StepKind, paper: Paper, title: str) -> None:
-        made = BytesIO()
-        part = Part(title="Document d’exemple", prose=("Ici se range le vrai document de l’association.",))
-        head = letterhead(self._services.association.sheet(), None)
-        write_summary(made, Summary(letterhead=head, title=title, notes=(), parts=(part,)))
-        self._service.keep(subsidy_id, step, paper, [(f"{title}.pdf", made.getvalue())])
+        self._service.keep(subsidy_id, step, paper, [(f"{title}.pdf", specimen(self._services, title))])
