@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QEvent, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import QResizeEvent
+from PySide6.QtGui import QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton, QSizePolicy, QStackedWidget, QWidget
 
 from secretariat.base.i18n import _
@@ -198,14 +198,14 @@ class StatusFooter(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.setFixedHeight(40)
-        self._actions = actions
+        self._actions, self._parts = actions, list[str]()
         self.left = label("", "small")
         self.right = label("", "small")
         self.setLayout(row(self.left, None, self.right, *actions, spacing=16, margins=(16, 0, 16, 0)))
 
     def say(self, *parts: str, right: str = "") -> None:
         """Show counts and totals, joined by a middle dot."""
-        self.left.setText(" · ".join(part for part in parts if part))
+        self._parts = [part for part in parts if part]
         self.right.setText(right)
         self._fit()
 
@@ -213,11 +213,21 @@ class StatusFooter(QFrame):
         super().resizeEvent(event)
         self._fit()
 
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self._fit()
+
     def _fit(self) -> None:
-        """The actions give way to the figures: the menu has them too."""
+        """The actions give way to the figures: the menu has them too. Then the last figures go to the tooltip."""
+        self.left.setText(whole := " · ".join(self._parts))
         needed = sum(each.sizeHint().width() + 16 for each in (self.left, self.right, *self._actions)) + 32
         for each in self._actions:
             each.setVisible(needed <= self.width())
+        parts, room = self._parts[:], self.width() - self.right.sizeHint().width() - 48
+        while self.isVisible() and len(parts) > 1 and self.left.sizeHint().width() > room:
+            parts.pop()
+            self.left.setText(" · ".join((*parts, "…")))
+        self.left.setToolTip(whole if parts != self._parts else "")
 
 
 class BulkBar(QFrame):
