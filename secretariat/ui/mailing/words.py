@@ -12,6 +12,7 @@ from secretariat.mailing.phrases import return_text
 from secretariat.mailing.rows import MailingRow, MessageRow
 from secretariat.mailing.rules import ON_THE_WAY, REACHED, TO_REDO, MessageState, Moot, Trouble
 from secretariat.members.rules import Channel
+from secretariat.press.phrases import RELEASE
 from secretariat.ui.draw import PillSpec
 
 Local = Callable[[datetime], datetime]
@@ -85,7 +86,7 @@ def readers(row: MailingRow) -> str:
         return ngettext("To {count} who came", "To the {count} who came", row.reader_count)
     if row.about_table == "event":
         return ngettext("To {count} guest", "To {count} guests", row.reader_count)
-    if row.about_table:
+    if row.about_table and row.kind != RELEASE.name:
         return ngettext("To {count} member", "To {count} members", row.reader_count)
     return ngettext("To {count} reader", "To {count} readers", row.reader_count)
 
