@@ -219,6 +219,7 @@ class Application:
             zone=lambda: self.zone,
         )
         self.accounts: Callable[[], Sequence[Account]] = tuple  # the addresses that this seat sends from
+        self.drafts: dict[int, list[Path]] = {}  # by mailing, those that were written since the file was opened
         self._is_closed = False
 
     def _member_count(self) -> int:
@@ -280,7 +281,10 @@ class Application:
 
     def undo(self, entry_id: int | None = None) -> str:
         """Take the last action of this seat back, or the given one; its label."""
-        return self.undo_log.undo(entry_id)
+        label = self.undo_log.undo(entry_id)
+        if self.drafts:
+            _later("application.writing:remove_undone_drafts")(self)
+        return label
 
     def redo(self) -> str:
         """Make the last undone action again; its label."""

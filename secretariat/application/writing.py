@@ -193,6 +193,7 @@ def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Prog
     They never lie among those of another mailing. Unless all are written none stays, and the mailing is taken back.
     """
     progress, files = progress or Progress(), list[Path]()
+    app.drafts[mailing_id] = files
     drafts = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.DRAFTED]
     try:
         if drafts and any(folder.glob("*.eml")):
@@ -207,6 +208,8 @@ def write_drafts(app: Application, mailing_id: int, folder: Path, progress: Prog
     except (SecretariatError, Cancelled):
         hold_back(app, mailing_id, files)
         raise
+    for earlier in app.drafts.keys() - {mailing_id}:  # a name may have been freed by hand, and taken again
+        app.drafts[earlier] = list(set(app.drafts[earlier]) - set(files))
     return files
 
 
@@ -225,6 +228,18 @@ def _sharing(app: Application, drafts: Sequence[MessageRow]) -> Iterator[list[Ou
 def hold_back(app: Application, mailing_id: int, drafts: Collection[Path]) -> None:
     """Take a mailing back, with the files of its ``drafts``. Raises ``LeftAlready``."""
     app.outbox.take_back(mailing_id)
+    app.drafts.pop(mailing_id, None)
+    _remove(drafts)
+
+
+def remove_undone_drafts(app: Application) -> None:
+    """No file that could still be sent is left of a mailing that was undone."""
+    for mailing_id in tuple(app.drafts):
+        if all(row.state is MessageState.WITHDRAWN for row in app.outbox.messages(mailing_id)):
+            _remove(app.drafts.pop(mailing_id))
+
+
+def _remove(drafts: Collection[Path]) -> None:
     for file in drafts:
         with suppress(OSError):  # the mail program has it open
             file.unlink()

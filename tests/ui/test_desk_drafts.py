@@ -210,3 +210,14 @@ def test_a_click_into_a_message_that_is_still_to_be_written_opens_it(office: Off
     office.hands.click(office.desk.message.mail.text.viewport())
     office.hands.wait(300)
     assert office.desk.rewriting.is_open
+
+
+def test_a_mailing_undone_later_takes_its_drafts_along_and_leaves_those_of_another(office: Office) -> None:
+    office.write("Un")
+    office.send()
+    first = set(office.folder.rglob("*.eml"))
+    office.write("Deux")
+    office.send()
+    office.window.context.opened.undo()
+    office.hands.wait()
+    assert set(office.folder.rglob("*.eml")) == first != set()
