@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
@@ -12,7 +12,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import select
 
@@ -162,13 +162,18 @@ EVENTS = st.lists(
 
 @settings(max_examples=3, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(events=EVENTS)
+@example(events=[("pay", 2, 113, 13), ("cancel", 2, 1, 6)])
 def test_whatever_is_done_no_past_day_moves_and_money_is_always_somewhere(
     empty_file: Path, tmp_path: Path, events: list[tuple[str, int, int, int]]
 ) -> None:
     file = tmp_path / "story.secretariat"
     shutil.copy(empty_file, file)
     clock = FixedClock(datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris")))
-    app = Application(Store.open(str(file), clock=clock, seat="seat-1"))
+    with closing(Application(Store.open(str(file), clock=clock, seat="seat-1"))) as app:  # the next story needs it
+        _live(app, clock, events)
+
+
+def _live(app: Application, clock: FixedClock, events: list[tuple[str, int, int, int]]) -> None:
     members = list(called(app).values())
     seen: dict[date, object] = {}
     for name, who, amount, days in events:
@@ -179,7 +184,6 @@ def test_whatever_is_done_no_past_day_moves_and_money_is_always_somewhere(
         assert {day: _figures(app, day) for day in seen} == seen
         seen[clock.today()] = _figures(app, clock.today())
         clock.instant += timedelta(days=days)
-    app.close()
 
 
 def _figures(app: Application, day: date) -> object:
@@ -211,7 +215,7 @@ def _do(app: Application, name: str, party_id: int, amount: Decimal) -> None:
     }
     if name == "cancel" and payments:
         row = payments[0]
-        app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé"))
+        app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé", ended_on=today))
     elif name == "adjust" and dues:
         app.dues.adjust_due(AdjustDue(id=dues[0].id, version=dues[0].version, amount=amount, reason="Accord"))
     elif name == "drop" and dues:
