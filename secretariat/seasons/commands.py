@@ -19,7 +19,7 @@ class Copy:
     """The occasion of the key ``model`` once more, from a local day and hour on; in ``room`` if not in its own.
 
     One that ``is_forced`` is made though its room is taken or the like of it is there: that was read. ``id`` is the
-    caller's. Raises ``Invalid``.
+    caller's. The draft of the key that it ``completes`` gets its title instead. Raises ``Invalid``.
     """
 
     id: str = ""
@@ -30,6 +30,7 @@ class Copy:
     room: RoomRow | None = None
     is_draft: bool = False
     is_forced: bool = False
+    completes: str = ""
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
@@ -66,6 +67,7 @@ def copy_of(line: Line) -> Copy:
         hour=wish.hour,
         room=line.room,
         is_draft=wish.lacks_theme,
+        completes=line.completed.key if line.completed else "",
         is_forced=any(each.trouble in (Trouble.ROOM_TAKEN, Trouble.PLANNED) for each in line.remarks),
     )
 

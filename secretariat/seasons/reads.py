@@ -76,6 +76,7 @@ def of_event(row: EventRow, copied_from: str = "") -> Occasion:
         ends=row.ends_at.replace(tzinfo=None),
         place="" if row.mode is EventMode.REMOTE else row.place,
         is_online=row.mode is not EventMode.ON_SITE,
+        is_draft=row.state is EventState.DRAFT,
         present_count=row.counts.present,
         copied_from=copied_from,
     )

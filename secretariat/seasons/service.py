@@ -72,7 +72,11 @@ class SeasonsService(Actions):
                 (progress or Progress()).update(at, len(copies))
                 model = _model(unit, copy.model, unit.now)
                 wanted = _as_asked(model, copy)
-                if not copy.is_forced and any(_is_in_the_way(each, wanted) for each in there):
+                if copy.completes and (draft := _model(unit, copy.completes, unit.now)).is_draft:
+                    event = unit.get(Event, _id(draft.key))
+                    event.title, event.state, event.changed_at = copy.title, EventState.OPEN, unit.now
+                    made.append(replace(draft, title=copy.title))
+                elif copy.completes or (not copy.is_forced and any(_is_in_the_way(each, wanted) for each in there)):
                     overtaken.append(copy.id)
                 elif model.is_meeting:
                     made.append(replace(wanted, key=f"{MEETING}:{_copy_meeting(unit, model, copy, wanted).id}"))

@@ -188,3 +188,15 @@ def test_several_events_are_changed_in_one_step_or_not_at_all(app: Application) 
     with pytest.raises(EventHasRegistrations):
         app.events.delete_events(ids)
     assert [row.id for row in app.events.rows_of_body(club)] == ids
+
+
+def test_a_theme_typed_later_names_the_draft_that_waited_for_it(app: Application) -> None:
+    for each in breakfasts():
+        app.events.create_event(each)
+    app.seasons.repeat(Repeat.of(next_season(app)))
+    waiting = next_season(app)[0]
+    named = Repeat.of(judge([replace(waiting.wish, theme="Cloud", is_ticked=True)], app.seasons.ground()[0]))
+    assert_undoable(app, lambda: app.seasons.repeat(named))
+    assert app.seasons.repeat(named).overtaken == (waiting.id,)
+    (row,) = app.events.rows(waiting.day, waiting.day)
+    assert (row.title, row.state) == ("Petit déjeuner Cloud", EventState.OPEN)

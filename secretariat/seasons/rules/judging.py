@@ -135,6 +135,12 @@ class Line:
         return next((each.other for each in self.remarks if each.trouble is Trouble.PLANNED), None)
 
     @property
+    def completed(self) -> Occasion | None:
+        """The draft that waited for the theme of this line: it is given it, and no second one is made."""
+        twin, unnamed = self.twin, replace(self.wish, theme="").title
+        return twin if twin is not None and twin.is_draft and twin.title == unnamed != self.wish.title else None
+
+    @property
     def occasion(self) -> Occasion:
         made = self.wish.on(self.day)
         return made if self.room is None else replace(made, place=self.room.name)

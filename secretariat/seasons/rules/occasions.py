@@ -40,6 +40,7 @@ class Occasion:
     present_count: int = 0
     is_online: bool = False
     is_assembly: bool = False
+    is_draft: bool = False
     copied_from: str = ""
 
     @property
