@@ -190,6 +190,7 @@ class Application:
             _later("meetings.proxies.entailed:meetings_entailed"),
             _later("meetings.voting.entailed:votes_entailed"),
             _later("meetings.statutes.entailed:rules_entailed"),
+            _later("projects.entailed:opinions_entailed"),
             _later("bodies.entailed:mandates_entailed"),
             _later("dues.entailed:dues_entailed"),
             _later("application.matches:lines_entailed"),

@@ -1,9 +1,12 @@
-"""What a new seat, a new employer or another day means for the projects that wait for their vote."""
+"""What a new seat, a new employer, another day or a rejection means for the projects that wait for their vote."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from sqlalchemy import select
 
+from secretariat.base.i18n import _
 from secretariat.bodies.records import Mandate
 from secretariat.meetings.records import Meeting, Roll
 from secretariat.meetings.rules import ENDINGS
@@ -32,3 +35,11 @@ def follow_ties(unit: WriteUnit) -> None:
         people = {row.person_id for row in rows if row is not None}
         for project_id, vote in waiting:
             step_aside(unit, project_id, vote, None if vote.meeting_id in meetings else people)
+
+
+def opinions_entailed(unit: WriteUnit) -> Iterator[str]:
+    """A label that is voted down is no refusal yet: that is said while the committee can still vote one."""
+    votes = (unit.session.get(Resolution, each) for each in unit.changed(Resolution, "state"))
+    rejected = [vote.id for vote in votes if vote is not None and vote.state is ResolutionState.REJECTED]
+    if rejected and unit.session.scalar(select(Examination.id).where(Examination.resolution_id.in_(rejected)).limit(1)):
+        yield _("The project has no opinion yet: before closing, write another in “Labelled projects” and vote it.")

@@ -116,7 +116,10 @@ def test_after_a_rejection_another_opinion_keeps_the_recusals(app: Application, 
     project = committee.write(committee.schedule(committee.read()))
     committee.open()
     app.voting.recuse(committee.current(project).resolution_id, committee.people["Foehn"], "Concurrent")
+    told: list[str] = []
+    app.changes.subscribe(lambda changes: told.extend(changes.entailed))
     committee.vote(project, 2, 4)
+    assert "avant de lever la séance" in told[-1]
     assert app.projects.project(project).stage is Stage.SCHEDULED
     with pytest.raises(ProjectStep, match="autre avis"):
         app.projects.unschedule(project)
