@@ -632,3 +632,15 @@ def test_how_members_were_told_of_the_republican_contract_is_said_once(app: Appl
     app.subsidies.save_answers(SaveAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"}))
     app.subsidies.save_dossier(asked(app, funder="État"), target := tmp_path / "demande.zip")
     assert "Affiché le 3 mai" in pages_of(ZipFile(target).read("01-demande.pdf"))
+
+
+def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(app: Application) -> None:
+    id_, other = granted(app, 9000), granted(app, 2000, funder="Ville")
+    app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
+    spend(app, id_, "Salles", 10_000)
+    pay(app, id_, 5000)
+    assert "1 000 € seraient à rendre" in cautions(app, id_)
+    pay(app, id_, 3000, kind=StepKind.BALANCE)
+    assert cautions(app, id_) == cautions(app, other) == ""
+    assert plain(phrases.share_sentence(app.subsidies.sheet(id_))) == "Région : 80 %, pour un plafond de 80 %"
+    assert "74 · Région 8 000 €" in plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content))

@@ -93,7 +93,7 @@ def share_sentence(sheet: SubsidySheet) -> str:
     row = sheet.row
     if not sheet.cost:
         return ""
-    share = percent_text(figures.whole_percent(row.amount, sheet.cost + (row.volunteering or 0)))
+    share = percent_text(figures.whole_percent(row.funding, sheet.cost + (row.volunteering or 0)))
     said = _("{funder}: {share}, for a ceiling of {cap}") if row.cap_percent else _("{funder}: {share} of the cost")
     said = said.format(share=share, funder=row.funder, cap=percent_text(row.cap_percent))
     return _("{share} (on the forecast)", share=said) if sheet.kept and sheet.cost != sheet.kept else said
@@ -143,7 +143,7 @@ def faults(sheet: SubsidySheet) -> Iterator[Caution]:
             for cost in sheet.costs if cost.twice
         ]  # fmt: skip
         if sheet.funded_twice:
-            payers = [f"{each.funder} {shown(part)}" for each, part in ((row, row.amount), *sheet.others)]
+            payers = [f"{each.funder} {shown(part)}" for each, part in ((row, row.funding), *sheet.others)]
             lines.append(_("{payers}, for a cost of {cost}", payers=" + ".join(payers), cost=shown(sheet.cost)))
         yield Caution("bad", _("{amount} are asked for twice", amount=shown(sheet.twice)), "\n".join(lines))
     if sheet.over_ceiling:

@@ -100,13 +100,14 @@ class Writer:
         """Who pays; what no funder covers is the association's own (NET-12, NET-23: in kind by its meaning)."""
         row, free = self._row, self._row.volunteering or ZERO
         is_request = self._dossier.step is StepKind.REQUEST  # a request names all who are asked, an account who gave
-        payers = ((row, row.amount), *((each, part) for each, part in self._sheet.others if is_request or each.granted))
+        payers = ((row, row.funding),
+                  *((each, part) for each, part in self._sheet.others if is_request or each.granted))
         rows = [(f"{70 if each.aid is Aid.SERVICE else 74} · {each.funder}", part) for each, part in payers]
         rows.append((_("Own resources"), max(ZERO, cost - total(part for _name, part in rows))))
         rows += [(_("Volunteering, in kind"), free)] * bool(free)
         whole = total(part for _name, part in rows)
-        share = figures.ratio(row.amount, whole)
-        said = _("The subsidy of {amount} is {share} of all products.", amount=self._sum(row.amount),
+        share = figures.ratio(row.funding, whole)
+        said = _("The subsidy of {amount} is {share} of all products.", amount=self._sum(row.funding),
                  share=formats.NOTHING if share is None else formats.percent(share))  # fmt: skip
         return Part(
             title=_("Products of the action"), columns=(Column(title=_("Origin"), width=3), _right(_("Amount"))),

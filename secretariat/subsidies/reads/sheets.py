@@ -43,8 +43,8 @@ def sheet(session: Session, subsidy_id: int, today: date) -> SubsidySheet:
     rows = subsidies(session, today)
     row = row_of(rows, subsidy_id)
     living = [each for each in rows if not each.refusal]
-    parts = ((each, round_half_up(each.part_in(row.year_from, row.year_to), row.currency)) for each in living
-             if each.action_id == row.action_id and each is not row and each.aid is not Aid.IN_KIND)
+    parts = ((each, round_half_up(each.part_in(row.year_from, row.year_to, each.funding), row.currency))
+             for each in living if each.action_id == row.action_id and each is not row and each.aid is not Aid.IN_KIND)
     costs, spare = _costs(session, row)
     files = session.scalars(select(SubsidyFile).where(SubsidyFile.subsidy_id == row.id).order_by(SubsidyFile.id))
     before = select(Expense.id).join(ExpenseShare).where(ExpenseShare.action_id == row.action_id)

@@ -108,6 +108,11 @@ class SubsidyRow:
         return ZERO if is_over else max(ZERO, (self.granted or ZERO) - self.received)
 
     @property
+    def funding(self) -> Decimal:
+        """What it brings to its action: its amount, and once the last payment came, all that came."""
+        return self.received if self.step(StepKind.BALANCE).done_on else self.amount
+
+    @property
     def report_due_on(self) -> date:
         """The day that the convention names, else that of the law."""
         return self.step(StepKind.REPORT).due_on or report_due(self.closed_on)
@@ -155,10 +160,10 @@ class SubsidyRow:
         """The first step of a kind; an empty one where nothing was said."""
         return next((each for each in self.steps if each.kind is kind), StepRow(kind=kind))
 
-    def part_in(self, year_from: int, year_to: int) -> Decimal:
-        """Its amount within some years, taken to be the same in each of its own."""
+    def part_in(self, year_from: int, year_to: int, amount: Decimal | None = None) -> Decimal:
+        """Its amount, or another, within some years, taken to be the same in each of its own."""
         common = max(0, min(year_to, self.year_to) - max(year_from, self.year_from) + 1)
-        return self.amount * common / (self.year_to - self.year_from + 1)
+        return (self.amount if amount is None else amount) * common / (self.year_to - self.year_from + 1)
 
     @property
     def deadlines(self) -> tuple[Deadline, ...]:
@@ -347,14 +352,14 @@ class SubsidySheet:
     @property
     def over_ceiling(self) -> Decimal:
         """What the funder would not pay, or take back."""
-        return max(ZERO, self.row.amount - self.ceiling) if self.cost and self.row.aid is not Aid.IN_KIND else ZERO
+        return max(ZERO, self.row.funding - self.ceiling) if self.cost and self.row.aid is not Aid.IN_KIND else ZERO
 
     @property
     def funded_twice(self) -> Decimal:
         """The part of the cost that this funder and another one both cover; help in kind covers none."""
         if self.row.aid is Aid.IN_KIND:
             return ZERO
-        return max(ZERO, min(self.row.amount, self.cost) + min(self.from_others, self.cost) - self.cost)
+        return max(ZERO, min(self.row.funding, self.cost) + min(self.from_others, self.cost) - self.cost)
 
     @property
     def twice(self) -> Decimal:
