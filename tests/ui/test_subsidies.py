@@ -149,3 +149,16 @@ def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_subsidy_and_back(open
     assert not tabs.isVisible()
     hands.press("Esc")
     assert (view.list.table.hasFocus(), tabs.isVisible()) == (True, True)
+
+
+def test_the_papers_of_a_dossier_are_a_table_that_the_keys_read_and_tick(
+    opened: MainWindow, hands: Hands, home: Path
+) -> None:
+    subsidies(opened, 5)
+    dialog, _archive = prepared(opened, hands, home / "d.zip")
+    assert [each.title() for each in dialog.table.shown_columns()] == ["Pièce", "Pages", "État"]
+    second = dialog.dossier.papers[1]
+    hands.press("Down", "Space")
+    settle(opened)
+    assert (dialog.paper, dialog.table.current_row().is_wanted) == (second.paper, not second.is_wanted)
+    dialog.reject()

@@ -25,6 +25,10 @@ class PaperRow:
     kept: tuple[tuple[str, str], ...] = ()
 
     @property
+    def id(self) -> Paper:
+        return self.paper
+
+    @property
     def is_there(self) -> bool:
         return self.readiness not in (Readiness.MISSING, Readiness.AWAITED, Readiness.TO_FREEZE)
 

@@ -61,12 +61,15 @@ def _paid(subsidy: SubsidyRow, kind: StepKind) -> Step:
                 state=_state(subsidy, kind, is_done=is_done))  # fmt: skip
 
 
-def paper_entry(paper: PaperRow, *, pages: str = "", icon: str = "") -> Entry:
-    """A paper with where it comes from, and what is left to do."""
+def paper_pill(paper: PaperRow) -> draw.PillSpec:
+    """What is left to do about a paper."""
     looks = {Readiness.READY: ("ok", "done"), Readiness.AWAITED: ("warn", "part"), Readiness.MISSING: ("bad", "wait")}
     tone, sign = looks.get(paper.readiness, ("warn", "act"))
-    pill = draw.PillSpec(text=readiness_text(paper), tone=tone, sign=sign)
-    return Entry(title=paper.title, detail=paper.detail, pills=(pill,) * paper.is_wanted, icon=icon, right=pages,
+    return draw.PillSpec(text=readiness_text(paper), tone=tone, sign=sign)
+
+
+def _entry(paper: PaperRow) -> Entry:
+    return Entry(title=paper.title, detail=paper.detail, pills=(paper_pill(paper),), icon="file",
                  tip="\n".join(paper.lacks))
 
 
@@ -150,7 +153,7 @@ class PapersCard(Card):
         self._papers, known = dossier.wanted, len(self.entries.lines())
         ready = sum(each.readiness is Readiness.READY for each in self._papers)
         self.count.setText(ngettext("{count} paper of {all}", "{count} papers of {all}", ready, all=len(self._papers)))
-        self.entries.set_entries([paper_entry(each, icon="file") for each in self._papers])
+        self.entries.set_entries([_entry(each) for each in self._papers])
         for at, made in enumerate(self.entries.lines()[known:], known):
             made.clicked.connect(partial(self._choose, at))
         sent_on = dossier.sheet.row.step(dossier.step).done_on

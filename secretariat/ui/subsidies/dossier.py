@@ -7,19 +7,19 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QEvent, QObject, QSize
+from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QCheckBox
 
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import file_size, long_date
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.subsidies import phrases
 from secretariat.subsidies.phrases.papers import printed_faults
 from secretariat.subsidies.printing.packing import dossier_name
 from secretariat.subsidies.rows.papers import Dossier, PaperRow, Piece
 from secretariat.subsidies.rules import Standing
 from secretariat.subsidies.rules.papers import Paper, Readiness
+from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.jobs import Job
@@ -27,36 +27,21 @@ from secretariat.ui.live import Live
 from secretariat.ui.notes.drops import DropVeil
 from secretariat.ui.page import Page
 from secretariat.ui.subsidies.answers import completing, open_answers, open_story
-from secretariat.ui.subsidies.cards import paper_entry
+from secretariat.ui.subsidies.cards import paper_pill
 from secretariat.ui.subsidies.files import add_files, ask_what, below
-from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basics import KeyCap, button, column, icon_button, label, line, named, row, stacked
+from secretariat.ui.widgets.basics import KeyCap, button, column, icon_button, label, row, stacked
 from secretariat.ui.widgets.chips import Segment
+from secretariat.ui.widgets.columns import Column, tick_column
 from secretariat.ui.widgets.elided import ElidedLabel
-from secretariat.ui.widgets.lines import EntryLine
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import EmptyState, Panel, ScrollColumn, centred, framed
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.recording import records
+from secretariat.ui.widgets.rows_model import RowsModel
+from secretariat.ui.widgets.rows_ticked import TickedRowsView
 from secretariat.ui.written import say_written
 
-
-class PaperLine(Panel):
-    """A box that says whether the funder wants a paper, and the paper, shown when it is chosen or has the cursor."""
-
-    def __init__(self, show: Callable[[], object], want: Callable[[bool], object]) -> None:
-        super().__init__("surface", margins=(0,), spacing=0)
-        self._show = show
-        self.tick, self.entry = QCheckBox(), EntryLine()
-        self.add(row(self.tick, (self.entry, 1), spacing=10, margins=(12, 4, 12, 4)), line())
-        self.tick.clicked.connect(want)
-        self.entry.clicked.connect(lambda: show())
-        self.entry.installEventFilter(self)
-
-    def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
-        if event.type() == QEvent.Type.FocusIn:
-            self._show()
-        return False
+_ROW, _HEAD = 46, 32
 
 
 class DossierDialog(SheetDialog):
@@ -75,7 +60,6 @@ class DossierDialog(SheetDialog):
         self._gathering: Job | None = None
         self._saving: Job | None = None
         self._at = 0  # among the files of the chosen paper
-        self.lines: dict[Paper, PaperLine] = {}
         self._build()
         DropVeil(self, lambda: subsidy.title if self._can_write else "", self._ask_file)
         self._show(dossier)
@@ -86,10 +70,15 @@ class DossierDialog(SheetDialog):
         self.count, self.remark, self.problem = label("", "sub"), label("", "small", wrap=True), ResultStrip("bad")
         self.adding = button(_("Add a paper"), "link", icon="plus", on=lambda: self._ask_file(()), compact=True)
         self.adding.setEnabled(self._can_write)
-        self._list = Panel("surface", margins=(0,), spacing=0)
+        self.table = TickedRowsView(RowsModel(self._columns(), parent=self), lambda each: each.is_wanted,
+                                    row_height=_ROW, name=_("The dossier"))  # fmt: skip
+        self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
+        self.table.ticked.connect(self._want)
+        self.table.current_changed.connect(self._follow)
+        self.caution, self._frame = ResultStrip("bad"), framed(self.table)
+        self._frame.setMinimumHeight(theme.current().px(_HEAD + 2 * _ROW))
         holder = Panel("surface", margins=(0,), spacing=8)
-        self.caution = ResultStrip("bad")
-        holder.add(self.caution, framed(self._list), self.remark, None)
+        holder.add(self.caution, (self._frame, 1000), self.remark, None)
         self.saved = ResultStrip("ok")
         self.sent_button = button(_("Sent on…"), icon="send", on=self._say_sent, compact=True)
         self.saved.add_action(self.sent_button)
@@ -113,9 +102,26 @@ class DossierDialog(SheetDialog):
         self.save_button = self.add_button(_("Save the dossier"), "primary", icon="download", on=self.save)
         self.footer.addWidget(KeyCap("Ctrl+Return"))
 
+    def _columns(self) -> list[Column]:
+        fixed = partial(Column, is_sortable=False)  # their order is that of the dossier
+        return [
+            tick_column(lambda each: each.is_wanted),
+            fixed(key="title", title=lambda: pgettext("paper of a dossier", "Paper"), kind="two_lines", stretch=1,
+                  second=lambda each: each.detail, tip=lambda each: f"{each.title}\n{each.detail}"),
+            fixed(key="pages", title=lambda: _("Pages"), text=self._pages, kind="muted", align="right", width=60),
+            fixed(key="state", title=lambda: pgettext("paper of a dossier", "State"), kind="pill", width=138,
+                  text=lambda each: paper_pill(each).text * each.is_wanted, tone=lambda each: paper_pill(each).tone,
+                  sign=lambda each: paper_pill(each).sign, tip=lambda each: "\n".join(each.lacks)),
+        ]  # fmt: skip
+
+    def _pages(self, paper: PaperRow) -> str:
+        count = sum(piece.pages for piece in self._of(paper.paper))
+        return _("{count} p.", count=count) if count else ""
+
     def open(self) -> None:
         super().open()
-        self.lines[self.paper].entry.setFocus()
+        self.table.select_id(self.paper)
+        self.table.setFocus()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if records(event):
@@ -149,17 +155,9 @@ class DossierDialog(SheetDialog):
         return [each for each in self.pieces or () if each.paper is paper]
 
     def _list_papers(self) -> None:
-        dossier = self.dossier
-        for paper in self.lines.keys() - {each.paper for each in dossier.papers}:
-            self.lines.pop(paper).deleteLater()
-        for at, each in enumerate(dossier.papers):
-            if each.paper not in self.lines:
-                self.lines[each.paper] = PaperLine(partial(self.choose, each.paper), partial(self._want, each.paper))
-                self._list.content.insertWidget(at, self.lines[each.paper])
-            made, pages = self.lines[each.paper], sum(piece.pages for piece in self._of(each.paper))
-            named(made.tick, _("Join: {title}", title=each.title)).setChecked(each.is_wanted)
-            made.tick.setEnabled(self._can_write)
-            made.entry.set_entry(paper_entry(each, pages=_("{count} p.", count=pages) if pages else ""))
+        dossier, look = self.dossier, theme.current()
+        self.table.rows_model().replace(dossier.papers)
+        self._frame.setMaximumHeight(look.px(_HEAD) + look.px(_ROW) * max(2, len(dossier.papers)) + 4)
         ready = sum(each.readiness is Readiness.READY for each in dossier.wanted)
         there = ngettext("{count} paper of {all} is there already", "{count} papers of {all} are there already",
                          ready, all=len(dossier.wanted))  # fmt: skip
@@ -177,12 +175,14 @@ class DossierDialog(SheetDialog):
     def _row(self) -> PaperRow:
         return next((each for each in self.dossier.papers if each.paper is self.paper), self.dossier.papers[0])
 
+    def _follow(self, paper: PaperRow | None) -> None:
+        if paper is not None:
+            self.choose(paper.paper)
+
     def choose(self, paper: Paper, at: int = 0, *, from_end: bool = False) -> None:
         """Show a paper, or one of its files."""
         self.paper, self._at = paper, at
         chosen, readable = self._row(), [each for each in self._of(paper) if each.shown]
-        for kind, made in self.lines.items():
-            set_prop(made, panel="soft" if kind is paper else "surface")
         self.complete.setText(_("Read the story over") if paper is Paper.STORY else completing(self.dossier))
         self.shown.setText(chosen.title)
         self._desk.setCurrentIndex(0 if readable or self.pieces is None else 1)
@@ -212,11 +212,12 @@ class DossierDialog(SheetDialog):
     def _refuse(self, refusal: Refusal) -> None:
         self.problem.set_result("bad", str(refusal))
 
-    def _want(self, paper: Paper, is_wanted: bool) -> None:
+    def _want(self, papers: Sequence[PaperRow], is_wanted: bool) -> None:
         service, dossier = self._context.opened.subsidies, self.dossier
-        act(self._context,
-            lambda _progress: service.want_papers(dossier.sheet.row.id, dossier.step, {paper: is_wanted}),
-            on_refused=self._refuse, owner=self)  # fmt: skip
+        wishes = {each.paper: is_wanted for each in papers}
+        if self._can_write:
+            act(self._context, lambda _progress: service.want_papers(dossier.sheet.row.id, dossier.step, wishes),
+                on_refused=self._refuse, owner=self)  # fmt: skip
 
     def _ask_file(self, paths: Sequence[Path]) -> None:
         ask_what(self._context, self, self.dossier.sheet, self.dossier.step, below(self.adding), paths)
