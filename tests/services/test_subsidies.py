@@ -644,3 +644,10 @@ def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(
     assert cautions(app, id_) == cautions(app, other) == ""
     assert plain(phrases.share_sentence(app.subsidies.sheet(id_))) == "Région : 80 %, pour un plafond de 80 %"
     assert "74 · Région 8 000 €" in plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content))
+
+
+def test_an_account_in_francs_has_each_charge_on_one_line(app: Application) -> None:
+    settings(app, currency="XPF")
+    spend(app, id_ := granted(app), "Paies", 10_500_000, 12_000_000)
+    lines = map(plain, pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content).splitlines())
+    assert "64 · Paies 12 000 000 FCFP 10 500 000 FCFP 88 % −1 500 000 FCFP · −12,5 %" in list(lines)

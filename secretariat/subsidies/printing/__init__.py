@@ -142,17 +142,16 @@ class Writer:
     def _account(self) -> list[Part]:
         row, sheet = self._row, self._sheet
 
-        def cells(number: str, name: str, planned: Decimal, kept: Decimal) -> tuple[str, ...]:
-            return (number, name, self._sum(planned), self._sum(kept),
+        def cells(name: str, planned: Decimal, kept: Decimal) -> tuple[str, ...]:
+            return (name, self._sum(planned), self._sum(kept),
                     phrases.percent_text(figures.whole_percent(kept, planned)),
                     phrases.gap_text(planned, kept, row.currency))
 
-        lines = [cells(str(each.number), self._line(each), each.own.planned, each.own.kept)
-                 for each in self._by_account()]
+        lines = [cells(self._line(each), each.own.planned, each.own.kept) for each in self._by_account()]
         wide = 1.1 if row.currency == EUR else 1.6  # francs come by millions
-        columns = (Column(title=_("No."), width=0.4), Column(title=_("Expense"), width=3.7 - wide),
-                   _right(_("Forecast"), wide), _right(_("Spent in fact"), wide),
-                   _right("%", 0.6 if row.currency == EUR else 0.7), _right(_("Gap to the forecast"), 1.7))
+        expense = Column(title=_("Expense"), width=3.7 - wide)
+        columns = (expense, _right(_("Forecast"), wide), _right(_("Spent in fact"), wide), _right("%", 0.7),
+                   _right(_("Gap to the forecast"), wide + 0.8))
         key = [(str(each.number), each.label, self._sum(each.paid),
                 ", ".join(f"{share.action} {phrases.percent_text(share.percent)}" for share in each.shares))
                for each in sheet.costs]
@@ -161,10 +160,10 @@ class Writer:
             self._facts(_("The action"), (_("Title"), row.title), (_("What was done"), self._dossier.story),
                         *self._answers("reached", "places", "results", "remarks")),
             Part(title=_("Charges of the action"), columns=columns,
-                 rows=[*lines, cells("", _("Total"), sheet.planned, sheet.kept)]),
+                 rows=[*lines, cells(_("Total"), sheet.planned, sheet.kept)]),
             self._products(sheet.kept),
             Part(title=_("How the expenses are shared"), rows=key,
-                 columns=(*columns[:2], _right(_("Paid in all"), wide),
+                 columns=(Column(title=_("No."), width=0.4), expense, _right(_("Paid in all"), wide),
                           Column(title=_("Shared between the actions"), width=3.3))),
             self._gaps(),
             self._signature(_("Signature")),

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from decimal import Decimal
 
 from PySide6.QtCore import QModelIndex, QRect, QRectF, Qt, Signal
-from PySide6.QtGui import QPainter, QPaintEvent
+from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.base.formats import NOTHING
@@ -19,11 +19,11 @@ from secretariat.ui.widgets.charts import Legend
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.lines import write_line
 from secretariat.ui.widgets.panels import Card
-from secretariat.ui.widgets.rows_lines import CellPainter
+from secretariat.ui.widgets.rows_lines import PADDING, CellPainter
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 
-_ROW, _HEAD, _MOST_ROWS, _LEAD = 34, 32, 8, 15
+_ROW, _HEAD, _MOST_ROWS, _LEAD, _AMOUNT = 34, 32, 8, 15, 116
 _OTHERS = ("info_fill", "plum_fill", "warn_fill")
 _NAMED, _LONGEST_NAME = 2, 32  # in the legend
 
@@ -89,17 +89,27 @@ class CostsCard(Card):
         is_gap = sheet is not None and sheet.is_spent and cost in sheet.gaps
         return phrases.gap_text(cost.own.planned, cost.own.kept, sheet.row.currency) if sheet and is_gap else ""
 
+    def _amount_width(self) -> int:
+        """Room for the longest amount, which is mostly a total; at 100 %, as columns are told."""
+        sheet, look = self._sheet, theme.current()
+        amounts = [sheet.kept, sheet.planned] if sheet else []
+        for each in sheet.costs if sheet else ():
+            amounts += (each.paid, each.own.kept, each.own.planned)
+        metrics = QFontMetrics(theme.with_equal_figures(look.font("bodym")))
+        longest = max((metrics.horizontalAdvance(self._sum(each)) for each in amounts), default=0)
+        return max(_AMOUNT, (longest + 2 * PADDING) * 100 // look.px(100) + 2)
+
     def _columns(self) -> list[Column]:
         def amount(key: str, title: Callable[[], str], of: Callable[[CostRow], Decimal], **more: object) -> Column:
             return Column(key=key, title=title, text=lambda each: self._sum(of(each)), value=of, align="right",
-                          width=116, min_width=104, **more)  # type: ignore[arg-type]
+                          width=self._amount_width(), min_width=104, **more)  # type: ignore[arg-type]
 
         return [
             Column(key="label", title=lambda: _("Expense"), text=self._name, kind="strong", stretch=2, min_width=150,
                    width=160),
             amount("paid", lambda: _("Paid in all"), lambda each: each.paid, kind="muted"),
             Column(key="shares", title=lambda: _("Shared between the actions"), text=_shares, tip=_shares,
-                   paint=self._paint_bar, stretch=3, min_width=150, width=180, sort=lambda each: each.own.percent),
+                   paint=self._paint_bar, stretch=3, min_width=110, width=180, sort=lambda each: each.own.percent),
             amount("kept", lambda: _("Kept here"), lambda each: each.own.kept, kind="strong",
                    tone=lambda each: "bad" if each.twice else ""),
             amount("planned", lambda: _("Forecast"), lambda each: each.own.planned, kind="muted", tip=self._gap,
@@ -137,6 +147,8 @@ class CostsCard(Card):
         self.legend.set_parts(parts)
         self.title.setText(_("What the action cost") if sheet.is_spent else _("What the action will cost"))
         self.model.replace(sheet.costs)
+        self.table.layout_of_columns.follow(self._columns())
+        self.table.layout_of_columns.fit()
         self.table.setFixedHeight(look.px(_HEAD) + look.px(_ROW) * min(len(sheet.costs), _MOST_ROWS) + 1)
         self.total.setFixedHeight(look.px(_ROW))
         self.total.texts = {"label": _("Total"), "kept": self._sum(sheet.kept), "planned": self._sum(sheet.planned)}
