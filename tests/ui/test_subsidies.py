@@ -10,6 +10,7 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat.directory.places import BankLines, Subsidies
+from secretariat.subsidies.commands import SaveAnswers
 from secretariat.subsidies.rules import Standing
 from secretariat.subsidies.rules.papers import Paper
 from secretariat.ui.main_window import MainWindow
@@ -161,4 +162,21 @@ def test_the_papers_of_a_dossier_are_a_table_that_the_keys_read_and_tick(
     hands.press("Down", "Space")
     settle(opened)
     assert (dialog.paper, dialog.table.current_row().is_wanted) == (second.paper, not second.is_wanted)
+    dialog.reject()
+
+
+def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
+    opened: MainWindow, hands: Hands, home: Path
+) -> None:
+    id_ = next(each.id for each in opened.context.opened.subsidies.overview().rows
+               if not each.is_over and not each.step(each.dossier_step).done_on)  # fmt: skip
+    subsidies(opened, id_)
+    dialog, archive = prepared(opened, hands, home / "d.zip")
+    archive.close()
+    opened.context.opened.subsidies.save_answers(SaveAnswers(subsidy_id=id_, answers={"places": "Riom"}))
+    settle(opened)
+    assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (True, False)
+    hands.click(dialog.save_button)
+    settle(opened)
+    assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (False, True)
     dialog.reject()

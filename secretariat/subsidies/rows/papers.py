@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from secretariat.subsidies.rows import SubsidySheet
 from secretariat.subsidies.rules import StepKind
@@ -48,6 +48,12 @@ class Dossier:
     @property
     def wanted(self) -> tuple[PaperRow, ...]:
         return tuple(each for each in self.papers if each.is_wanted)
+
+    @property
+    def substance(self) -> Dossier:
+        """Itself without the copy that saving it leaves: the same as long as its papers are."""
+        files = tuple(each for each in self.sheet.files if each.paper is not Paper.DOSSIER)
+        return replace(self, sheet=replace(self.sheet, files=files))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

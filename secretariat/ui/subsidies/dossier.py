@@ -59,6 +59,7 @@ class DossierDialog(SheetDialog):
         self._gathered: Dossier | None = None
         self._gathering: Job | None = None
         self._saving: Job | None = None
+        self._written: tuple[Dossier, str, int] | None = None  # what was saved, its name, the points left
         self._at = 0  # among the files of the chosen paper
         self._build()
         DropVeil(self, lambda: subsidy.title if self._can_write else "", self._ask_file)
@@ -133,13 +134,14 @@ class DossierDialog(SheetDialog):
 
     def _show(self, dossier: Dossier) -> None:
         self.dossier = dossier
-        plain = replace(dossier, papers=tuple(replace(each, is_wanted=True) for each in dossier.papers))
+        plain = replace(dossier.substance, papers=tuple(replace(each, is_wanted=True) for each in dossier.papers))
         if plain != self._gathered:
             self._stop()
             self._gathered, self.pieces, service = plain, None, self._context.opened.subsidies
             self._gathering = act(self._context, lambda progress: service.gather(dossier, progress), lane="files",
                                   on_done=self._show_pieces, on_refused=self._refuse, owner=self)  # fmt: skip
         self._list_papers()
+        self._show_saved()
 
     def _stop(self) -> None:
         if self._gathering is not None:
@@ -238,20 +240,31 @@ class DossierDialog(SheetDialog):
         self.problem.set_result("bad", "")
         self._saving = act(
             self._context, lambda progress: service.save_dossier(dossier.sheet.row.id, target, dossier.step, progress),
-            title=said, on_done=partial(self._say_saved, target), on_refused=self._refuse, owner=self,
+            title=said, on_done=partial(self._say_saved, dossier, target), on_refused=self._refuse, owner=self,
         )  # fmt: skip
         self._saving.ended.connect(self._end_saving)
 
     def _end_saving(self) -> None:
         self._saving = None
 
-    def _say_saved(self, target: Path, left: Sequence[str]) -> None:
-        said, subsidy = _("“{name}” saved", name=target.name), self.dossier.sheet.row
+    def _say_saved(self, dossier: Dossier, target: Path, left: Sequence[str]) -> None:
+        self._written = dossier.substance, target.name, len(left)
+        self._show_saved()
+        say_written(self._context, self._page, _("“{name}” saved", name=target.name), target)
+
+    def _show_saved(self) -> None:
+        if self._written is None:
+            return
+        written, name, left = self._written
+        if written != self.dossier.substance:
+            self.saved.set_result("warn", _("The dossier has changed since “{name}”: save it again.", name=name))
+            self.sent_button.hide()
+            return
+        said, subsidy = _("“{name}” saved", name=name), self.dossier.sheet.row
         lacking = ngettext("{count} point is still to see to: it is named at the head of the dossier.",
-                           "{count} points are still to see to: they are named at the head of the dossier.", len(left))
+                           "{count} points are still to see to: they are named at the head of the dossier.", left)
         self.saved.set_result("warn" if left else "ok", said, lacking if left else _("Send it to the funder yourself."))
         self.sent_button.setVisible(self._can_write and not subsidy.step(self.dossier.step).done_on)
-        say_written(self._context, self._page, said, target)
 
     def _say_sent(self) -> None:
         self.accept()
