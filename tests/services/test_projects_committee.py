@@ -285,3 +285,18 @@ def test_who_was_noted_present_and_never_came_is_absent_as_in_minutes(app: Appli
     app.sitting.close_sitting(meeting)
     found = {each.party_id: each.presence for each in app.meetings.attendance(meeting)}
     assert [found[each] for each in noted] == [Presence.PRESENT, Presence.ABSENT]
+
+
+def test_the_letter_cannot_depart_from_what_was_voted(app: Application, committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()), Opinion.RESERVES, "Le budget.")
+    committee.open()
+    committee.vote(project)
+    with pytest.raises(Invalid, match="a voté") as refused:
+        app.projects.save_project(
+            committee.command("Ibis", "Duna", call_title="France 2030", partners=("Eurus",), project_id=project)
+        )
+    assert set(refused.value.errors) == {"title", "carrier_id", "call_title", "partners"}
+    with pytest.raises(Invalid, match="a voté") as refused:
+        committee.write(project, Opinion.RESERVES, "Le calendrier.")
+    assert set(refused.value.errors) == {"advice"}
+    assert app.projects.save_project(committee.command(closes_on=date(2027, 7, 1), summary="Eau", project_id=project))

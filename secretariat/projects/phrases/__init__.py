@@ -64,6 +64,12 @@ def voted_parts(text: str) -> dict[str, str]:
     return {key: "\n".join(said).strip() for key, said in found.items()}
 
 
+def settled_parts(opinion: OpinionRow) -> dict[str, str]:
+    """Those of its ``reasons`` and its ``advice`` that the committee adopted in so many words."""
+    parts = voted_parts(opinion.voted_text) if opinion.is_voted else {}
+    return {key: text for key, text in parts.items() if text}
+
+
 def tie_text(name: str, carries: bool) -> str:
     """Why somebody steps aside."""
     if carries:

@@ -88,7 +88,7 @@ class CommitteeActions(Actions):
     def write_opinion(self, command: WriteOpinion) -> None:
         """Write the opinion that is put to the vote, or another after one that was rejected.
 
-        Of one that was adopted only the reasons and the advice change, until it is notified; which opinion it was is
+        One that was adopted gets the reasons or the advice that it lacks, until it is notified; which opinion it was is
         said here only where its resolution does not tell.
         """
         with self._store.write("") as unit:
@@ -155,6 +155,9 @@ def _refuse_other(given: OpinionRow, command: WriteOpinion) -> None:
         said = Refusal(N_("The committee voted “{opinion}”: only another vote changes that."),
                        opinion=_(given.opinion.label) if given.opinion else "")  # fmt: skip
         raise Invalid({"opinion": said})
+    voted = phrases.settled_parts(given)
+    if other := [key for key, text in voted.items() if getattr(command, key).split() != text.split()]:
+        raise Invalid(dict.fromkeys(other, Refusal(N_("The committee voted this text: it no longer changes."))))
 
 
 def _meeting(unit: WriteUnit, command: Schedule) -> Meeting:

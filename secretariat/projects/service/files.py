@@ -12,7 +12,8 @@ from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_
 from secretariat.base.money import check_amount, currency
-from secretariat.base.text import fold, squeeze
+from secretariat.base.text import bare, fold, squeeze
+from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.members.reads import present_memberships
 from secretariat.members.records import Membership, Party
 from secretariat.members.rules import State
@@ -21,7 +22,7 @@ from secretariat.projects.commands import GiveMarks, NameRapporteurs, SaveFollow
 from secretariat.projects.reads.ties import tied_people
 from secretariat.projects.records import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
 from secretariat.projects.rows import ProjectRow
-from secretariat.projects.rules import Stage, Stop
+from secretariat.projects.rules import Opinion, Stage, Stop
 from secretariat.projects.rules.grid import Grid
 from secretariat.projects.service.base import ProjectStep, follow_file, in_hand, refuse_decided, row_of
 from secretariat.store.statements import records_with
@@ -57,23 +58,15 @@ class FileActions(Actions):
             unit.save(LabelRules, known.id if known else None, command, grid=grid.to_json())
 
     def save_project(self, command: SaveProject) -> int:
-        """Add a project, received today unless told, or change one; its id. What an attestation says stays."""
+        """Add a project, received today unless told, or change one; its id. What was voted or attested stays."""
         message = N_("Project “{title}” changed") if command.project_id else N_("Project “{title}” recorded")
         with self._store.write(message, title=command.title) as unit:
             assert command.carrier_id is not None
             unit.get(Party, command.carrier_id)
             _refuse_amounts(unit, command, "budget", "asked")
             before = row_of(unit, command.project_id) if command.project_id else None
-            if before is not None and before.label is not None and before.label.number:
-                said = Refusal(
-                    N_("Attestation {number} says this: it no longer changes. For another call, present the project"
-                       " again."), number=before.label.number,
-                )  # fmt: skip
-                wrong = {key: said for key in Project.announced() if getattr(before, key) != getattr(command, key)}
-                if set(map(fold, before.partners)) != set(map(fold, command.partners)):
-                    wrong["partners"] = said
-                if wrong:
-                    raise Invalid(wrong)
+            if before is not None:
+                _refuse_settled(before, command)
             received_on = command.received_on or (before.received_on if before else self._today(unit))
             project = unit.save(Project, command.project_id, command, received_on=received_on)
             _keep_partners(unit, project, command.partners)
@@ -202,6 +195,27 @@ class FileActions(Actions):
                 for each in records_with(unit.session, kind.project_id, project_id):
                     unit.delete(each)
             unit.delete(project)
+
+
+def _refuse_settled(before: ProjectRow, command: SaveProject) -> None:
+    """The letter and the attestation name what the minutes name. Told of its adjournment, a project may be reworked."""
+    put = before.current
+    if put is None or put.state not in (ResolutionState.OPEN, ResolutionState.ADOPTED):
+        return
+    changed = {key for key in Project.announced() if getattr(before, key) != getattr(command, key)}
+    if set(map(fold, before.partners)) != set(map(fold, command.partners)):
+        changed.add("partners")
+    if put.is_label and put.number:
+        said = Refusal(N_("Attestation {number} says this: it no longer changes. For another call, present the project"
+                          " again."), number=put.number)  # fmt: skip
+    elif put.opinion is Opinion.ADJOURNED and put.is_written:
+        return
+    else:
+        said = Refusal(N_("The committee voted on this: to change it, present the project again."))
+        amended = (key for key in ("title", "call_title") if bare(getattr(before, key)) not in bare(put.voted_text))
+        changed -= {"closes_on", *amended}
+    if changed:
+        raise Invalid(dict.fromkeys(sorted(changed), said))
 
 
 def _refuse_tied(before: ProjectRow, tied: dict[int, tuple[str, bool]]) -> None:

@@ -217,9 +217,11 @@ class Forms:
         choice.setEnabled(not current.is_given)
         form.add("opinion", _("Opinion") if current.is_voted else _("Opinion to put to the vote"), choice,
                  required=True, help=phrases.proposal_text(project) if project.proposal else "")  # fmt: skip
-        form.add("reasons", _("Reasons"), QPlainTextEdit(), required=True)
-        form.add("advice", _("Reserves, or what to improve"), QPlainTextEdit())
-        values = {key: getattr(current, key) for key in form.fields}
+        settled = phrases.settled_parts(current)
+        for key, title in (("reasons", _("Reasons")), ("advice", _("Reserves, or what to improve"))):
+            form.add(key, title, QPlainTextEdit(readOnly=key in settled), required=key == "reasons",
+                     help=_("The committee voted this text: it no longer changes.") * (key in settled))  # fmt: skip
+        values = {key: getattr(current, key) for key in form.fields} | settled
         if current.is_amended:  # the carrier is told what was voted
             values |= phrases.voted_parts(current.voted_text)
         if not current.is_given and (current.figures is not None or current.is_amended):
