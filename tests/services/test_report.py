@@ -181,7 +181,7 @@ def test_who_was_no_member_on_the_day_is_a_guest(app: Application) -> None:
 def test_sentences_say_what_rose_what_fell_and_who_never_came(app: Application, firms: list[int]) -> None:
     report = app.reports.report(2026)
     assert sentence(report, Card.KINDS) == (
-        "Les webinaires progressent le plus (+ 100 %) ; les clubs perdent 3 participations pour une rencontre de moins."
+        "Les webinaires gagnent 2 participations ; les clubs perdent 3 participations pour une rencontre de moins."
     )
     assert sentence(report, Card.AREAS) == "Plus forte hausse : Deux-Sèvres, avec 1 participation de plus qu’en 2025."
     assert sentence(report, Card.COMERS) == "1 adhérent n’est jamais venu ; il y en avait 1 en 2025."

@@ -9,7 +9,7 @@ from fractions import Fraction
 from secretariat.base import formats
 from secretariat.base.formats import number
 from secretariat.base.i18n import _, language, ngettext
-from secretariat.reports.phrases import asides, basis_text, change_text, kind_in_sentence, value_text
+from secretariat.reports.phrases import asides, basis_text, kind_in_sentence, value_text
 from secretariat.reports.rows import Figure, Report
 from secretariat.reports.rules import SHARED_OUT, Card
 
@@ -78,7 +78,8 @@ def _kinds(report: Report, figures: Sequence[Figure]) -> str:
     up, down = max(figures, key=_gain), min(figures, key=_gain)
     parts = []
     if _gain(up) > 0:
-        parts.append(_("{kinds} grow most ({change})", kinds=kind_in_sentence(up), change=change_text(up)))
+        parts.append(_("{kinds} gain {participations}", kinds=kind_in_sentence(up),
+                       participations=_participations(_gain(up))))  # fmt: skip
     if _gain(down) < 0:
         said = _("{kinds} lose {participations}", kinds=kind_in_sentence(down),
                  participations=_participations(-_gain(down)))  # fmt: skip
