@@ -651,3 +651,11 @@ def test_an_account_in_francs_has_each_charge_on_one_line(app: Application) -> N
     spend(app, id_ := granted(app), "Paies", 10_500_000, 12_000_000)
     lines = map(plain, pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content).splitlines())
     assert "64 · Paies 12 000 000 FCFP 10 500 000 FCFP 88 % −1 500 000 FCFP · −12,5 %" in list(lines)
+
+
+def test_a_pdf_that_does_not_open_is_no_paper(app: Application, tmp_path: Path) -> None:
+    id_, file = granted(app), tmp_path / "convention.pdf"
+    file.write_bytes(statutes_pdf()[:300])
+    with pytest.raises(Refusal, match="pas un PDF"):
+        app.subsidies.keep_files(id_, StepKind.REPORT, Paper.CONVENTION, [file])
+    assert app.subsidies.sheet(id_).files == ()

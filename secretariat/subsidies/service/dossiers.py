@@ -82,7 +82,13 @@ class DossierActions(SubsidyActions):
         progress: Progress | None = None,
     ) -> None:  # fmt: skip
         """Keep files as a paper of a step, all or none. Raises ``Refusal``, ``EnvironmentFault``, ``Cancelled``."""
-        self.keep(subsidy_id, step, paper, [(path.name, read_attached(path, progress)) for path in paths], expense_id)
+        from secretariat.documents.merging import is_pdf, shown
+
+        files = [(path.name, read_attached(path, progress)) for path in paths]
+        for name, content in files:
+            if (is_pdf(content) or name.lower().endswith(".pdf")) and not shown(content):
+                raise Refusal(N_("“{name}” is no readable PDF: save it again as a PDF, without a password."), name=name)
+        self.keep(subsidy_id, step, paper, files, expense_id)
 
     def keep(
         self, subsidy_id: int, step: StepKind, paper: Paper, files: Sequence[tuple[str, bytes]],
