@@ -74,5 +74,6 @@ def _amount(label: str, text: str, currency: Currency) -> Decimal | None:
     except Refusal as refusal:
         raise Refusal(N_("“{label}”: {why}"), label=label, why=str(refusal)) from refusal
     if amount is not None and amount < 0:
-        raise Refusal(N_("“{label}” has a minus: give what was paid without it."), label=label)
+        said = N_("“{label}” has a minus: take a credit note off its expense; an expense has no sign.")
+        raise Refusal(said, label=label)
     return amount

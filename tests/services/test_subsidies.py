@@ -659,3 +659,12 @@ def test_a_pdf_that_does_not_open_is_no_paper(app: Application, tmp_path: Path) 
     with pytest.raises(Refusal, match="pas un PDF"):
         app.subsidies.keep_files(id_, StepKind.REPORT, Paper.CONVENTION, [file])
     assert app.subsidies.sheet(id_).files == ()
+
+
+def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path) -> None:
+    id_, fair, file = granted(app), granted(app, action="Salon"), tmp_path / "balance.csv"
+    file.write_text("Libellé;Montant\nAffiches;1 200,50", "utf-8")
+    app.subsidies.import_expenses(id_, file)
+    for each, said in ((id_, "déjà là"), (fair, "Affiches")):
+        with pytest.raises(Refusal, match=said):
+            app.subsidies.import_expenses(each, file)

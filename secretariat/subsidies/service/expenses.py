@@ -12,11 +12,14 @@ from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
 from secretariat.base.text import bare
 from secretariat.objectives.records import Action
+from secretariat.store.units import WriteUnit
 from secretariat.subsidies.changes import carry_key, check_amounts, named
 from secretariat.subsidies.commands import SaveExpense
 from secretariat.subsidies.records import Expense, ExpenseShare, Subsidy, SubsidyFile
 from secretariat.subsidies.rules import Nature
 from secretariat.subsidies.service.base import SubsidyActions
+
+_MOST_NAMED = 3
 
 
 class ExpenseActions(SubsidyActions):
@@ -71,6 +74,7 @@ class ExpenseActions(SubsidyActions):
             row, session = self._open_row(unit, subsidy_id), unit.session
             lines = listed_expenses(table.headers, [each.cells for each in table.rows], row)
             known = {(bare(each.label), each.year): each for each in session.scalars(select(Expense))}
+            taken = []
             for line in lines:
                 new = Expense(label=line.label, year=line.year, nature=line.nature or Nature.OTHER, paid=Decimal(0))
                 expense = known.get((bare(line.label), line.year)) or unit.add(new)
@@ -79,8 +83,11 @@ class ExpenseActions(SubsidyActions):
                 own = next((each for each in shares if each.action_id == row.action_id), None)
                 if own is None and (free := 100 - sum(each.percent for each in shares)) > 0:
                     own = unit.add(ExpenseShare(expense_id=expense.id, action_id=row.action_id, percent=free))
-                if own is not None and line.planned is not None:
+                if own is None:
+                    taken.append(expense.label)
+                elif line.planned is not None:
                     own.planned = line.planned
+            _tell_left_out(unit, file, taken)
             return len(lines)
 
     def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
@@ -103,3 +110,15 @@ class ExpenseActions(SubsidyActions):
             row = self._open_row(unit, subsidy_id)
             if not carry_key(unit, unit.get(Subsidy, row.id), row.year_from - 1):
                 raise Refusal(N_("There is no expense of the year before left to take over."))
+
+
+def _tell_left_out(unit: WriteUnit, file: Path, taken: list[str]) -> None:
+    """An import names what other actions have ``taken`` in full; one that changes nothing is refused, with why."""
+    unit.session.flush()
+    labels = ", ".join(taken[:_MOST_NAMED]) + "…" * (len(taken) > _MOST_NAMED)
+    if taken and unit.images:
+        unit.label(N_("Expenses taken, but for what other actions have in full: {labels}"), labels=labels)
+    elif taken:
+        raise Refusal(N_("Other actions have all of {labels}: take a share by “+ Expense”."), labels=labels)
+    elif not unit.images:
+        raise Refusal(N_("The expenses of “{file}” are there already: nothing was changed."), file=file.name)
