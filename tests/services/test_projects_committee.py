@@ -71,6 +71,7 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
     assert "3,60" not in page
 
     minutes = plain(app.writing.draft_minutes(meeting))
+    assert minutes.count("Rapporteurs : ") == 5
     assert (minutes.count("labellise avec réserves le projet"), minutes.count("se déporte")) == (2, 1)
     for each in ("labellise le projet « Hydra »", "ajourne le projet « Koala »", "refuse le label au projet « Lynx »",
                  "lien avec Cierzo, porteur du projet", "6 présents ou représentés sur 8, pour 4 requis"):  # fmt: skip
@@ -288,3 +289,31 @@ def test_who_was_noted_present_and_never_came_is_absent_as_in_minutes(app: Appli
     app.sitting.close_sitting(meeting)
     found = {each.party_id: each.presence for each in app.meetings.attendance(meeting)}
     assert [found[each] for each in noted] == [Presence.PRESENT, Presence.ABSENT]
+
+
+def test_the_letter_cannot_depart_from_what_was_voted(app: Application, committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()), Opinion.RESERVES, "Le budget.")
+    committee.open()
+    committee.vote(project)
+    with pytest.raises(Invalid, match="a voté") as refused:
+        app.projects.save_project(
+            committee.command("Ibis", "Duna", call_title="France 2030", partners=("Eurus",), project_id=project)
+        )
+    assert set(refused.value.errors) == {"title", "carrier_id", "call_title", "partners"}
+    with pytest.raises(Invalid, match="a voté") as refused:
+        committee.write(project, Opinion.RESERVES, "Le calendrier.")
+    assert set(refused.value.errors) == {"advice"}
+    assert app.projects.save_project(committee.command(closes_on=date(2027, 7, 1), summary="Eau", project_id=project))
+
+
+def test_an_adjourned_project_ends_when_it_is_presented_again(app: Application, committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()), Opinion.ADJOURNED)
+    again = committee.command(call_title="France 2030", follows_id=project)
+    app.projects.save_project(again)
+    assert app.projects.project(project).stop is None
+    committee.open()
+    committee.vote(project)
+    committee.send(app.projects.notifications(committee.current(project).meeting_id))
+    assert_undoable(app, lambda: app.projects.save_project(again))
+    old = app.projects.project(project)
+    assert (old.stage, state_text(old)) == (Stage.CLOSED, "Présenté à nouveau")

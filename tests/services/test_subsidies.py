@@ -632,3 +632,39 @@ def test_how_members_were_told_of_the_republican_contract_is_said_once(app: Appl
     app.subsidies.save_answers(SaveAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"}))
     app.subsidies.save_dossier(asked(app, funder="État"), target := tmp_path / "demande.zip")
     assert "Affiché le 3 mai" in pages_of(ZipFile(target).read("01-demande.pdf"))
+
+
+def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(app: Application) -> None:
+    id_, other = granted(app, 9000), granted(app, 2000, funder="Ville")
+    app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
+    spend(app, id_, "Salles", 10_000)
+    pay(app, id_, 5000)
+    assert "1 000 € seraient à rendre" in cautions(app, id_)
+    pay(app, id_, 3000, kind=StepKind.BALANCE)
+    assert cautions(app, id_) == cautions(app, other) == ""
+    assert plain(phrases.share_sentence(app.subsidies.sheet(id_))) == "Région : 80 %, pour un plafond de 80 %"
+    assert "74 · Région 8 000 €" in plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content))
+
+
+def test_an_account_in_francs_has_each_charge_on_one_line(app: Application) -> None:
+    settings(app, currency="XPF")
+    spend(app, id_ := granted(app), "Paies", 10_500_000, 12_000_000)
+    lines = map(plain, pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content).splitlines())
+    assert "64 · Paies 12 000 000 FCFP 10 500 000 FCFP 88 % −1 500 000 FCFP · −12,5 %" in list(lines)
+
+
+def test_a_pdf_that_does_not_open_is_no_paper(app: Application, tmp_path: Path) -> None:
+    id_, file = granted(app), tmp_path / "convention.pdf"
+    file.write_bytes(statutes_pdf()[:300])
+    with pytest.raises(Refusal, match="pas un PDF"):
+        app.subsidies.keep_files(id_, StepKind.REPORT, Paper.CONVENTION, [file])
+    assert app.subsidies.sheet(id_).files == ()
+
+
+def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path) -> None:
+    id_, fair, file = granted(app), granted(app, action="Salon"), tmp_path / "balance.csv"
+    file.write_text("Libellé;Montant\nAffiches;1 200,50", "utf-8")
+    app.subsidies.import_expenses(id_, file)
+    for each, said in ((id_, "déjà là"), (fair, "Affiches")):
+        with pytest.raises(Refusal, match=said):
+            app.subsidies.import_expenses(each, file)

@@ -122,9 +122,15 @@ class Forms:
         known = None if is_copy else project
         if known is None:
             values |= {"received_on": loaded.today, "call_title": "", "closes_on": None}
+        follows = project if is_copy else None
+        if follows and (given := follows.adjournment):
+            said = _("Adjourned on {date}, for the call “{call}”.", date=date_text(given.given_on),
+                     call=follows.call_title)  # fmt: skip
+            values["summary"] = f"{follows.summary}\n{said}".strip()
         self._page.edit(
             form, values,
-            lambda typed: SaveProject(**typed, **naming("project_id", known)),
+            lambda typed: SaveProject(**typed, **naming("project_id", known),
+                                      follows_id=follows.id if follows else None),
             self._service.save_project, title=_("Edit the file") if known else _("New project"), then=then,
             draft=f"project:{known.id}" if known else f"project:new:{project.id if project else ''}",
         )  # fmt: skip
@@ -217,9 +223,11 @@ class Forms:
         choice.setEnabled(not current.is_given)
         form.add("opinion", _("Opinion") if current.is_voted else _("Opinion to put to the vote"), choice,
                  required=True, help=phrases.proposal_text(project) if project.proposal else "")  # fmt: skip
-        form.add("reasons", _("Reasons"), QPlainTextEdit(), required=True)
-        form.add("advice", _("Reserves, or what to improve"), QPlainTextEdit())
-        values = {key: getattr(current, key) for key in form.fields}
+        settled = phrases.settled_parts(current)
+        for key, title in (("reasons", _("Reasons")), ("advice", _("Reserves, or what to improve"))):
+            form.add(key, title, QPlainTextEdit(readOnly=key in settled), required=key == "reasons",
+                     help=_("The committee voted this text: it no longer changes.") * (key in settled))  # fmt: skip
+        values = {key: getattr(current, key) for key in form.fields} | settled
         if current.is_amended:  # the carrier is told what was voted
             values |= phrases.voted_parts(current.voted_text)
         if not current.is_given and (current.figures is not None or current.is_amended):
@@ -252,7 +260,7 @@ class Forms:
 
     def stop(self, project: ProjectRow) -> None:
         form = Form()
-        stops = [each for each in Stop if (each is Stop.WITHDRAWN) == (project.label is not None)]
+        stops = [Stop.WITHDRAWN] if project.label else [Stop.INADMISSIBLE, Stop.GIVEN_UP]
         form.add("stop", _("State"), ComboField([(each, _(each.label)) for each in stops]), 8)
         form.add("on", _("Day"), self._day(Tense.PAST), 4, required=True)
         form.add("reason", _("Reason"), QPlainTextEdit(), required=True)
