@@ -312,3 +312,29 @@ def test_a_long_list_asks_no_more_of_the_database_than_a_short_one(app: Applicat
         assert len(app.tickets.take_list(command).added_ids) == count
         counts.append(len(asked))
     assert counts[1] == counts[2]
+
+
+def test_the_foot_of_a_sheet_is_nobody(app: Application) -> None:
+    event_id = workshop(app)
+    rows = ("Nom;Prénom;Société;Payé", "Somme;Paul;Total;90", "Total;;;85", "Sous-total adhérents;;;45", ";;TOTAL :;85",
+            "Total Général;;;85", "12 inscrits;;;", "Nombre de participants;12;;", "Reste à payer;;;5")  # fmt: skip
+    pasted = (TakeList(event_id=event_id, text="\n".join(each).replace(";", "\t")) for each in (rows, rows[1:]))
+    for command in (of_file(event_id, *rows), *pasted):
+        assert [step.name for step in planned(app, command).steps] == ["Paul Somme"]
+
+
+def test_fees_that_the_buyer_paid_to_the_site_are_not_received(app: Application) -> None:
+    found = planned(app, of_file(
+        workshop(app), "Order #,Name,Quantity,Ticket Type,Total Paid,Eventbrite Fees,Eventbrite Payment Processing",
+        "1,Nadia Nasri,1,Member,47.37,1.87,0.50", "2,Sam Ortiz,1,Guest,90.00,3.00,1.00",
+        "3,Zoé Lenoir,2,Guest,188.00,6.00,2.00", "4,Yves Lebrun,1,Student,11.20,0.90,0.30",
+    ))  # fmt: skip
+    assert [(step.money, step.left) for step in found.steps] == [(45, 0), (90, 0), (90, 0), (90, 0), (10, 0)]
+
+
+def test_a_promo_code_is_taken_off_once(app: Application) -> None:
+    event_id = workshop(app)
+    for amount in ("90,00", "80,00"):
+        sold = ticket(1, "Ulysse Perrot", "u@a.example", amount, tariff="Non adhérent", promo="10,00")
+        (step,) = planned(app, of_file(event_id, HELLOASSO, sold)).steps
+        assert (step.money, step.left) == (80, 0)

@@ -14,7 +14,7 @@ _SAMPLE = 50
 
 
 class Held(Labelled):
-    """What a column holds. Only questions, their prices and what is left out may be held by several."""
+    """What a column holds. Only questions, their prices, fees and what is left out may be held by several."""
 
     NOTHING = "nothing", N_("Leave this column out")
     QUESTION = "question", N_("Answer to a question, option")
@@ -43,7 +43,7 @@ class Held(Labelled):
     EVENT = "event", N_("Title of the event")
 
 
-SEVERAL = frozenset({Held.NOTHING, Held.QUESTION, Held.OPTION_AMOUNT})
+SEVERAL = frozenset({Held.NOTHING, Held.QUESTION, Held.OPTION_AMOUNT, Held.FEES})
 NAMING = frozenset({Held.NAME, Held.LAST_NAME, Held.EMAIL, Held.PAYER_LAST_NAME})
 """A list says who comes by one of these."""
 
@@ -72,14 +72,14 @@ _CALLED = {
     Held.QUANTITY: "quantity, ticket quantity, quantite, nombre personnes, nombre places",
     Held.AMOUNT: "montant tarif, ticket price, prix billet",
     Held.DISCOUNT: "montant code promo",
-    Held.FEES: "fees paid, frais payes",
+    Held.FEES: "fees paid, frais payes, eventbrite fees, eventbrite payment processing",
     Held.PAYER_LAST_NAME: "nom payeur, nom acheteur, buyer last name",
     Held.PAYER_FIRST_NAME: "prenom payeur, prenom acheteur, buyer first name",
     Held.PAYER_EMAIL: "email payeur, email acheteur, buyer email",
     Held.EVENT: "event name, nom evenement",
     # What serves the site, or says nothing of what somebody asks for.
-    Held.NOTHING: "code promo, promo code, price tier, ticket tier, group, currency, devise, eventbrite fees, "
-    "eventbrite payment processing, tax paid, affiliate, id, heure debut, civilite, prefix, suffix, numero adherent, "
+    Held.NOTHING: "code promo, promo code, price tier, ticket tier, group, currency, devise, "
+    "tax paid, affiliate, id, heure debut, civilite, prefix, suffix, numero adherent, "
     "prix payer, reste, reste payer, inscrit par, attestation, recu, numero recu",
 }
 _MEANT = {
@@ -109,6 +109,8 @@ def held_by_headers(headers: Sequence[str]) -> list[Held]:
     taken = {at: held for held, (_rank, at) in best.items()}
 
     def other(key: str) -> Held:
+        if key in _MEANT and _MEANT[key][0] in SEVERAL:
+            return _MEANT[key][0]
         if not key or key in _MEANT or key.startswith(_OF_SITE):
             return Held.NOTHING
         is_price = key.startswith("montant ") and key.removeprefix("montant ") in keys

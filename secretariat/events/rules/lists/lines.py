@@ -12,12 +12,17 @@ from decimal import Decimal
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.base.identifiers import check_email
-from secretariat.base.text import as_name, squeeze
+from secretariat.base.text import as_name, squeeze, words
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules.tickets import ZERO
 from secretariat.members.rules.names import is_civility
 
 _COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(.+)")  # in any language of the file
+_COUNTED = "(?:inscrite?s?|inscriptions?|participante?s?|personnes?|presente?s?|places?|billets?)"
+_SUM = re.compile(
+    r"(?:sous |sub ?|grand |montant )?tota(?:ls?|ux)\b.*|(?:nombre|nbre|nb)\b.*|reste (?:a|du)\b.*"
+    rf"|(?:somme(?: totale| des .*)?|moyenne|solde|recettes?|(?:\d+ )?{_COUNTED})[ \d]*"
+)
 
 
 class Order(enum.Enum):
@@ -82,6 +87,11 @@ class ListLine:
 def is_list(text: str) -> bool:
     """Whether several people may be named: a name that is typed has neither lines nor semicolons."""
     return len(text.strip().splitlines()) > 1 or ";" in text or "\t" in text.strip() or text.count("@") > 1
+
+
+def is_sum(name: str) -> bool:
+    """Whether what stands in the place of a name is the foot of a sheet: « Total général », « 12 inscrits »."""
+    return bool(_SUM.fullmatch(" ".join(words(name))))
 
 
 def tidy_name(typed: str) -> str:

@@ -6,7 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from itertools import pairwise
+from itertools import combinations, pairwise
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
@@ -14,7 +14,7 @@ from secretariat.base.money import Currency, check_amount
 from secretariat.base.text import bare, is_same_name, squeeze, words
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules.lists.columns import Held, header_key
-from secretariat.events.rules.lists.lines import ListLine, Order, companion_name, sorted_email, tidy_name
+from secretariat.events.rules.lists.lines import ListLine, Order, companion_name, is_sum, sorted_email, tidy_name
 from secretariat.events.rules.tickets import ZERO, Prices, is_taken
 from secretariat.interchange.shapes import Row, Table
 from secretariat.interchange.statements.cells import DAY_FIRST, amount_of, day_of, mark_of, order_of
@@ -59,6 +59,7 @@ def lines_of_table(
     lines = [
         line if reader.cell(row, Held.EVENT) in ("", *own) else replace(line, order=Order.ELSEWHERE)
         for row in table.rows
+        if not reader.is_foot(row)
         for line in reader.places(row)
     ]
     return _told_apart(_netted(lines))
@@ -72,6 +73,7 @@ class _Reader:
         self._at = {each: at for at, each in reversed(list(enumerate(held)))}
         self._prices = {prices.member, prices.guest, *(each.price for each in prices.tariffs)}
         self._questions = [at for at, each in enumerate(held) if each is Held.QUESTION]
+        self._fees = [at for at, each in enumerate(held) if each is Held.FEES]
         asked = {header_key(table.headers[at]): at for at in self._questions}
         self._priced = {
             at: asked.get(header_key(table.headers[at]).removeprefix("montant "), at)
@@ -94,17 +96,20 @@ class _Reader:
     def cell(self, row: Row, held: Held) -> str:
         return squeeze(row.cells[self._at[held]])[:_LONGEST] if held in self._at else ""
 
+    def is_foot(self, row: Row) -> bool:
+        """Whether a row sums up the others, and reaches nobody."""
+        cells = (self.cell(row, each) for each in (Held.NAME, Held.FIRST_NAME, Held.LAST_NAME))
+        name = " ".join(cell for cell in cells if any(map(str.isalpha, cell)))
+        said = " ".join(row.cells)
+        return "@" not in said and is_sum(name or said)
+
     def places(self, row: Row) -> Iterator[ListLine]:
         """The line of a row, and one more for each further place that it takes."""
         line = self._line(row)
         if bare(line.name) in (_UNNAMED, _UNNAMED * 2):
             line = self._companion(line, self._buyers.get(line.reference, line.reference))
         self._buyers.setdefault(line.reference, line.name)
-        # Where each place of an order has its row, the number is that of the whole order.
-        is_listed = Held.TICKET in self._at and self._rows[line.reference] > 1
-        quantity = "" if is_listed else self.cell(row, Held.QUANTITY)
-        count = int(quantity) if quantity.isdecimal() and 0 < int(quantity) <= _MOST_PLACES else 1
-        share = line.amount
+        count, share = self._count(row), line.amount
         if line.amount is not None and Held.AMOUNT not in self._at:  # what was paid is for all of them
             share = (line.amount / count).quantize(Decimal(1).scaleb(-self._currency.decimals), "ROUND_DOWN")
             line = replace(line, amount=line.amount - share * (count - 1))
@@ -113,6 +118,19 @@ class _Reader:
             ticket = line.ticket and f"{line.ticket}+{rank}"
             more = replace(line, id=f"{line.id}+{rank}", ticket=ticket, amount=share, extras={}, discount=ZERO)
             yield replace(self._companion(more, line.name), options={})
+
+    def _count(self, row: Row) -> int:
+        # Where each place of an order has its row, the number is that of the whole order.
+        is_listed = Held.TICKET in self._at and self._rows[self.cell(row, Held.ORDER)] > 1
+        quantity = "" if is_listed else self.cell(row, Held.QUANTITY)
+        return int(quantity) if quantity.isdecimal() and 0 < int(quantity) <= _MOST_PLACES else 1
+
+    def _less_fees(self, row: Row, paid: Decimal) -> Decimal:
+        """No file says who bore the fees: the buyer did where that leaves a price of the event, or else a round sum."""
+        fees = [self._amount(row, at) or ZERO for at in self._fees]
+        nets = [paid - fee for fee in (ZERO, *map(sum, combinations(fees, 2)), *fees) if fee < paid]
+        known = [net for net in nets if net / self._count(row) in self._prices]
+        return (known or [net for net in nets if not net % 1] or [paid])[0]
 
     def _companion(self, line: ListLine, name: str) -> ListLine:
         self._companions[name] += 1
@@ -137,8 +155,10 @@ class _Reader:
         told = [row.cells[self._at[each]] for each in (Held.AMOUNT, Held.PAID) if each in self._at]
         is_back = any((amount_of(each, self._mark) or 0) < 0 for each in told if each)
         if amount is None and is_told and (amount := self._amount(row, self._at.get(Held.PAID))) is not None:
-            net = amount - (self._amount(row, self._at.get(Held.FEES)) or ZERO)
-            amount = net if amount not in self._prices and net in self._prices else amount
+            amount = self._less_fees(row, amount)
+        discount = self._amount(row, self._at.get(Held.DISCOUNT)) or ZERO
+        if amount is not None and amount not in self._prices and amount + discount in self._prices:
+            amount += discount  # it was taken off already
         method = next((_METHODS[word] for word in words(f"{means} {said_paid}") if word in _METHODS), None)
         is_online = self._is_sold and method in (None, PaymentMethod.CARD) and "hors" not in words(status)
         is_part, is_disputed = _says(status, ("partiel", "partial")), _says(status, _DISPUTED)
@@ -156,7 +176,7 @@ class _Reader:
             extras={
                 self._question(asked): price for at, asked in self._priced.items() if (price := self._amount(row, at))
             },
-            discount=self._amount(row, self._at.get(Held.DISCOUNT)) or ZERO,
+            discount=discount,
             is_paid=amount is not None and (is_told or bool(said_paid)) and not is_unpaid,
             is_settled=amount is None and " ".join(words(said_paid)) in _SETTLED | _METHODS.keys(),
             method=method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN), is_online=is_online,

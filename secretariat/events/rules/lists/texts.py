@@ -11,7 +11,7 @@ from secretariat.base.text import bare, fold, squeeze, words
 from secretariat.events.rules.lists.columns import NAMING, held_by_headers
 from secretariat.events.rules.lists.declining import declines
 from secretariat.events.rules.lists.known import Directory
-from secretariat.events.rules.lists.lines import ListLine, Order, companion_name, sorted_email, tidy_name
+from secretariat.events.rules.lists.lines import ListLine, Order, companion_name, is_sum, sorted_email, tidy_name
 from secretariat.interchange.shapes import Row, Table
 from secretariat.members.rules.names import bears_name, is_civility, is_first_name, is_of_firm, is_of_person
 
@@ -73,6 +73,8 @@ def lines_of_text(text: str, directory: Directory) -> list[ListLine]:
         has_signed = is_signature or (bool(people) and bool(_CLOSING.match(fold(typed))))
         is_signature = is_signature or bool(_CLOSING.match(fold(typed)))
         for line in (_heeded(each, typed, start) for each in people):
+            if is_sum(line.name) and not line.email:
+                continue
             if not line.name and found and not found[-1].email and bears_name(line.email, found[-1].last_name):
                 found[-1] = replace(found[-1], email=line.email)
             elif line.name or not (is_signature and found):
