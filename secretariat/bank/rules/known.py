@@ -121,7 +121,8 @@ class Ticket(NamedTuple):
     """What is paid at once for an event: its ``places`` are registrations, each with its part of the ``price``.
 
     A transfer may be it when it bears one of the ``names``; what was handed over ``since`` a day, a line that tells
-    the same ``means``. Below zero it goes back: given back, or as a cheque that ``is_unpaid``.
+    the same ``means``. Below zero it goes back: given back, or as a cheque that ``is_unpaid``. One ticket of a site
+    was ``sold_as`` the numbers of its order and its own.
     """
 
     email: str
@@ -132,6 +133,7 @@ class Ticket(NamedTuple):
     means: PaymentMethod | None = None
     since: date = date.min
     is_unpaid: bool = False
+    sold_as: tuple[str, str] | None = None
 
 
 class Lesson(NamedTuple):

@@ -31,7 +31,7 @@ from secretariat.bank.rules.proposals import (
     named_clue,
 )
 from secretariat.bank.rules.texts import BOUNCED, CHEQUES, DEBITED, PAID_OUT, REFUNDED, Said, mark, numbers
-from secretariat.bank.rules.tickets import Tickets
+from secretariat.bank.rules.tickets import Tickets, ticket_of
 from secretariat.base.i18n import N_
 from secretariat.base.text import fold
 
@@ -108,13 +108,17 @@ class _Matcher:
                 self._claimed.add((mark(lesson.line.email), lesson.label))
 
     def judge(self, line: Movement) -> tuple[Proposal, ...]:
+        if (sold := self._tickets.take_sold(line)) is not None:
+            return (sold._replace(score=_SURE),)
         said = Said(line)
         leads = self._payers.leads(said)
         found, places = [*self._as_before(said, leads), *self._hinted(said)], [*self._tickets.proposals(said)]
         if line.amount > 0 and places and not line.is_online:  # a habit would name the last event, and pay no place
             found = [each for each in found if each.shares[0].heading is not Heading.EVENT or each.score < PROBABLE]
         found += (*places, *self._online(said))
-        if line.amount > 0:
+        if line.amount > 0 and ticket_of(line):  # no dues, unless the user names the member
+            found = [*places, *self._hinted(said)]
+        elif line.amount > 0:
             found += (*self._owing.proposals(said, leads), *self._deposited(said, leads))
         elif line.amount < 0:
             found += self._gone_back(said, leads)

@@ -38,6 +38,7 @@ BILLED = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
 DEBITED = re.compile(r"\b(?:prlv|prelevement)\b")
 CHEQUES = re.compile(r"\b(?:chq|cheques?|remise|bordereau)\b")
 JOINED = re.compile(r"\b(?:adhe|cotis|licence|membre|membership)")
+TICKET = re.compile(r"\bbillet (\S+)$")
 PAID_OUT = re.compile(r"\b(?:hello ?asso|stripe|lemon ?way)")
 _MEANS = (
     (PaymentMethod.TRANSFER, re.compile(r"\bvir(?:t|ement)?\b")),

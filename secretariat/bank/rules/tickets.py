@@ -1,4 +1,4 @@
-"""Lines that pay places: an order of HelloAsso by its address, a transfer by its name, a deposit by its sum."""
+"""Lines that pay places: a ticket by its number, an order by its address, a transfer by name, a deposit by sum."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 
 from secretariat.bank.rules.kinds import Heading, MatchKind
-from secretariat.bank.rules.known import Deposit, Ticket
+from secretariat.bank.rules.known import Deposit, Movement, Ticket
 from secretariat.bank.rules.owing import NEAR
 from secretariat.bank.rules.proposals import PROBABLE, About, Clue, Proof, Proposal, Share, classed, named_clue
-from secretariat.bank.rules.texts import BOUNCED, Said, mark, means_in
+from secretariat.bank.rules.texts import BOUNCED, TICKET, Said, mark, means_in
 from secretariat.base.i18n import N_
 from secretariat.base.text import sort_name, words
 from secretariat.dues.rules import PaymentMethod
@@ -26,7 +26,11 @@ class Tickets:
         self._handed: defaultdict[tuple[PaymentMethod, Decimal], list[Ticket]] = defaultdict(list)
         self._ordered: defaultdict[tuple[str, Decimal], list[Ticket]] = defaultdict(list)
         self._named: defaultdict[tuple[str, Decimal], list[tuple[str, Ticket]]] = defaultdict(list)
+        self._sold: dict[tuple[str, str, bool], Ticket] = {}
         for ticket in tickets:
+            if ticket.sold_as:
+                self._sold[(*ticket.sold_as, ticket.price > 0)] = ticket
+                continue
             if ticket.means:
                 self._handed[ticket.means, ticket.price].append(ticket)
                 continue
@@ -35,11 +39,22 @@ class Tickets:
             for name in ticket.names:
                 self._named[max(words(sort_name(name)), key=len, default=""), ticket.price].append((name, ticket))
 
+    def take_sold(self, line: Movement) -> Proposal | None:
+        """The place whose ticket a line names, or refunds; no later line is given it."""
+        number = ticket_of(line)
+        if not line.amount or (ticket := self._sold.pop((line.reference, number, line.amount > 0), None)) is None:
+            return None
+        quoted = Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": number})
+        share = _shares(ticket)[0]._replace(amount=line.amount)
+        return Proposal((share,), _ORDERED, (quoted, _noted(ticket)), Proof.TICKET)
+
     def proposals(self, said: Said) -> Iterator[Proposal]:
         """A name and an amount prove nothing: a transfer is never certain."""
         line = said.line
         if line.is_online:
             for ticket in self._ordered.get((mark(line.email), line.amount), ()):
+                if ticket_of(line) and {*words(line.payer)} not in ({*words(name)} for name in ticket.names):
+                    continue  # the address is that of who ordered, perhaps for somebody else
                 clue = Clue(About.PAYER, "for", N_("is registered, at this price"))
                 yield Proposal(_shares(ticket), _ORDERED, (clue,), Proof.TICKET)
             return
@@ -67,6 +82,11 @@ class Tickets:
                     named = [named_clue(name) for name in ticket.names if said.names(name)][:1]
                     score = PROBABLE + 2 if named else _POSSIBLE if line.amount < 0 else PROBABLE
                     yield Proposal((*beside, *_shares(ticket)), score, (*named, _noted(ticket)))
+
+
+def ticket_of(line: Movement) -> str:
+    """The number of the ticket that a line of a ticket site is, if it is one."""
+    return found[1] if line.is_online and (found := TICKET.search(line.text)) else ""
 
 
 def _noted(ticket: Ticket) -> Clue:

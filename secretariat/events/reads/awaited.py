@@ -29,12 +29,18 @@ def tickets(session: Session, since: date) -> list[Ticket]:
     coming = Registration.event_id.in_(select(Event.id).where(Event.starts_at >= datetime.combine(since, time(), UTC)))
     paid = moneys(session, coming)
     orders: defaultdict[tuple[str, str, str], _Places] = defaultdict(dict)
-    online = select(RegistrationPayment, Event.title).select_from(RegistrationPayment).join(Registration).join(Event)
-    for row, title in session.execute(online.where(coming, RegistrationPayment.is_online).order_by(Registration.id)):
+    online = select(RegistrationPayment, Event.title, Registration.name).select_from(RegistrationPayment)
+    online = online.join(Registration).join(Event).where(coming, RegistrationPayment.is_online)
+    found: list[Ticket] = []
+    for row, title, name in session.execute(online.order_by(Registration.id)):
+        found += (
+            _ticket("", title, {row.registration_id: amount}, (name,))._replace(sold_as=(row.reference, row.ticket))
+            for amount in _sold(row, paid[row.registration_id])
+        )
         if row.amount > 0 and not any(each.is_at_bank and each.is_online for each in paid[row.registration_id]):
             places = orders[row.payer_email, row.reference, title]
             places[row.registration_id] = places.get(row.registration_id, ZERO) + row.amount
-    found = [_ticket(email, title, places) for (email, _order, title), places in orders.items() if email]
+    found += [_ticket(email, title, places) for (email, _order, title), places in orders.items() if email]
     firms: defaultdict[tuple[str, int, str], _Places] = defaultdict(dict)
     query = select(Registration, Party.email, Event.title, Event.state).select_from(Registration).join(Event)
     query = query.outerjoin(Party, Party.id == Registration.person_id).order_by(Registration.id)
@@ -58,6 +64,15 @@ def tickets(session: Session, since: date) -> list[Ticket]:
     found += (*handed, *_deposits(handed))
     together = ((name, title, places) for (name, _id, title), places in firms.items() if name and len(places) > 1)
     return found + [_ticket("", title, places, (name,)) for name, title, places in together]
+
+
+def _sold(row: RegistrationPayment, its: Sequence[Money]) -> Iterator[Decimal]:
+    """What a ticket brought, until lines show it; then the same as the site would refund it."""
+    if row.ticket and row.amount > 0:
+        if any(each.is_online and each.amount > 0 for each in unbanked(its)):
+            yield row.amount
+        if sum(each.amount for each in its if each.is_online and each.is_at_bank) > 0:
+            yield -row.amount
 
 
 def _handed(its: Sequence[Money]) -> Iterator[Money]:

@@ -47,6 +47,7 @@ class Columns:
     iban: int | None
     email: int | None
     reference: int | None
+    ticket: int | None
     sieve: Sieve
     account: int | None
     is_online: bool
@@ -111,9 +112,12 @@ class Judge:
         ids = [at for at, said in enumerate(self._said) if said == {"transaction", "id"}]
         reference = self._take(ids[0] if ids else self._called(words.REFERENCE))
         payer = self._payer()
+        is_sold = is_online and reference is not None and any(said & words.ORDER for said in self._said)
+        tickets = (at for at, said in enumerate(self._said) if words.TICKET in said and said & {"n", *words.REFERENCE})
         return Columns(
             headers=self._headers, day=day, order=order, moves=moves, balance=balance,
-            sign=sign, newest_first=newest_first, texts=self._texts(), payer=payer, iban=iban,
+            sign=sign, newest_first=newest_first, texts=self._sold() if is_sold else self._texts(), payer=payer,
+            iban=iban, ticket=next(tickets, None) if is_sold else None,
             value_day=next((at for at in self._days[1:] if words.day_rank(self._said[at]) > 2), None), email=email,
             reference=reference, sieve=sieve, account=account, is_online=is_online, fee=fee,
         )  # fmt: skip
@@ -307,6 +311,10 @@ class Judge:
         called = (self._said[name] - {"nom"}) | {"prenom"}
         first = self._take(self._said.index(called) if called in self._said else None)
         return (name,) if first is None else (first, name)
+
+    def _sold(self) -> tuple[int, ...]:
+        """Of orders, who bought what: the text goes to the accountant, and what a form asked must not."""
+        return tuple(at for at, said in enumerate(self._said) if at not in self._taken and said and said <= words.SOLD)
 
     def _texts(self) -> tuple[int, ...]:
         """What people read: the columns called so, whatever they hold this time, or all texts."""

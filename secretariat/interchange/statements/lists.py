@@ -89,6 +89,8 @@ def _read(row: Row, columns: Columns) -> Event | None:
     amount = sum(value or 0 for value in amounts)
     if columns.sign is not None:
         amount = words.way_of(cell_at(cells, columns.sign)) * abs(amount)
+    if ticket := cell_at(cells, columns.ticket):
+        text = joined([text, f"{words.TICKET} {ticket}"])
     line = Line(
         day, amount, text or payer, payer=payer, email=cell_at(cells, columns.email),
         iban=cell_at(cells, columns.iban).replace(" ", ""), reference=cell_at(cells, columns.reference),

@@ -58,6 +58,14 @@ ASIDE = _set("""
 """)
 UNTOLD = ASIDE | _set("amount montant moyen verse versement")
 """Of columns that are no part of the text of a line."""
+ORDER = _set("commande order")
+SOLD = _set("""
+    adherent attendee buyer campagne company d de description designation donateur du entreprise event first formulaire
+    formule l la last libelle name nom organisme participant payeur prenom produit raison sociale societe tarif
+""")
+"""All the words of the headers that tell who ordered what. Any other may be a question of the form: diet, health."""
+TICKET = "billet"
+"""Before the number of a ticket in the text of its line, in any language: the text is part of the fingerprint."""
 EUROS = _set("eur euro euros")
 ELSEWHERE = _set("etrangere fee foreign frais local locale orig original origine")
 """Of a currency that is not that of the account."""

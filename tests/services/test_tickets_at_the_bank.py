@@ -1,0 +1,71 @@
+"""A file of tickets that is read as a statement: what its lines say, and whose places they pay."""
+
+from __future__ import annotations
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.bank.rows import MatchRow
+from secretariat.events.commands import Register
+from tests.services.bank_sample import take
+from tests.services.tickets_sample import HELLOASSO, content, of_file, people, ticket, workshop
+
+NADIA = "nadia@cobalt.example"
+ORDER = (
+    ticket(6, "Nadia Nasri", NADIA, number=61, meal="sans gluten"),
+    ticket(6, "Céline Weber", NADIA, number=62, payer="Nadia Nasri"),
+)
+
+
+def banked(app: Application, *lines: str, headers: str = HELLOASSO) -> list[MatchRow]:
+    app.bank.import_file(content(headers, *lines), file_name="billets.csv")
+    return sorted(app.bank.waiting(), key=lambda each: each.id)
+
+
+def places(line: MatchRow) -> list[int | None]:
+    return [share.registration_id for each in line.proposals for share in each.shares]
+
+
+@pytest.mark.parametrize("question", ["Repas", "Informations", "Nature du régime"])
+def test_what_a_form_asked_is_in_no_text_of_the_accounts(app: Application, question: str) -> None:
+    workshop(app)
+    text = banked(app, *ORDER, headers=HELLOASSO.replace("Repas", question))[0].line.text
+    assert [word in text for word in ("gluten", "http", "Adhérent", "billet 61")] == [False, False, True, True]
+
+
+def test_each_ticket_is_certain_by_its_number_and_once(app: Application) -> None:
+    event_id = workshop(app)
+    app.tickets.take_list(of_file(event_id, HELLOASSO, *ORDER))
+    *lines, twice = banked(app, *ORDER, ORDER[0])
+    rows = people(app, event_id)
+    assert [places(each) for each in lines] == [[rows["Nadia Nasri"].id], [rows["Céline Weber"].id]]
+    assert [each.is_certain for each in (*lines, twice)] == [True, True, False]
+    for each in lines:
+        take(app, each)
+    assert ([row.paid for row in people(app, event_id).values()], places(*app.bank.waiting())) == ([45, 45], [None])
+
+
+def test_a_ticket_that_the_site_refunds_leaves_its_place(app: Application) -> None:
+    event_id = workshop(app)
+    app.tickets.take_list(of_file(event_id, HELLOASSO, *ORDER))
+    for each in banked(app, *ORDER):
+        take(app, each)
+    later = (ORDER[0].replace("Validé", "Remboursé"), ORDER[1])
+    app.tickets.take_list(of_file(event_id, HELLOASSO, *later))
+    take(app, *banked(app, *later))
+    row = people(app, event_id)["Nadia Nasri"]
+    assert (row.paid, len(row.moneys)) == (0, 4)
+
+
+def test_an_unknown_ticket_pays_neither_dues_nor_the_place_of_who_ordered_it_for_another(app: Application) -> None:
+    event_id = workshop(app)
+    app.events.register(Register(event_id=event_id, name="Nadia Nasri", email=NADIA))
+    row = people(app, event_id)["Nadia Nasri"]
+    own, other = banked(app, *(each.replace("45,00", f"{row.price:.0f},00") for each in ORDER))
+    assert (places(own)[0], places(other), other.proposals[0].shares[0].party_id) == (row.id, [None], None)
+
+
+def test_who_bought_a_ticket_is_not_offered_as_a_member(app: Application) -> None:
+    workshop(app)
+    banked(app, ticket(5, "Ulysse Perrot", "u@mairie.example", tariff="Non adhérent"))
+    assert app.bank.sheet().accounts[0].strangers == []
