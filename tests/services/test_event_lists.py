@@ -21,7 +21,6 @@ from secretariat.events.service.desk import RegistrationsClosed
 from secretariat.interchange.writers import write_table
 from secretariat.members.records import Contact, Membership
 from secretariat.members.rules.refusals import TicketList
-from secretariat.notes.records import Task
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.test_events import PARIS, draft
 from tests.services.tickets_sample import (
@@ -110,8 +109,7 @@ def test_tickets_become_the_right_people_at_the_right_price_once(app: Applicatio
     assert rows["Céline Weber"].email == "celine@cobalt.example", "and not that of who ordered"
     new = rows_of(app, Contact)[-1]
     assert (new.person_id, new.email) == (rows["Lucas Perrin"].person_id, "lucas@ailleurs.example")
-    (task,) = rows_of(app, Task)
-    assert " ".join(task.text.split()).startswith("Trésorier : rendre 45,00 € à Sophie Évrard")
+    assert [(each.name, each.left) for each in app.tickets.to_give_back()] == [("Sophie Évrard", -45)]
     assert app.dues.debts() == debts
     assert planned(app, TakeList(event_id=event_id, file=file)).unchanged_since == date(2027, 6, 1)
 
@@ -222,7 +220,7 @@ def test_an_order_that_was_refunded_and_made_again_keeps_one_place(app: Applicat
     app.tickets.take_list(of_file(event_id, HELLOASSO, first))
     take_twice(app, of_file(event_id, HELLOASSO, first.replace("Validé", "Remboursé"), second))
     (row,) = app.events.registrations(event_id)
-    assert (row.state, row.ticket, row.paid, rows_of(app, Task)) == (RegistrationState.REGISTERED, "2", 45, [])
+    assert (row.state, row.ticket, row.paid, app.tickets.to_give_back()) == (RegistrationState.REGISTERED, "2", 45, ())
 
 
 def test_after_the_event_a_list_says_who_was_there_but_a_ticket_does_not(app: Application, clock: FixedClock) -> None:

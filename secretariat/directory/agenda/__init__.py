@@ -13,6 +13,7 @@ from secretariat.dues.rows.debts import DebtsSheet
 from secretariat.dues.rows.headcounts import HeadcountTally
 from secretariat.dues.rows.piles import Waiting
 from secretariat.events.rows import EventRow
+from secretariat.events.rows.places import PlaceRow
 from secretariat.events.rules import EventStatus
 from secretariat.mailing.rows import MailingRow
 from secretariat.meetings.decisions.rows import DecisionRow
@@ -153,6 +154,7 @@ class Facts:
     cheques: Waiting | None = None
     bank_days: tuple[date, ...] = ()  # of each line that is still to be decided, the oldest first
     events: tuple[EventRow, ...] = ()
+    to_give_back: tuple[PlaceRow, ...] = ()
     mailings: tuple[MailingRow, ...] = ()
     letter: IssueSheet | None = None
     subsidies: tuple[Deadline, ...] = ()

@@ -19,6 +19,7 @@ from secretariat.directory.agenda.prefecture import prefecture_lines
 from secretariat.directory.agenda.preparation import preparation_lines, statutes_lines
 from secretariat.directory.agenda.privacy import privacy_lines
 from secretariat.directory.agenda.projects import project_lines
+from secretariat.directory.agenda.refunds import refund_lines
 from secretariat.directory.agenda.subsidies import subsidy_lines
 from secretariat.directory.places import (
     Backups,
@@ -65,6 +66,7 @@ def today_lines(facts: Facts) -> tuple[TodayLine, ...]:
         *_dues_lines(facts),
         *_bank_lines(facts),
         *_cheque_lines(facts),
+        *refund_lines(facts),
         *subsidy_lines(facts),
         *headcount_lines(facts),
         *mailing_lines(facts),

@@ -97,8 +97,13 @@ class Money(NamedTuple):
 
 
 def paid_of(moneys: Sequence[Money]) -> Decimal:
-    """What a place has received. Money that was noted and that a line of the bank shows too counts once."""
-    return sum((each.amount for each in (*(each for each in moneys if each.is_at_bank), *unbanked(moneys))), ZERO)
+    """What a place has received."""
+    return sum((each.amount for each in counted(moneys)), ZERO)
+
+
+def counted(moneys: Sequence[Money]) -> tuple[Money, ...]:
+    """Money that was noted and that a line of the bank shows too counts once."""
+    return (*(each for each in moneys if each.is_at_bank), *unbanked(moneys))
 
 
 def unbanked(moneys: Sequence[Money]) -> list[Money]:

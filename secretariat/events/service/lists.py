@@ -11,8 +11,7 @@ from sqlalchemy import func, select
 
 from secretariat.association.actions import Actions
 from secretariat.base.collector import collector_paused
-from secretariat.base.formats import money
-from secretariat.base.i18n import N_, _
+from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
 from secretariat.base.text import bare
 from secretariat.events import reads
@@ -32,10 +31,8 @@ from secretariat.members.changes.persons import contact_row, person_row
 from secretariat.members.commands import NewContact
 from secretariat.members.records import Contact, Party
 from secretariat.members.rules.names import split_full_name
-from secretariat.notes.records import Task
 from secretariat.store.units import ReadUnit, WriteUnit
 
-_LONGEST_TASK = 200
 _YEAR = timedelta(days=365)
 _PAST = 4  # tickets are read before their event: a day gone by is as far as so many to come
 
@@ -95,7 +92,7 @@ class ListActions(Actions):
     def take_list(self, command: TakeList) -> ListTaken:
         """Do what the ticked lines of a list say, as one action; a list that brings nothing changes nothing.
 
-        Unknown people of known firms become their contacts, and nobody a member. Who paid too much gives a task.
+        Unknown people of known firms become their contacts, and nobody a member.
         Registrations that are closed take a list all the same. Raises as :meth:`examine`.
         """
         with self._store.write("") as unit:
@@ -104,7 +101,6 @@ class ListActions(Actions):
             planned = plan(found, command.answers)
             ids = _write_seats(unit, event, planned.ticked, found.today)
             _write_money(unit, found, planned.ticked, ids)
-            _write_tasks(unit, event, planned.ticked, found.today)
             _label(unit, event, planned)
             return ListTaken(
                 plan=planned,
@@ -179,21 +175,6 @@ def _write_money(unit: WriteUnit, found: Ground, steps: Sequence[Step], ids: dic
         if step.seat is not None and step.money
     ]  # fmt: skip
     unit.insert_rows(RegistrationPayment, rows)
-
-
-def _write_tasks(unit: WriteUnit, event: Event, steps: Sequence[Step], today: date) -> None:
-    """The program gives nothing back: it asks that it be done."""
-    code = reads.zone_and_currency(unit.session)[1]
-    paying = {step.seat.key for step in steps if step.seat and step.money > 0}
-    seats = {step.seat.key: step.seat for step in steps if step.seat and step.seat.key in paying}
-    rows = []
-    for seat in seats.values():
-        if seat.left < 0:
-            said = {"amount": money(-seat.left, code), "name": seat.who.name, "title": event.title}
-            text = _("Treasurer: give {amount} back to {name}, paid too much for “{title}”", **said)[:_LONGEST_TASK]
-            party_id = seat.who.organisation_id or seat.who.person_id
-            rows.append({"text": text, "party_id": party_id, "due_on": today, "author": unit.actor})
-    unit.insert_rows(Task, rows)
 
 
 def _label(unit: WriteUnit, event: Event, planned: Plan) -> None:

@@ -15,6 +15,7 @@ from secretariat.base.money import check_amount, currency
 from secretariat.base.text import as_name, bare, squeeze
 from secretariat.events import reads
 from secretariat.events.commands.tickets import EditRegistration, NotePayment, Renaming, SetOffers
+from secretariat.events.reads import places
 from secretariat.events.reads.lists import directory
 from secretariat.events.reads.tickets import footing_of, late_pay_as_guests, prices_of
 from secretariat.events.records import Event, EventOption, Registration, RegistrationPayment
@@ -37,6 +38,7 @@ class TicketsService(ListActions):
     """Lists that come in, corrections of a registration, tariffs, options and payments."""
 
     late_pay_as_guests = reading(late_pay_as_guests)
+    to_give_back = reading(places.to_give_back)
 
     def edit_registration(self, command: EditRegistration) -> None:
         """Correct who holds a place and what it costs. A name that is put right is looked for in the directory again.

@@ -113,6 +113,7 @@ class Gathering:
 
     def _read_events(self) -> None:
         today, events = self._today, self._app.events
+        self._facts["to_give_back"] = self._app.tickets.to_give_back()
         self._facts["events"] = events.year_rows(today.year) + (
             events.year_rows(today.year + 1) if today.month == 12 else ()
         )

@@ -1,0 +1,51 @@
+"""Places with their money, for all that speaks of it outside of their event (decision 055)."""
+
+from __future__ import annotations
+
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import ColumnElement, func, or_, select, union_all
+from sqlalchemy.orm import Session
+
+from secretariat.bank.records import BankMatch
+from secretariat.dues.reads.scales import currency_of
+from secretariat.events.reads.tickets import moneys
+from secretariat.events.records import Event, Registration, RegistrationPayment
+from secretariat.events.rows.places import PlaceRow
+from secretariat.events.rules import CHARGED, EventState
+from secretariat.events.rules.tickets import ZERO, counted, left_of, paid_of
+
+
+def place_rows(session: Session, *which: ColumnElement[bool]) -> list[PlaceRow]:
+    """Of the registrations that ``which`` keeps, those that cost or received something; the latest event first."""
+    has_money = (Registration.id.in_(select(each.registration_id)) for each in (RegistrationPayment, BankMatch))
+    query = select(
+        Registration.id, Registration.name, Registration.person_id, Registration.organisation_id, Registration.price,
+        Registration.organisation_name, Registration.kept, Registration.state, Registration.event_id, Event.title,
+        Event.starts_at, Event.time_zone, Event.state.label("event_state"),
+    ).join(Event).where(or_(Registration.price > ZERO, *has_money), *which)  # fmt: skip
+    if not (rows := session.execute(query.order_by(Event.starts_at.desc(), Event.id, Registration.id)).all()):
+        return []
+    paid, code = moneys(session, *which), currency_of(session).code
+    return [
+        PlaceRow(
+            id=row.id, name=row.name, organisation_name=row.organisation_name, event_id=row.event_id, title=row.title,
+            party_ids=tuple(filter(None, (row.organisation_id, row.person_id))), currency=code,
+            held_on=row.starts_at.astimezone(ZoneInfo(row.time_zone)).date(), moneys=counted(paid[row.id]),
+            left=left_of(row.price, paid_of(paid[row.id]), row.kept, row.state, row.event_state),
+        )
+        for row in rows
+    ]  # fmt: skip
+
+
+def to_give_back(session: Session) -> tuple[PlaceRow, ...]:
+    """The places that hold money which is not the association's. Only those that may are read."""
+    came = union_all(*(
+        select(each.registration_id, each.amount).where(each.amount > ZERO) for each in (RegistrationPayment, BankMatch)
+    )).subquery()  # fmt: skip
+    may = select(Registration.id).join(Event).join(came, came.c.registration_id == Registration.id)
+    may = may.group_by(Registration.id, Event.state).having(or_(
+        func.sum(came.c.amount) > Registration.price, Registration.state.not_in(CHARGED),
+        Event.state == EventState.CANCELLED,
+    ))  # fmt: skip
+    return tuple(each for each in place_rows(session, Registration.id.in_(may.correlate(None))) if each.left < 0)
