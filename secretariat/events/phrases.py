@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from secretariat.base.formats import long_date
+from secretariat.base.formats import long_date, money
 from secretariat.base.i18n import N_, _
+from secretariat.events.rows.places import PlaceRow
 from secretariat.events.rows.tickets import ListSheet
 from secretariat.mailing.phrases.fields import with_common
 from secretariat.mailing.phrases.wordings import MergeField, Origin, Place, WordingKind
@@ -64,3 +65,11 @@ def doubt_text(sheet: ListSheet) -> str:
         return _("This file seems to be that of “{title}”, on {day}: is this the right event?",
                  title=sheet.named.title, day=long_date(sheet.named.starts_on))  # fmt: skip
     return ""
+
+
+def place_left_text(place: PlaceRow) -> str:
+    """What is left of a place, said away from its event."""
+    said = {"amount": money(abs(place.left), place.currency), "name": place.name, "title": place.title}
+    if place.left > 0:
+        return _("{name} owes {amount} for “{title}”", **said)
+    return _("{amount} to give back to {name} for “{title}”", **said)

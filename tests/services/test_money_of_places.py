@@ -29,3 +29,15 @@ def test_the_first_page_asks_for_a_refund_whatever_its_cause_and_until_it_is_mad
     take(app, *arrive(app, f"28/05/2027;VIR EMIS {first.name};90,00;"))
     app.tickets.keep_overpaid(second.id)
     assert asked() == []
+
+
+def test_the_record_and_the_search_know_what_a_firm_owes_and_paid_for_places(app: Application) -> None:
+    row = listed(app, "Nadia Nasri\nCéline Weber")[1]
+    firm = row.organisation_id or 0
+    assert flat(app.search.to_know(firm, row.person_id)[0].text) == f"{row.name} doit 45,00 € pour « {TITLE} »"
+    pay(app, row, 45, "transfer")
+    take(app, *arrive(app, "28/05/2027;VIR SEPA RECU COBALT SECURITE;;90,00"))
+    (line,) = (each for each in app.directory.record(firm).journal if each.key.startswith("place"))
+    assert ("90,00" in line.title, TITLE in line.detail) == (True, True)
+    assert [each.passage.place for each in app.search.find("90,00").answers] == [line.place]
+    assert not any("doit" in each.text for each in app.search.to_know(firm))

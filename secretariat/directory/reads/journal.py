@@ -29,6 +29,8 @@ from secretariat.directory.rows import NOTES_OF_RECORD, JournalLine, MemberSheet
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.reads.collecting import payments_for
 from secretariat.dues.records import Invoice
+from secretariat.events.reads.places import places_of
+from secretariat.events.rows.places import sums
 from secretariat.mailing.rules import TO_REDO
 from secretariat.meetings.decisions.records import Decision
 from secretariat.meetings.records import Meeting
@@ -51,6 +53,7 @@ def journal_of(
         *_done(session, party_id, zone),
         *_written(sheet, zone),
         *_payments(session, party_id, currency),
+        *_places(session, party_id, currency),
         *_invoices(session, party_id, currency),
         *_dues(sheet, currency),
         *_attended(sheet, on, zone),
@@ -148,6 +151,17 @@ def _payments(session: Session, party_id: int, currency: str) -> Iterator[Journa
             f"payment:{each.id}", Topic.MONEY, "euro", "bad" if fate else "ok", title.format(amount=amount),
             _joined(fate, _(METHODS[each.method]), payer, each.allocated_to, each.number), each.paid_on,
             text=_joined(each.cheque_number, each.reference, each.note), place=place,
+        )  # fmt: skip
+
+
+def _places(session: Session, party_id: int, currency: str) -> Iterator[JournalLine]:
+    for paid, places in sums(places_of(session, party_id)):
+        title = _("Payment of {amount} received") if paid.amount > 0 else _("{amount} refunded")
+        yield JournalLine(
+            f"place:{places[0].id}:{paid.on}:{paid.method}:{paid.amount}", Topic.MONEY, "euro", "ok",
+            title.format(amount=money(abs(paid.amount), currency)),
+            _joined(_(METHODS[paid.method]), places[0].title, ", ".join(each.name for each in places)), paid.on,
+            place=OneEvent(places[0].event_id),
         )  # fmt: skip
 
 

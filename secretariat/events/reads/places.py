@@ -38,6 +38,11 @@ def place_rows(session: Session, *which: ColumnElement[bool]) -> list[PlaceRow]:
     ]  # fmt: skip
 
 
+def places_of(session: Session, party_id: int) -> list[PlaceRow]:
+    """Those of a person, or of the people of an organisation."""
+    return place_rows(session, (Registration.organisation_id == party_id) | (Registration.person_id == party_id))
+
+
 def to_give_back(session: Session) -> tuple[PlaceRow, ...]:
     """The places that hold money which is not the association's. Only those that may are read."""
     came = union_all(*(

@@ -31,6 +31,7 @@ SOURCES: tuple[Reader, ...] = (
     people.guests,
     works.works,
     written.payments,
+    written.paid_places,
     written.mailings,
     meetings.woven_minutes,
 )

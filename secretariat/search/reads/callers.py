@@ -18,6 +18,8 @@ from secretariat.base.text import squeeze
 from secretariat.dues.reads import dues_of
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.rules import ZERO
+from secretariat.events.phrases import place_left_text
+from secretariat.events.reads.places import places_of
 from secretariat.events.records import Event, Registration
 from secretariat.events.rules import EXPECTED, NOT_COUNTED, RegistrationState
 from secretariat.meetings.proxies.records import Proxy
@@ -38,6 +40,7 @@ def to_know(session: Session, party_id: int, person_id: int | None, now: datetim
     return (
         *_promised(session, party_id, today),
         *_dues(session, party_id, today),
+        *_places(session, party_id, person_id or party_id, today),
         *_registrations(session, party_id, person_id or party_id, now, today),
         *_proxy(session, party_id, today),
         *_notes(session, party_id, today),
@@ -53,6 +56,13 @@ def _dues(session: Session, party_id: int, today: date) -> Iterator[ToKnow]:
         yield ToKnow("euro", "bad" if is_late else "warn", _("{amount} left to pay", amount=amount), when)
     elif dues:
         yield ToKnow("euro", "ok", _("Dues paid"), dues[0].label)
+
+
+def _places(session: Session, party_id: int, caller_id: int, today: date) -> Iterator[ToKnow]:
+    """What is left to pay for places, or to give back; those of the caller first."""
+    unsettled = (each for each in places_of(session, party_id) if each.left)
+    for place in sorted(unsettled, key=lambda each: caller_id not in each.party_ids)[:_EVENTS]:
+        yield ToKnow("euro", "warn", place_left_text(place), day_month(place.held_on, today))
 
 
 def _promised(session: Session, party_id: int, today: date) -> Iterator[ToKnow]:

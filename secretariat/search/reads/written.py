@@ -29,7 +29,9 @@ from secretariat.directory.places import (
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Payment
+from secretariat.events.reads.places import place_rows
 from secretariat.events.records import Event, NamedKind, Registration
+from secretariat.events.rows.places import sums
 from secretariat.mailing.records import Mailing
 from secretariat.meetings.records import Annex, MeetingDocument
 from secretariat.meetings.register.records import SignedPaper
@@ -107,6 +109,20 @@ def payments(session: Session, _now: datetime, _today: date) -> Iterator[Passage
         yield Passage(
             Group.PAYMENTS, place, source, sum_of(amount), joined(reference, note), detail, day,
             codes=(number, cheque) if cheque else (number,), about=f"{sort} {detail}",
+        )  # fmt: skip
+
+
+def paid_places(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
+    """The same of what was paid for places, or given back."""
+    sum_of, sort = cache(partial(money, currency=currency_of(session))), _("Payment")
+    for paid, places in sums(place_rows(session)):
+        first, names = places[0], ", ".join(each.name for each in places)
+        payer, amount = first.organisation_name or names, sum_of(abs(paid.amount))
+        detail = joined(payer, _(METHODS[paid.method]), first.title)
+        yield Passage(
+            Group.PAYMENTS, OneEvent(first.event_id), Source(payer, joined(first.title, names)),
+            amount if paid.amount > 0 else _("{amount} refunded", amount=amount), detail=detail, day=paid.on,
+            about=f"{sort} {detail} {names}",
         )  # fmt: skip
 
 
