@@ -15,8 +15,9 @@ from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import EnvironmentFault
 from secretariat.books.rows import Lack
-from secretariat.directory.places import Dues, Home, LateDues, NewPayment, OneMember
+from secretariat.directory.places import Dues, Home, LateDues, NewPayment, OneEvent, OneMember
 from secretariat.dues.rules import PaymentMethod
+from secretariat.events.commands import Register
 from secretariat.store.store import Store
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.dues.pile import PileView
@@ -24,6 +25,8 @@ from secretariat.ui.home.today import TodayRow
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.seats import elsewhere
 from tests.services.dues_sample import add_member, prepare, save_scale, terms
+from tests.services.test_event_places import pay as pay_place
+from tests.services.test_events import draft
 from tests.services.test_slips import cheque
 from tests.ui.forms import close_dialogs, members
 from tests.ui.hands import Hands
@@ -355,3 +358,24 @@ def test_who_comes_back_to_the_pile_begins_with_today(window: MainWindow, hands:
     hands.press("Esc")
     window.go_to(NewPayment())
     assert pile.row.paid_on.value() == today
+
+
+def test_a_place_that_is_owed_is_named_and_its_cheque_is_told_beside_the_slip(
+    window: MainWindow, pile: PileView, hands: Hands
+) -> None:
+    app, asked = an_app(window), list[object]()
+    prices = {"member_price": Decimal(25), "guest_price": Decimal(25)}
+    event_id = app.events.create_event(draft("Formation", NOON.date(), **prices))
+    app.events.register(Register(event_id=event_id, name="Luc Roy", organisation_id=CAILLOU))
+    settle(window)
+    enter(hands, "cai")
+    assert not pile.row.owed_place.isVisible()
+    enter(hands, "11", "cai")
+    assert said(pile, pile.row.name) == "Doit une place, pas de cotisation"
+    assert " ".join(pile.row.owed_place.text.text().split()) == "Luc Roy doit 25,00 € pour « Formation »"
+    window.context.go_to = asked.append
+    hands.click(pile.row.to_event)
+    assert (asked, pile.row.is_blank, pile.total.beside.isVisible()) == ([OneEvent(event_id)], True, False)
+    pay_place(app, app.events.registrations(event_id)[0], 25, "cheque")
+    settle(window)
+    assert (pile.total.beside.isVisible(), "25,00" in pile.total.beside.text()) == (True, True)

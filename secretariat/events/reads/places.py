@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, func, or_, select, union_all
@@ -9,11 +10,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.bank.records import BankMatch
 from secretariat.dues.reads.scales import currency_of
+from secretariat.dues.rules import PaymentMethod
 from secretariat.events.reads.tickets import moneys
 from secretariat.events.records import Event, Registration, RegistrationPayment
 from secretariat.events.rows.places import PlaceRow
 from secretariat.events.rules import CHARGED, EventState
-from secretariat.events.rules.tickets import ZERO, counted, left_of, paid_of
+from secretariat.events.rules.tickets import ZERO, counted, left_of, paid_of, unbanked
 
 
 def place_rows(session: Session, *which: ColumnElement[bool]) -> list[PlaceRow]:
@@ -54,3 +56,19 @@ def to_give_back(session: Session) -> tuple[PlaceRow, ...]:
         Event.state == EventState.CANCELLED,
     ))  # fmt: skip
     return tuple(each for each in place_rows(session, Registration.id.in_(may.correlate(None))) if each.left < 0)
+
+
+def owed_places(session: Session) -> dict[int, list[PlaceRow]]:
+    """By person and by organisation, the places that are still to be paid."""
+    found: dict[int, list[PlaceRow]] = {}
+    for place in place_rows(session, Registration.price > ZERO, Registration.state.in_(CHARGED)):
+        for party_id in place.party_ids if place.left > 0 else ():
+            found.setdefault(party_id, []).append(place)
+    return found
+
+
+def cheques_unseen(session: Session) -> list[Decimal]:
+    """The cheques that were noted for places, and that no line of the bank shows."""
+    noted = select(RegistrationPayment.registration_id).filter_by(method=PaymentMethod.CHEQUE).correlate(None)
+    paid = (each for its in moneys(session, Registration.id.in_(noted)).values() for each in unbanked(its))
+    return [each.amount for each in paid if each.method is PaymentMethod.CHEQUE and each.amount > 0]

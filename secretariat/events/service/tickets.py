@@ -39,6 +39,8 @@ class TicketsService(ListActions):
 
     late_pay_as_guests = reading(late_pay_as_guests)
     to_give_back = reading(places.to_give_back)
+    owed_places = reading(places.owed_places)
+    cheques_unseen = reading(places.cheques_unseen)
 
     def edit_registration(self, command: EditRegistration) -> None:
         """Correct who holds a place and what it costs. A name that is put right is looked for in the directory again.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from decimal import Decimal
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -14,11 +15,13 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import money
 from secretariat.base.i18n import N_, _, ngettext, pgettext
 from secretariat.base.money import currency
+from secretariat.directory.places import OneEvent
 from secretariat.dues.commands import CorrectPayment, RecordPayment
 from secretariat.dues.rows import PayerRow
 from secretariat.dues.rows.piles import Owing, PileLine, PileSheet, SlipRow
 from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.service.payments import PAID
+from secretariat.events.rows.places import PlaceRow
 from secretariat.store.changes import Changes
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -73,6 +76,9 @@ class PileView(QWidget):
         self._owings.shorter = self._after_payment
         self._ask_owings(None)
         self._ask()
+        self._places = Live(
+            self, context, lambda app: (app.tickets.owed_places(), app.tickets.cheques_unseen()), self._show_places
+        )
 
     def _build(self) -> None:
         self.back = icon_button("back", _("Back to the payments"), on=self.closed.emit, key="Esc")
@@ -97,6 +103,7 @@ class PileView(QWidget):
         typing.sent.connect(self._record)
         typing.changed.connect(self._say_totals)
         typing.method.value_changed.connect(self._say)
+        typing.event_asked.connect(lambda event_id: self._context.go_to(OneEvent(event_id)))
         typing.list_asked.connect(self._go_to_list)
         typing.payment_asked.connect(self.payment_asked)
         self.table.activated_row.connect(self.edit_record)
@@ -147,6 +154,11 @@ class PileView(QWidget):
     def _show_payers(self, payers: Sequence[PayerRow]) -> None:
         self._known.payers = payers
         self.row.name.look_up()
+
+    def _show_places(self, found: tuple[Mapping[int, Sequence[PlaceRow]], Sequence[Decimal]]) -> None:
+        self._known.places, self.total.of_places = found
+        self.row.judge()
+        self._say_totals()
 
     def _show_owings(self, found: tuple[Mapping[int, Owing], str]) -> None:
         is_first = self._known.owings is None

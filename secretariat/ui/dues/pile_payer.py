@@ -6,7 +6,7 @@ The proposals lie over the screen and never take the keyboard: no key of somebod
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from heapq import nsmallest
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QSize, Qt, Signal
@@ -19,6 +19,7 @@ from secretariat.base.near import near_names
 from secretariat.base.text import bare, search_words, squeeze
 from secretariat.dues.rows import PayerRow
 from secretariat.dues.rows.piles import Owing
+from secretariat.events.rows.places import PlaceRow
 from secretariat.ui import theme
 from secretariat.ui.dues.payer import begin_words, payer_words
 from secretariat.ui.icons import icon
@@ -35,6 +36,7 @@ class Known:
     payers: Sequence[PayerRow] = ()
     owings: Mapping[int, Owing] | None = None
     currency: str = "EUR"
+    places: Mapping[int, Sequence[PlaceRow]] = field(default_factory=dict)  # that are owed, by party
 
     def of(self, party_id: int | None) -> Owing:
         """What a member owes; nothing, of a stranger."""
@@ -173,7 +175,8 @@ class OwingEdit(QLineEdit):
     def _line(self, payer: PayerRow, *, is_near: bool) -> str:
         owing, title = self._known.of(payer.party_id), payer_words(payer)
         years = enumeration(list(dict.fromkeys(owing.labels[due_id] for due_id in owing.expected)))
-        detail = pgettext("column", "Dues {year}", year=years) if owing.dues else nothing_expected(owing)
+        detail = pgettext("column", "Dues {year}", year=years) if owing.dues else ""
+        detail = detail or nothing_expected(self._known, payer.party_id)
         if owing.paid_by and owing.dues:
             name = self._first.name if self._first.name in owing.paid_by else [*owing.paid_by][-1]
             detail = _("Paid for by {name} in {year}", name=name, year=str(owing.paid_by[name]))
@@ -217,6 +220,8 @@ class OwingEdit(QLineEdit):
             super().keyPressEvent(event)
 
 
-def nothing_expected(owing: Owing) -> str:
+def nothing_expected(known: Known, party_id: int) -> str:
     """Why a member has no due left to pay."""
-    return _("A cheque is kept for its dues already") if owing.owed else _("Owes nothing")
+    if known.of(party_id).owed:
+        return _("A cheque is kept for its dues already")
+    return _("Owes no dues, but a place") if party_id in known.places else _("Owes nothing")

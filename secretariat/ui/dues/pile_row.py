@@ -16,6 +16,7 @@ from secretariat.base.formats import money
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.dues.service.doubles import SameCheque, SamePayment
+from secretariat.events.phrases import place_left_text
 from secretariat.ui.dues.payment import MethodSegment
 from secretariat.ui.dues.pile_lines import TOP, LaterLine, OtherLine, below_titles
 from secretariat.ui.dues.pile_payer import Known, OwingEdit
@@ -40,6 +41,7 @@ class PileRow(Card):
     changed = Signal()
     list_asked = Signal()
     payment_asked = Signal(str)
+    event_asked = Signal(int)
 
     def __init__(self, known: Known, screen: QWidget, today: Callable[[], date]) -> None:
         super().__init__(margins=(16, 12, 16, 8), spacing=6)
@@ -67,6 +69,8 @@ class PileRow(Card):
         self.others: list[OtherLine] = []
         self.later, self.strip = LaterLine(today), ResultStrip("bad")
         self.see = button(_("See"), "link", on=lambda: self.payment_asked.emit(self._seen))
+        self.owed_place = ResultStrip("warn")
+        self.to_event = button(_("Open the event"), "link", on=self._open_event)
         self.also = button(_("Also for another member"), "link", icon="plus", on=self.add_other)
         self.keep = button(_("To be banked later"), "link", icon="clock", on=self.keep_for_later)
         self._held = Typed(method=PaymentMethod.CHEQUE, paid_on=None)  # what no control shows
@@ -81,7 +85,8 @@ class PileRow(Card):
         self._lines, self._keeping = column(spacing=6), boxed(row(self.keep, KeyCap("Alt+P")))
         self._links = boxed(column(line(), row(self.also, KeyCap("Alt+A"), 8, self._keeping, None), spacing=6))
         self.strip.add_action(self.see)
-        self.add(top, self._lines, self.later, self.strip, self._links)
+        self.owed_place.add_action(self.to_event)
+        self.add(top, self.owed_place, self._lines, self.later, self.strip, self._links)
         for control in (*self.fields, self.later.day, self.paid_on):
             self._watch(control)
         self.amount.value_changed.connect(self._forget_credit)
@@ -89,6 +94,14 @@ class PileRow(Card):
         self.name.dropped.connect(self._drop)
         self.later.closed.connect(lambda: self._close(self.later))
         self.method.value_changed.connect(self._edited)
+
+    def _open_event(self) -> None:
+        """The money is noted there: left in the row, it would be recorded once more."""
+        typed = self.typed()
+        if (place := typed.place(self._known)) is not None:
+            if not (typed.corrected or typed.others or self._known.of(typed.party_id).dues):
+                self.show_typed(Typed(method=typed.method, paid_on=typed.paid_on))
+            self.event_asked.emit(place.event_id)
 
     def _watch(self, control: QWidget) -> None:
         assert isinstance(control, QLineEdit)
@@ -171,6 +184,8 @@ class PileRow(Card):
             each.part_field.set_state("")
         self.fields[self.name].set_state(*of_member(known, typed.who, typed.own))
         self.fields[self.amount].set_state(*typed.of_amount(known))
+        owed = place_left_text(place) if (place := typed.place(known)) else ""
+        self.owed_place.set_result("warn", owed, _("The money of a place is noted in its event, not here."))
         self.fields[self.number].set_state("")
         self.fields[self.bank].set_state(*typed.of_bank(known))
         self.later.field.set_state("")

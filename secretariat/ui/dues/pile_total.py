@@ -62,6 +62,7 @@ class PileTotal(QObject):
         self._listed: object = None
         self._sheet: PileSheet | None = None
         self.gap = ZERO  # between the adding machine and what was typed
+        self.of_places: Sequence[Decimal] = ()  # cheques that no slip takes (decision 055)
         self.machine, self._small = MoneyEdit(), named(MoneyEdit(), _("Total of your calculator"), width=120)
         self._small.setPlaceholderText(_("Your total"))
         self._bars = StackBar(thickness=8), StackBar(thickness=8)
@@ -89,8 +90,9 @@ class PileTotal(QObject):
         self._kept_total = label()
         self._keeping = boxed(row(Picture("clock", "info"), self.kept, None, self._kept_total))
         self._bringing, self.checked = Section(), label("", "small", wrap=True)
+        self.beside, self._beside_bar = label("", "small", wrap=True), label("", "small", wrap=True)
         self._bringing.add(label(_("To bring to the bank"), "small"), row(self.to_bank, None, self.count),
-                           self._keeping, self.checked)  # fmt: skip
+                           self._keeping, self.checked, self.beside)  # fmt: skip
         self.waiting, self._waiting_total = label("", "medium", wrap=True), label("", "small")
         self.join = button(_("Join"), compact=True, on=self.join_asked.emit)
         self._waits, self._latest, self._slips = Section(), Section(_("Latest slips")), column(spacing=4)
@@ -114,6 +116,8 @@ class PileTotal(QObject):
         bar = Panel("surface", margins=(0,), spacing=0)
         figures = column(row(self._so_far, (self._said, 1)), self._bars[1], spacing=2)
         bar.add(line(), row(self._small, (figures, 1), self._join, self.more, self.prints[1], margins=(16, 8)))
+        self._beside_bar.setContentsMargins(16, 0, 16, 6)
+        bar.add(self._beside_bar)
         return bar
 
     def total(self) -> Decimal | None:
@@ -156,7 +160,18 @@ class PileTotal(QObject):
             part = BarPart(value=float(typed), token="warn_fill" if state == "warning" else "ok_fill", text="")
             each.set_parts([part] if typed else [], total=float(max(total or 1, typed)), sentence=self._so_far.text())
             each.setVisible(total is not None)
+        self._say_places(code, is_cheques=is_cheques)
         self._say_slip(sheet, lines, is_cheques=is_cheques, is_done=left == 0 and typing is None)
+
+    def _say_places(self, code: str, *, is_cheques: bool) -> None:
+        said = ngettext(
+            "{count} cheque for a place ({amount}) is on no slip and no statement: bank it separately.",
+            "{count} cheques for places ({amount}) are on no slip and no statement: bank them separately.",
+            len(self.of_places), amount=money(sum(self.of_places, ZERO), code),
+        )  # fmt: skip
+        for each in (self.beside, self._beside_bar):
+            each.setText(said)
+            each.setVisible(is_cheques and bool(self.of_places))
 
     def _say_slip(self, sheet: PileSheet, lines: Sequence[PileLine], *, is_cheques: bool, is_done: bool) -> None:
         code, waiting = sheet.currency, sheet.waiting

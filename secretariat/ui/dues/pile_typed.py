@@ -12,6 +12,7 @@ from secretariat.base.i18n import _
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.rows.piles import Owing, PileLine
 from secretariat.dues.rules import ZERO, Allotment, PaymentMethod, allocate
+from secretariat.events.rows.places import PlaceRow
 from secretariat.ui.dues.payer import payer_words
 from secretariat.ui.dues.pile_payer import Known, Who, nothing_expected
 
@@ -48,6 +49,14 @@ class Typed:
     def excess(self, known: Known) -> Decimal:
         """What a member pays beyond what it owes; the money of a stranger waits until it is known for whom."""
         return max(self.own - known.of(self.party_id).left, ZERO) if self.party_id is not None else ZERO
+
+    def place(self, known: Known) -> PlaceRow | None:
+        """The place that this money may be for, unless it is just what the dues ask."""
+        places, owing = known.places.get(self.party_id or 0, ()), known.of(self.party_id)
+        if owing.dues and self.own in (owing.amount, owing.left):
+            return None
+        same = (each for each in places if each.left in (self.own, self.excess(known)))
+        return next(same, places[0] if places and (self.excess(known) or not owing.dues) else None)
 
     def command(self, known: Known, *, is_another: bool) -> RecordPayment:
         """Once who, how much and when are known. Raises ``Invalid``."""
@@ -98,7 +107,8 @@ def of_member(known: Known, who: Who | None, amount: Decimal) -> Said:
         return "", ""
     owing = known.of(who.party_id)
     if not owing.dues:
-        return "warning", _("No member: to be matched") if who.party_id is None else nothing_expected(owing)
+        said = _("No member: to be matched") if who.party_id is None else nothing_expected(known, who.party_id)
+        return "warning", said
     parts = _shared(owing, amount).parts or owing.expected
     years = enumeration(list(dict.fromkeys(owing.labels[due_id] for due_id in parts)))
     owed = sum((due.balance for due in owing.dues if due.id in parts), ZERO)
