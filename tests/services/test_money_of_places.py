@@ -1,0 +1,43 @@
+"""The money of a place is told wherever money is asked about, and not only in its event."""
+
+from __future__ import annotations
+
+from secretariat.application import Application
+from secretariat.base.settings import Settings
+from secretariat.ui.home.page import Gathering
+from tests.services.bank_sample import arrive, take
+from tests.services.test_event_places import listed, pay
+
+TITLE = "Atelier Facture électronique"
+
+
+def flat(text: str) -> str:
+    return " ".join(text.split())
+
+
+def test_the_first_page_asks_for_a_refund_whatever_its_cause_and_until_it_is_made(app: Application) -> None:
+    def asked() -> list[str]:
+        return [flat(each.title) for each in Gathering(app, Settings()).sheet().lines if each.key.startswith("refund")]
+
+    event_id = listed(app, "Luc Roy\nZoé Lenoir")[0]
+    first, second = (pay(app, row, 90) for row in app.events.registrations(event_id))
+    assert asked() == []
+    app.events.cancel_registration(first.id)
+    assert asked() == [f"Rendre 90,00 € : {TITLE}"]
+    app.events.cancel_event(event_id)
+    assert asked() == [f"Rendre 180,00 € : {TITLE}"]
+    take(app, *arrive(app, f"28/05/2027;VIR EMIS {first.name};90,00;"))
+    app.tickets.keep_overpaid(second.id)
+    assert asked() == []
+
+
+def test_the_record_and_the_search_know_what_a_firm_owes_and_paid_for_places(app: Application) -> None:
+    row = listed(app, "Nadia Nasri\nCéline Weber")[1]
+    firm = row.organisation_id or 0
+    assert flat(app.search.to_know(firm, row.person_id)[0].text) == f"{row.name} doit 45,00 € pour « {TITLE} »"
+    pay(app, row, 45, "transfer")
+    take(app, *arrive(app, "28/05/2027;VIR SEPA RECU COBALT SECURITE;;90,00"))
+    (line,) = (each for each in app.directory.record(firm).journal if each.key.startswith("place"))
+    assert ("90,00" in line.title, TITLE in line.detail) == (True, True)
+    assert [each.passage.place for each in app.search.find("90,00").answers] == [line.place]
+    assert not any("doit" in each.text for each in app.search.to_know(firm))
