@@ -40,7 +40,7 @@ _REPORT = {
 _REQUEST = {
     "aims": "Aider 40 petites entreprises à mesurer puis à réduire l’empreinte de leur informatique en deux ans.",
     "description": "Un diagnostic d’une journée par entreprise, six ateliers, un guide publié.",
-    "public": "Entreprises de moins de 50 salariés", "volunteers": "32", "staff": "3",
+    "public": "Entreprises de moins de 50 salariés", "volunteers": "100", "staff": "3",
     "full_time": "100 % + 80 % + 80 % 6 mois", "signer": "Hélène Castan, déléguée générale",
 }  # fmt: skip
 
