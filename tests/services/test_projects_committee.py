@@ -71,6 +71,7 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
     assert "3,60" not in page
 
     minutes = plain(app.writing.draft_minutes(meeting))
+    assert minutes.count("Rapporteurs : ") == 5
     assert (minutes.count("labellise avec réserves le projet"), minutes.count("se déporte")) == (2, 1)
     for each in ("labellise le projet « Hydra »", "ajourne le projet « Koala »", "refuse le label au projet « Lynx »",
                  "lien avec Cierzo, porteur du projet", "6 présents ou représentés sur 8, pour 4 requis"):  # fmt: skip

@@ -9,7 +9,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from secretariat.association.rules import MeetingKind
-from secretariat.base.formats import date_text
+from secretariat.base.formats import date_text, enumeration
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.meetings.rules import Part
 from secretariat.meetings.rules.subjects import own_words
@@ -177,7 +177,7 @@ def _item_blocks(item: ItemFact, is_again: bool) -> tuple[str, ...]:
         return (heading(_("{title} (continued)", title=title)),)
     blocks = [heading(title)]
     if item.presenter:
-        blocks.append(_("Presented by: {name}.", name=inline(item.presenter)))
+        blocks.append(_presenters(item.presenter))
     if item.is_late:
         blocks.append(_late(item))
     return (*blocks, *literal_lines(own_words(item.details)))
@@ -256,3 +256,11 @@ def decision_blocks(decisions: tuple[DecisionFact, ...]) -> list[str]:
         for each in decisions
     ]
     return [heading(_("Decisions")), "\n".join(rows)]
+
+
+def _presenters(names: str) -> str:
+    """Several where « et » joins names: « Commission Emploi et formation » is one."""
+    first, _and, last = names.partition(enumeration(("", "")))
+    if first[:1].isupper() and last[:1].isupper():
+        return pgettext("several", "Presented by: {name}.", name=inline(names))
+    return _("Presented by: {name}.", name=inline(names))
