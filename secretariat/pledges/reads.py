@@ -92,7 +92,7 @@ def sheet(session: Session, pledge_id: int, on: date, only: int | None = None) -
         lines.append(SignatoryLine(
             id=key, signatures=given, commitment=commitment(given[0] if given else None, text.edition.number, on),
             is_member=key in members, is_counted=key in members or text.is_open, asked_on=asked.get(reader),
-            is_leaving=reader in leaving, **told,
+            leaving_in=leaving.get(reader), **told,
         ))  # fmt: skip
     return PledgeSheet(pledge=text, on=on, lines=tuple(sorted(lines, key=lambda each: (each.sort_key, each.id))))
 
@@ -140,13 +140,14 @@ def _but(row: Any, name: str) -> dict[str, Any]:
     return {key: value for key, value in row.items() if key != name}
 
 
-def _asked(session: Session, edition_id: int) -> tuple[dict[int | str, date], set[int | str]]:
-    """When the request to sign an edition last left, and for whom one is still to; by party, else by address."""
+def _asked(session: Session, edition_id: int) -> tuple[dict[int | str, date], dict[int | str, int]]:
+    """When the request to sign an edition last left, and the mailing of one still to; by party, else by address."""
     about = (Mailing.kind == ASKING, Mailing.about_table == Edition.__tablename__, Mailing.about_id == edition_id)
-    query = select(Message.party_id, Message.address, Message.state, Message.sent_on).join(Mailing).where(*about)
+    query = select(Message.party_id, Message.address, Message.state, Message.sent_on, Message.mailing_id)
+    query = query.join(Mailing).where(*about)
     found = [(row.party_id or row.address.casefold(), row) for row in session.execute(query.order_by(Message.sent_on))]
     return ({who: row.sent_on for who, row in found if row.state in REACHED and row.sent_on},
-            {who for who, row in found if row.state in ON_THE_WAY | STILL_HERE})  # fmt: skip
+            {who: row.mailing_id for who, row in found if row.state in ON_THE_WAY | STILL_HERE})  # fmt: skip
 
 
 def of_party(session: Session, party_id: int, on: date) -> tuple[tuple[PledgeRow, SignatoryLine], ...]:

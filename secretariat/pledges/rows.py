@@ -83,7 +83,11 @@ class SignatoryLine:
     representative: str = ""
     function: str = ""
     asked_on: date | None = None
-    is_leaving: bool = False  # a request is written, and nobody said yet that it left
+    leaving_in: int | None = None  # the mailing of a request of which nobody said yet that it left
+
+    @property
+    def is_leaving(self) -> bool:
+        return self.leaving_in is not None
 
     @property
     def signature(self) -> SignatureRow | None:

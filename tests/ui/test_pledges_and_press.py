@@ -173,3 +173,16 @@ def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(open
     assert (added.name, added.area) == ("Zoe Brun", known.area)
     hands.press("Del")
     assert "Zoe Brun" not in [each.name for each in page.part.list.model.rows]
+
+
+def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(opened: MainWindow) -> None:
+    page, app = pledges(opened), opened.context.opened
+    letters = app.pledge_papers.requests(page.pledge.id)
+    chosen = {each.party_id: (each.channel,) for each in letters.addressees if each.aside is None}
+    assert page.card.ask.text() == f"Solliciter {len(chosen)}"
+    mailing = app.write_out(letters, chosen, enclosures=(), held_s=600)
+    settle(opened)
+    assert page.card.ask.text() == "Voir l’envoi"
+    app.outbox.record_left(mailing)
+    settle(opened)
+    assert page.card.ask.text() == f"Relancer {len(to_ask(page))}"

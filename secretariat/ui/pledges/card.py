@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from secretariat.base.formats import NOTHING, number
 from secretariat.base.i18n import _, ngettext
+from secretariat.directory.places import AskingSignatures, OneMailing, Place
 from secretariat.pledges.phrases import edition_words, lobbying_words, tally
 from secretariat.pledges.rows import Lobbying, PledgeSheet
 from secretariat.pledges.rules import Commitment, PledgeKind
@@ -15,6 +16,19 @@ from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Card
+
+
+def asking(sheet: PledgeSheet) -> tuple[str, Place]:
+    """What the main button says and where it leads: it counts those whom the desk will have ticked."""
+    lines, desk = sheet.to_ask, AskingSignatures(sheet.pledge.id)
+    if not lines:
+        return _("Nobody to ask"), desk
+    if count := sum(not (each.asked_on or each.is_leaving) for each in lines):
+        return _("Ask {count} to sign", count=count), desk
+    if mailing_id := max(each.leaving_in or 0 for each in lines):
+        return _("See the mailing"), OneMailing(mailing_id)
+    ids = tuple(each.id for each in lines)
+    return _("Ask {count} again", count=len(ids)), AskingSignatures(sheet.pledge.id, ids)
 
 
 class PledgeCard(Card):
@@ -43,7 +57,7 @@ class PledgeCard(Card):
         self.detail.setText(
             " · ".join(filter(None, (edition_words(pledge.edition), pledge.edition.adopted_by, open_to)))
         )
-        self.ask.setText(_("Ask {count} to sign", count=len(to_ask)) if to_ask else _("Nobody to ask"))
+        self.ask.setText(asking(sheet)[0])
         self.ask.setEnabled(bool(to_ask))
         lines = {each: [line for line in sheet.lines if line.is_counted and line.commitment is each] for each in LOOKS}
         for each, found in lines.items():

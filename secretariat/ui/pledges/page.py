@@ -25,7 +25,7 @@ from secretariat.ui.live import Live
 from secretariat.ui.page import Page
 from secretariat.ui.pledges import forms
 from secretariat.ui.pledges.actions import PledgeActions, drop
-from secretariat.ui.pledges.card import PledgeCard
+from secretariat.ui.pledges.card import PledgeCard, asking
 from secretariat.ui.pledges.signatory import SignatorySheet
 from secretariat.ui.pledges.words import columns
 from secretariat.ui.widgets.basics import button, column, label, named, set_shown
@@ -119,7 +119,7 @@ class PledgesPage(Page):
         table.notes = lambda _rows: self._notes()
         self.list.search.left_down.connect(lambda: None if table.current_row() else table.step(1))
         self.list.shown_changed.connect(self._say_list)
-        card.ask.clicked.connect(lambda: self.context.go_to(AskingSignatures(self.pledge.id)))
+        card.ask.clicked.connect(lambda: self.context.go_to(asking(self.sheet)[1]) if self.sheet else None)
         card.publish.clicked.connect(lambda: drop(acts.publish_menu(), card.publish))
         card.more.clicked.connect(lambda: drop(acts.text_menu(), card.more))
         card.approaches.clicked.connect(lambda: self.note_approach())
