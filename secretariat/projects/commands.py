@@ -18,7 +18,10 @@ _NEGATIVE = N_("Type an amount above zero, or leave the field empty.")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveProject:
-    """Add a project, or change the one with ``project_id``; ``partners`` are names, of members or of anybody."""
+    """Add a project, or change the one with ``project_id``; ``partners`` are names, of members or of anybody.
+
+    A new one may present again that of ``follows_id``, which ends if it was adjourned.
+    """
 
     title: str
     carrier_id: int | None
@@ -29,6 +32,7 @@ class SaveProject:
     budget: Decimal | None = None
     asked: Decimal | None = None
     received_on: date | None = None
+    follows_id: int | None = None
     project_id: int | None = None
     version: int | None = None
 

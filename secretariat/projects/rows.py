@@ -200,6 +200,11 @@ class ProjectRow:
         return Stage.CLOSED if is_over else Stage.FOLLOWED
 
     @property
+    def adjournment(self) -> OpinionRow | None:
+        """The opinion that adjourned it, once notified, while it waits to come back."""
+        return self.current if self.stage is Stage.READY else None
+
+    @property
     def follow_up_on(self) -> date | None:
         """When news are next due."""
         if self.stage is not Stage.FOLLOWED or self.label is None:

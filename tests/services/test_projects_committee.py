@@ -301,3 +301,16 @@ def test_the_letter_cannot_depart_from_what_was_voted(app: Application, committe
         committee.write(project, Opinion.RESERVES, "Le calendrier.")
     assert set(refused.value.errors) == {"advice"}
     assert app.projects.save_project(committee.command(closes_on=date(2027, 7, 1), summary="Eau", project_id=project))
+
+
+def test_an_adjourned_project_ends_when_it_is_presented_again(app: Application, committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()), Opinion.ADJOURNED)
+    again = committee.command(call_title="France 2030", follows_id=project)
+    app.projects.save_project(again)
+    assert app.projects.project(project).stop is None
+    committee.open()
+    committee.vote(project)
+    committee.send(app.projects.notifications(committee.current(project).meeting_id))
+    assert_undoable(app, lambda: app.projects.save_project(again))
+    old = app.projects.project(project)
+    assert (old.stage, state_text(old)) == (Stage.CLOSED, "Présenté à nouveau")

@@ -29,6 +29,7 @@ class Stop(Labelled):
     INADMISSIBLE = "inadmissible", N_("Not admissible")
     GIVEN_UP = "given_up", N_("Withdrawn by its carrier")
     WITHDRAWN = "withdrawn", N_("Label withdrawn")
+    SUPERSEDED = "superseded", N_("Presented again")
 
 
 class Advance(Labelled):

@@ -73,6 +73,9 @@ class FileActions(Actions):
             tied = tied_people(unit.session, project, self._today(unit))
             if before is not None:
                 _refuse_tied(before, tied)
+            if command.follows_id is not None and row_of(unit, command.follows_id).adjournment:
+                old = unit.get(Project, command.follows_id)
+                old.stop, old.stopped_on, old.stop_reason = Stop.SUPERSEDED, self._today(unit), command.call_title
             follow_file(unit, project.id)
             return project.id
 

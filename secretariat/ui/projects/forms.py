@@ -122,9 +122,15 @@ class Forms:
         known = None if is_copy else project
         if known is None:
             values |= {"received_on": loaded.today, "call_title": "", "closes_on": None}
+        follows = project if is_copy else None
+        if follows and (given := follows.adjournment):
+            said = _("Adjourned on {date}, for the call “{call}”.", date=date_text(given.given_on),
+                     call=follows.call_title)  # fmt: skip
+            values["summary"] = f"{follows.summary}\n{said}".strip()
         self._page.edit(
             form, values,
-            lambda typed: SaveProject(**typed, **naming("project_id", known)),
+            lambda typed: SaveProject(**typed, **naming("project_id", known),
+                                      follows_id=follows.id if follows else None),
             self._service.save_project, title=_("Edit the file") if known else _("New project"), then=then,
             draft=f"project:{known.id}" if known else f"project:new:{project.id if project else ''}",
         )  # fmt: skip
@@ -254,7 +260,7 @@ class Forms:
 
     def stop(self, project: ProjectRow) -> None:
         form = Form()
-        stops = [each for each in Stop if (each is Stop.WITHDRAWN) == (project.label is not None)]
+        stops = [Stop.WITHDRAWN] if project.label else [Stop.INADMISSIBLE, Stop.GIVEN_UP]
         form.add("stop", _("State"), ComboField([(each, _(each.label)) for each in stops]), 8)
         form.add("on", _("Day"), self._day(Tense.PAST), 4, required=True)
         form.add("reason", _("Reason"), QPlainTextEdit(), required=True)
