@@ -15,6 +15,7 @@ from secretariat.subsidies.rules import Standing
 from secretariat.subsidies.rules.papers import Paper
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.subsidies.dossier import DossierDialog
+from secretariat.ui.subsidies.forms import newness
 from secretariat.ui.subsidies.view import SubsidiesView
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.ui.forms import open_form
@@ -180,3 +181,9 @@ def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
     settle(opened)
     assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (False, True)
     dialog.reject()
+
+
+def test_the_beginning_of_a_known_name_is_doubted() -> None:
+    check = newness(["Salon du numérique"], "Nouvelle")
+    assert check("Salon") == ("warning", "Nouvelle, ou «\xa0Salon du numérique\xa0»\u202f?")
+    assert (check("salon du numerique"), check("Forum")) == (None, ("help", "Nouvelle"))

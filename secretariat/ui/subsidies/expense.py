@@ -54,7 +54,7 @@ def open_expense(page: Page, sheet: SubsidySheet, actions: Sequence[str], cost: 
     form.add("planned", _("Forecast for this action"), MoneyEdit(currency=row.currency), 4)
     form.add("percent", _("Share of this action, in %"), CountEdit(PERCENT), 4, required=True, missing=_(PERCENT))
     for at in range(count):
-        form.add(f"action{at}", _("Other action"), name_field(others, _("Other action")), 8,
+        form.add(f"action{at}", _("Other action"), name_field(others, _("Other action"), takes_match=True), 8,
                  check=newness(actions, _("A new action")))
         form.add(f"percent{at}", _("Its share, in %"), CountEdit(PERCENT), 4)
     told = ResultStrip()
@@ -94,7 +94,7 @@ def open_expense(page: Page, sheet: SubsidySheet, actions: Sequence[str], cost: 
     form.changed.connect(add_up)
     dialog = FormDialog(
         page, form, title=_("Change the expense") if cost else _("Add an expense"), subtitle=row.title, verb=_("Save"),
-        make=make, send=service.save_expense, size=QSize(720, 350 + 63 * (count + (len(years) > 1))),
+        make=make, send=service.save_expense, size=QSize(720, 350 + 84 * (count + (len(years) > 1))),
         draft_name=f"subsidy-expense:{row.id}:{cost.id if cost else 'new'}",
     )  # fmt: skip
     dialog.body.insertWidget(1, told)

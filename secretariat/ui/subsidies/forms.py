@@ -30,17 +30,25 @@ from secretariat.ui.widgets.values import CountEdit, MoneyEdit
 _YEAR, PERCENT = N_("Type a year in four figures."), N_("Type a whole percentage, from 1 to 100.")
 
 
-def name_field(known: Sequence[str], name: str) -> QLineEdit:
-    """A name, with those that are known proposed while it is typed."""
+def name_field(known: Sequence[str], name: str, *, takes_match: bool = False) -> QLineEdit:
+    """A name, with those that are known proposed while it is typed; with ``takes_match`` Tab takes the only one."""
     made = QLineEdit()
-    made.setCompleter(completion(known, made, name))
+    made.setCompleter(completion(known, made, name, is_closed=takes_match))
     return made
 
 
 def newness(known: Sequence[str], said: str) -> Check:
     """A check that tells when a name is not known yet: a slip would part what belongs together."""
-    names = {bare(each) for each in known}
-    return lambda typed: ("help", said) if names and bare(typed) not in names else None
+    names = {bare(each): each for each in known}
+
+    def check(typed: str) -> tuple[str, str] | None:
+        if not names or bare(typed) in names:
+            return None
+        if near := next((name for key, name in names.items() if bare(typed) in key), None):
+            return "warning", _("{new}, or “{name}”?", new=said, name=near)
+        return "help", said
+
+    return check
 
 
 def add_removal(page: Page, dialog: FormDialog, text: str, remove: Callable[[], object]) -> None:
