@@ -119,7 +119,7 @@ class PledgesPage(Page):
         table.notes = lambda _rows: self._notes()
         self.list.search.left_down.connect(lambda: None if table.current_row() else table.step(1))
         self.list.shown_changed.connect(self._say_list)
-        card.ask.clicked.connect(lambda: self.sheet and self.context.go_to(asking(self.sheet)[1]))
+        card.ask.clicked.connect(lambda: self.context.go_to(asking(self.sheet)[1]) if self.sheet else None)
         card.publish.clicked.connect(lambda: drop(acts.publish_menu(), card.publish))
         card.more.clicked.connect(lambda: drop(acts.text_menu(), card.more))
         card.approaches.clicked.connect(lambda: self.note_approach())

@@ -259,7 +259,8 @@ def decision_blocks(decisions: tuple[DecisionFact, ...]) -> list[str]:
 
 
 def _presenters(names: str) -> str:
-    """Several where a name follows « et »: « Commission Emploi et formation » is one."""
-    if names.partition(enumeration(("", "")))[2][:1].isupper():
+    """Several where « et » joins names: « Commission Emploi et formation » is one."""
+    first, _and, last = names.partition(enumeration(("", "")))
+    if first[:1].isupper() and last[:1].isupper():
         return pgettext("several", "Presented by: {name}.", name=inline(names))
     return _("Presented by: {name}.", name=inline(names))
