@@ -10,7 +10,6 @@ from typing import Any, Self
 
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _
-from secretariat.mailing.phrases.fields import reader_values
 from secretariat.mailing.phrases.wordings import own_fields_in
 from secretariat.mailing.printing import WrittenLetters
 from secretariat.mailing.rows import Addressee, File
@@ -41,13 +40,15 @@ class MemberLetters(WrittenLetters):
         is_blank = bool(self.wording.hint) and self.wording.hint in body
         return replace(made, obstacle=_("Write your message first: “Change the text”.") if is_blank else "")
 
+    def is_member(self, addressee: Addressee) -> bool:
+        return addressee.party_id not in self.strangers
+
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         joined_on, category = self.since.get(addressee.party_id, (None, ""))
         values = {"joined_on": date_text(joined_on) if joined_on else "", "category": category}
         held = self.extras.get(addressee.party_id, {})
         values |= {name: extra_text(held[title]) if title in held else "" for name, title in self._own.items()}
-        is_stranger = addressee.party_id in self.strangers
-        return values | (reader_values(self.readers[addressee.party_id], (), is_member=False) if is_stranger else {})
+        return values
 
     @cached_property
     def _own(self) -> dict[str, str]:

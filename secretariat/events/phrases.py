@@ -29,6 +29,9 @@ _FIELDS = with_common({
     "event_places": MergeField(
         label=N_("Number of places"), if_so=N_("places are limited"), if_not=N_("places are not limited")
     ),
+    "participant": MergeField(label=N_("Name of the participant"), is_personal=True),
+    "price_account": MergeField(label=N_("Price, received and left"), is_personal=True),
+    "how_to_pay": MergeField(label=N_("How to pay for the place")),
     "price_due": MergeField(
         label=N_("Price to pay"), is_personal=True,
         if_so=N_("there is a price to pay"), if_not=N_("there is nothing to pay"),

@@ -176,6 +176,10 @@ class WrittenLetters(Correspondence):
     def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
         return replace(self, stationery=replace(self.stationery, signatories=signers))
 
+    def is_member(self, addressee: Addressee) -> bool:
+        """Whether he is greeted as one."""
+        return True
+
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """The merge fields that only this kind of letter has."""
         return {}
@@ -199,7 +203,7 @@ class WrittenLetters(Correspondence):
     def values(self, addressee: Addressee) -> Mapping[str, Any]:
         return {
             **association_values(self.stationery.association, self.stationery.on),
-            **reader_values(self.readers[addressee.party_id], self._facts),
+            **reader_values(self.readers[addressee.party_id], self._facts, is_member=self.is_member(addressee)),
             **self.own_values(addressee),
         }
 
@@ -214,7 +218,7 @@ class WrittenLetters(Correspondence):
         sheet, reader = self.stationery, self.readers[addressee.party_id]
         values = {**self.values(addressee), "by_email": by_email}
         if by_email and addressee.email.casefold() in self._shared:
-            values |= reader_values(replace(reader, civility=""), ())
+            values |= reader_values(replace(reader, civility=""), (), is_member=self.is_member(addressee))
         values = known(self.wording, values)
         return Letter(
             subject=one_line(self.subject, values),

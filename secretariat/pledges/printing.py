@@ -12,7 +12,6 @@ from secretariat.base.formats import date_text, short_date
 from secretariat.base.i18n import _
 from secretariat.base.paths import safe_file_name
 from secretariat.documents.pledges import SigningSheet, Wall, write_signing_sheets
-from secretariat.mailing.phrases.fields import reader_values
 from secretariat.mailing.printing import WrittenLetters
 from secretariat.mailing.rows import Addressee, File
 from secretariat.pledges.phrases import count_words, edition_words, public_signer, signer_words, unnamed_words
@@ -71,11 +70,13 @@ class PledgeLetters(WrittenLetters):
     def _lines(self) -> Mapping[int, SignatoryLine]:
         return {each.id: each for each in self.sheet.lines}
 
+    def is_member(self, addressee: Addressee) -> bool:
+        return self._lines[addressee.party_id].is_member
+
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         pledge, line = self.sheet.pledge, self._lines[addressee.party_id]
         signed = line.signature
         return {
-            **({} if line.is_member else reader_values(self.readers[line.id], (), is_member=False)),
             "pledge": pledge.title,
             "pledge_version": str(pledge.edition.number),
             "pledge_date": date_text(pledge.edition.dated_on),

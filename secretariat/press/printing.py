@@ -15,7 +15,6 @@ from secretariat.base.paths import safe_file_name
 from secretariat.base.text import unbroken
 from secretariat.documents.letter_parts import Letter, Part, Words
 from secretariat.documents.release import ReleasePaper, write_release
-from secretariat.mailing.phrases.fields import reader_values
 from secretariat.mailing.phrases.wordings import Place
 from secretariat.mailing.printing import WrittenLetters
 from secretariat.mailing.rows import Addressee, File
@@ -65,10 +64,12 @@ class ReleaseLetters(WrittenLetters):
         write_release(page, self.head, self._paper)
         return File(name=f"{safe_file_name(self.known_as)}.pdf", content=page.getvalue())
 
+    def is_member(self, addressee: Addressee) -> bool:
+        return False
+
     def own_values(self, addressee: Addressee) -> Mapping[str, Any]:
         at = self.release.embargo_at if self.release.is_embargoed else None
-        said = {"release": self.release.title, "embargo": embargo_words(at) if at else ""}
-        return reader_values(self.readers[addressee.party_id], (), is_member=False) | said
+        return {"release": self.release.title, "embargo": embargo_words(at) if at else ""}
 
     def part_at(self, place: Place, addressee: Addressee) -> Part | None:
         paper = self._paper

@@ -14,7 +14,7 @@ from secretariat.base.errors import Invalid
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.commands import Register
 from secretariat.events.commands.tickets import EditRegistration, NotePayment, Renaming, SetOffers, TakeList
-from secretariat.events.phrases import REGISTRATION
+from secretariat.events.phrases import REGISTRATION, REMINDER
 from secretariat.events.rows import RegistrationRow
 from secretariat.events.rules.tickets import Offer
 from secretariat.events.service.tickets import NothingToKeep
@@ -160,3 +160,20 @@ def test_a_confirmation_goes_to_those_who_are_named_and_asks_only_what_is_left(a
     letters = app.event_letters.about(event_id, REGISTRATION.name, added)
     asked = {letters.people[each.party_id].name: letters.own_values(each)["price_due"] for each in letters.addressees}
     assert asked == {"Sophie Évrard": "", "Pauline Quéré": "45,00\u00a0€"}
+
+
+def test_a_letter_names_whose_place_it_is_and_tells_the_whole_price(app: Application) -> None:
+    event_id = workshop(app, capacity=1)
+    app.tickets.take_list(of_file(event_id, HELLOASSO, TWELVE[2]))
+    app.events.register(Register(event_id=event_id, name="Oscar Neuville", email="pauline@brume.example"))
+
+    def written(kind: str) -> list[str]:
+        letters = app.event_letters.about(event_id, kind)
+        return [str(letters.letter(each, by_email=True).parts).replace("\\xa0", " ") for each in letters.addressees]
+
+    confirmed, waiting = written(REGISTRATION.name)
+    assert "Oscar Neuville" in waiting
+    assert "cher adhérent" not in waiting
+    assert "la personne nommée ci-dessous est sur la liste d’attente" in waiting
+    assert "90,00 €, dont 45,00 € déjà reçus : il reste 45,00 €. Merci de régler" in confirmed
+    assert "Pauline Quéré" in written(REMINDER.name)[0]
