@@ -319,6 +319,8 @@ def test_a_signed_sheet_is_gone_down_with_the_space_bar_in_its_own_order(
     assert [(each.name, each.state is RegistrationState.PRESENT) for each in page.panel.door.model.shown_rows()] == [
         ("Zoé Aubert", True), ("Bruno Martin", False), ("Alice Zeller", True)
     ]  # fmt: skip
+    hands.press("Home", "Space", "Space", "Space")
+    assert app.events.sheet(past).row.counts.present == 3, "who was present stays so"
 
 
 def test_who_came_for_the_morning_is_checked_in_again_after_lunch(
@@ -337,3 +339,23 @@ def test_who_came_for_the_morning_is_checked_in_again_after_lunch(
     hands.click(door.result.next)
     hands.wait()
     assert len(app.attendance.sheet(made).attended[luc]) == 2
+
+
+def test_a_low_panel_shows_its_people_and_opens_on_who_was_looked_for(
+    qtbot: QtBot, look: Theme, hands: Hands, app: Application
+) -> None:
+    (made,) = app.events.add_events_in_bulk([event(DAY + timedelta(days=7), "Dîner", EventKind.OTHER, hour=19)])
+    for end in "abcdefgh":
+        app.events.register(Register(event_id=made, name=f"Luc Roy{end}"))
+    ids = sorted(each.id for each in app.events.registrations(made))
+    page = show(qtbot, look, app, (910, 420)).page
+    page.go_to(OneEvent(made, ids[-1]))
+    hands.wait(300)
+    people, bar = page.panel.door.people, page.panel.scroller.verticalScrollBar()
+    assert (people.current_row().id, bar.maximum()) == (ids[-1], 0)
+    assert people.viewport().rect().contains(people.visualRect(people.currentIndex()).center())
+    assert (room := people.height()) >= 88
+    hands.click(page.panel.details)
+    assert people.height() < room
+    hands.type("luc", page.panel.door.field)
+    assert people.height() == room

@@ -213,9 +213,10 @@ class Events(Place):
 
 @dataclass(frozen=True)
 class OneEvent(Events):
-    """An event, with the cursor where names are typed."""
+    """An event, with the cursor where names are typed, or on one of its people."""
 
     event_id: int
+    registration_id: int | None = None
 
 
 @dataclass(frozen=True)

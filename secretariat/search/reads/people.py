@@ -111,14 +111,15 @@ def guests(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
     zone = ZoneInfo(time_zone(session))
     query = (
         select(Registration.name, Registration.organisation_name, Registration.email, Event.id, Event.title,
-               Event.starts_at)
+               Event.starts_at, Registration.id)
         .join(Event, Event.id == Registration.event_id)
         .where(Registration.person_id.is_(None), Registration.state != RegistrationState.CANCELLED)
         .order_by(Event.starts_at, Registration.id)
     )  # fmt: skip
-    for name, firm, email, event_id, title, starts_at in {row[:3]: row for row in session.execute(query)}.values():
+    latest = {row[:3]: row for row in session.execute(query)}
+    for name, firm, email, event_id, title, starts_at, id_ in latest.values():
         detail = joined(firm, _("on the list of “{title}”", title=title))
         yield Passage(
-            Group.PEOPLE, OneEvent(event_id), Source(name, detail), name, detail=detail, about=firm, email=email,
+            Group.PEOPLE, OneEvent(event_id, id_), Source(name, detail), name, detail=detail, about=firm, email=email,
             day=starts_at.astimezone(zone).date(), standing=Standing.FORMER,
         )  # fmt: skip

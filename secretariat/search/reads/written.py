@@ -85,11 +85,11 @@ def notes(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
     for party_id, name, text, extra in session.execute(kept):
         fields = (_("{name}: {value}", name=extra_title(key), value=extra_text(value)) for key, value in extra.items())
         yield _noted(OneMember(party_id), name, _("On the record"), "\n".join((text, *fields)))
-    remarks = select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.note)
-    for id_, title, at, name, text in session.execute(
+    remarks = select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.note, Registration.id)
+    for id_, title, at, name, text, whose in session.execute(
         remarks.join(Event, Event.id == Registration.event_id).where(Registration.note != "")
     ):
-        yield _noted(OneEvent(id_), title, _("Registration"), text, at.astimezone(zone).date(), name)
+        yield _noted(OneEvent(id_, whose), title, _("Registration"), text, at.astimezone(zone).date(), name)
 
 
 def payments(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QFocusEvent, QKeyEvent
-from PySide6.QtWidgets import QApplication, QBoxLayout, QWidget
+from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
 
 from secretariat.association.rules.codes import is_card_number, is_code
 from secretariat.base import formats
@@ -62,7 +62,8 @@ class Door(QWidget):
         self.people = RowsView(self.model, row_height=44, lead=12, name=_("People"))
         self.people.setSelectionMode(RowsView.SelectionMode.SingleSelection)
         self.people.horizontalHeader().hide()
-        self.people.setMinimumHeight(132)
+        self.people.setMinimumHeight(44)
+        self.people.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)  # it scrolls by itself
         self.empty = label("", "small", wrap=True)
         self.empty.setContentsMargins(16, 12, 16, 12)
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
@@ -314,6 +315,13 @@ class Door(QWidget):
         if not (self._is_over() and self.people.hasFocus()):
             self.field.setFocus()
 
+    def enter(self, registration_id: int | None) -> None:
+        """Put the cursor on somebody, or else where names are typed."""
+        if registration_id is not None:
+            self.field.clear()
+        is_found = registration_id is not None and self.people.select_id(registration_id)
+        (self.people if is_found else self.field).setFocus()
+
     def _go_to_people(self) -> None:
         if self.model.shown_count():
             self.people.setFocus()
@@ -332,7 +340,8 @@ class Door(QWidget):
             self.field.setText(typed)
             return True
         if watched is self.people and typed == " " and self._is_over() and (chosen := self.people.current_row()):
-            self._toggle(chosen)
+            if chosen.state not in (RegistrationState.PRESENT, RegistrationState.CANCELLED):
+                self._check_in(chosen)
             self.people.step(1)
             return True
         if watched is self.people and kind in (QEvent.Type.FocusIn, QEvent.Type.KeyPress):

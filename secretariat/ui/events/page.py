@@ -110,7 +110,8 @@ class EventsPage(EventSides, TakesScans):
 
     def go_to(self, place: Place) -> None:
         match place:
-            case OneEvent(event_id):
+            case OneEvent(event_id, registration_id):
+                self._sought = registration_id
                 self.show_record(event_id)
             case NewEvent(body_id):
                 self.live.when_shown(lambda: self._create_on(self.month.day, body_id))

@@ -5,12 +5,14 @@ from __future__ import annotations
 from datetime import date
 
 from PySide6.QtCore import QPoint, Signal
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.directory.places import WritingToGuests
 from secretariat.events.rows import EventRow, EventSheet
 from secretariat.events.rules import EventKind, EventStatus, RegistrationState
+from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.draw import BarPart
 from secretariat.ui.events import words
@@ -18,11 +20,13 @@ from secretariat.ui.events.attendance import open_badges, open_half_days
 from secretariat.ui.events.door import Door
 from secretariat.ui.events.people import TABLES
 from secretariat.ui.online.drops import VoteDrops
+from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import Picture, Pill, boxed, button, column, icon_button, label, line, row
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.panels import Panel, SidePanel
 
 WIDTH = 392
+_LOW = 510  # below this height, the place, the prices and the figures leave no room for three people
 
 
 class EventPanel(SidePanel):
@@ -47,8 +51,12 @@ class EventPanel(SidePanel):
         self._where_row = boxed(row(Picture("pin", "text2", 16), 2, self._where, spacing=6))
         self._price = label("", wrap=True)
         self._price_row = boxed(row(Picture("euro", "text2", 16), 2, self._price, spacing=6))
+        self._is_unfolded = False
+        self._in_short = label("", "small", wrap=True)
+        self.details = button("", "link", compact=True, on=self._turn_details, tip=_("Place, prices and figures"))
         self._fill()
         self.door = Door(context)
+        self.door.field.textEdited.connect(lambda _text: self._fold(False))
         self.body.add(line(), (self.door, 1))
         for target in (self, self.door.field):
             VoteDrops(target, lambda paths: self.door.take(paths[0]), lambda: self.door.takes_lists, TABLES)
@@ -69,7 +77,8 @@ class EventPanel(SidePanel):
         for said in (self._when, self._where, self._price):
             said.setSizePolicy(said.sizePolicy().horizontalPolicy(), said.sizePolicy().Policy.Preferred)
         when = row(Picture("clock", "text2", 16), 2, (self._when, 1), spacing=6)
-        identity.add(self._title, when, self._where_row, self._price_row)
+        facts = boxed(column(self._where_row, self._price_row, spacing=2))
+        identity.add(row((self._title, 1), self.details), when, self._in_short, facts)
         figures = row(spacing=0)
         self._figures: dict[str, tuple[QLabel, QLabel]] = {}
         tones = {"registered": "", "present": "ok", "expected": "", "excused": "", "waiting": "warn"}
@@ -80,7 +89,26 @@ class EventPanel(SidePanel):
         self._bar = StackBar(thickness=8)
         counts = Panel("surface", margins=(16, 8, 16, 12), spacing=8)
         counts.add(figures, self._bar)
-        self.body.add(identity, line(), counts)
+        rule = line()
+        self.body.add(identity, rule, counts)
+        self._folding = (facts, rule, counts)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fold(self._is_unfolded)
+
+    def _turn_details(self) -> None:
+        self._fold(not self._is_unfolded)
+
+    def _fold(self, is_unfolded: bool) -> None:
+        """In a low window the people come first, and the rest is one click away."""
+        self._is_unfolded, is_low = is_unfolded, self.height() < theme.current().px(_LOW)
+        for part in self._folding:
+            part.setVisible(is_unfolded or not is_low)
+        self._in_short.setVisible(is_low and not is_unfolded)
+        self.details.setText(pgettext("event", "Fold") if is_unfolded else pgettext("event", "Details"))
+        self.details.setVisible(is_low)
+        set_prop(self.door.field, large=not is_low)
 
     def set_sheet(self, sheet: EventSheet) -> None:
         """Show an event."""
@@ -139,6 +167,7 @@ class EventPanel(SidePanel):
             figure.setText(str(count))
             under.setText(word)
             said.append(f"{count} {word}")
+        self._in_short.setText(" · ".join(f"{count} {word}" for _name, count, word in shown if count) or said[0])
         if counts.present or is_over or event.status is EventStatus.RUNNING:
             total, parts = counts.registered, [
                 BarPart(value=counts.present, token="ok_fill", text=shown[1][2]),

@@ -35,6 +35,7 @@ class EventSides(Page):
         self._chosen: int | None = None
         self._asked: int | None = None
         self._is_entering = False
+        self._sought: int | None = None
         self.month = MonthView(self.context.today())
         self.views = EventViews(self.month, lambda entry: heading(entry, self._today))
         self.panel = EventPanel(context)
@@ -70,7 +71,8 @@ class EventSides(Page):
             self._asked = None
         if self._is_entering:
             self._is_entering = False
-            self.panel.door.field.setFocus()
+            self.panel.door.enter(self._sought)
+            self._sought = None
 
     def _sheet_gone(self, _refusal: Refusal) -> None:
         self._close_panel()
