@@ -147,3 +147,27 @@ def test_the_only_firm_that_is_offered_is_taken(page: MembersPage, hands: Hands,
     hands.press(key)
     assert front(hands).form.value("organisation_id") == joined.id
     front(hands).reject()
+
+
+def test_among_several_firms_the_list_stays_and_the_chosen_one_is_told_at_once(page: MembersPage, hands: Hands) -> None:
+    open_change(page, page.app.members.member(firms(page)[0].id).contacts[0].id)
+    form = front(hands).form
+    asked, top = form.fields["organisation_id"], form.fields["since"].y()
+    hands.type("e")
+    form.validate("organisation_id")
+    assert "une partie" in asked.message
+    hands.press("Return")
+    assert asked.control.completer().popup().isVisible()
+    hands.press("Down", "Return")
+    assert (asked.state, form.fields["since"].y()) == ("ok", top)
+    front(hands).reject()
+
+
+def test_enter_in_the_search_compares_with_the_record_that_looks_chosen(page: MembersPage, hands: Hands) -> None:
+    page.actions_.merge_with(firms(page)[0])
+    picker = front(hands)
+    hands.type("a")
+    assert picker.model.rowCount() > 1
+    hands.press("Return")
+    assert isinstance(front(hands), MergeDialog)
+    front(hands).reject()

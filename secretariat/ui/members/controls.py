@@ -22,6 +22,7 @@ from secretariat.ui.widgets.values import CountEdit
 
 Reader = Callable[[str], Any]
 _UNKNOWN = N_("No member has this name: choose one from the list, or leave the field empty.")
+_PART = N_("This is only a part of a name: type on, and choose from the list.")
 
 
 class CodeEdit(QLineEdit):
@@ -120,7 +121,8 @@ class MemberField(QLineEdit):
             return self._kept[0]
         found = self._ids.get(typed)
         if found is None:
-            raise Refusal(self._unknown)
+            is_part = any(typed in name for name in self._ids)
+            raise Refusal(_PART if is_part else self._unknown)
         return found
 
     def set_value(self, id_: int | None) -> None:

@@ -25,7 +25,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live import Live
 from secretariat.ui.members.controls import CodeEdit, MemberField
 from secretariat.ui.members.firms_belongings import Belongings
-from secretariat.ui.widgets.basics import Avatar, KeyCap, Picture, column, label, row
+from secretariat.ui.widgets.basics import Avatar, Item, KeyCap, Picture, boxed, column, label, row
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.form import Form
@@ -52,9 +52,8 @@ def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: C
     left = Panel("soft", margins=(14, 8, 14, 8))
     words = column(label(pgettext("firm", "Leaves"), "small"), ElidedLabel(leaves.name, "strong"),
                    ElidedLabel(leaves.detail, "small"), spacing=0)  # fmt: skip
-    left.add(row(Avatar(leaves.name, 36, square=True), (words, 1), Picture("right"), spacing=12))
-    form.add_widget(left, 6)
-    _add_arrival(page, form, pgettext("firm", "Joins"), 6, but_id=leaves.id)
+    left.add(row(Avatar(leaves.name, 36, square=True), (column(None, words, None, spacing=0), 1), spacing=12))
+    _add_arrival(page, form, pgettext("firm", "Joins"), (left, 1), Picture("right"), but_id=leaves.id)
     form.add(_SETTLED, _("To settle at {name}", name=leaves.name), belongings)
     belongings.set_departure(had)
 
@@ -65,7 +64,7 @@ def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: C
     dialog = FormDialog(
         page, form, title=_("{name} changes organisation", name=had.name), verb=_("Change organisation"),
         subtitle=_("The past stays whole: attendances until then still count for {name}.", name=leaves.name),
-        size=_size(880, 344, belongings), make=make, send=page.app.lives.change_firm, then=then,
+        size=_size(880, 364, belongings), make=make, send=page.app.lives.change_firm, then=then,
         draft_name=f"firm:{had.contact_id}",
     )  # fmt: skip
     values = {"since": page.setting.today, **given}
@@ -130,12 +129,12 @@ def _begin(
 def open_becoming(page: MembersPage, person: MemberRow, organisation_id: int | None = None) -> FormDialog:
     """Make a person who has a record a contact of an organisation."""
     form = Form()
-    _add_arrival(page, form, _("Organisation"), 12)
+    _add_arrival(page, form, _("Organisation"))
     if not person.has_left:
         form.add("resigns", _("Membership period"), QCheckBox(_("Stops being a member in person on that day")))
     dialog = FormDialog(
         page, form, title=_("{name} becomes a contact", name=person.name), verb=_("Add the contact"),
-        subtitle=_("The record keeps its history, and nobody is typed twice."), size=QSize(720, 400),
+        subtitle=_("The record keeps its history, and nobody is typed twice."), size=QSize(720, 430),
         make=lambda values: BecomeContact(person_id=person.id, **values), send=page.app.lives.become_contact,
         draft_name=f"becoming:{person.id}",
     )  # fmt: skip
@@ -143,8 +142,8 @@ def open_becoming(page: MembersPage, person: MemberRow, organisation_id: int | N
     return dialog
 
 
-def _add_arrival(page: MembersPage, form: Form, title: str, span: int, *, but_id: int = 0) -> None:
-    """Where somebody goes, from when, and as what."""
+def _add_arrival(page: MembersPage, form: Form, title: str, *before: Item, but_id: int = 0) -> None:
+    """Where somebody goes, on a card that faces what stands ``before`` it, from when, and as what."""
     firms = {row.id: row for row in page.model.rows if row.kind is PartyKind.ORGANISATION and row.id != but_id}
     counts = Counter(bare(row.name) for row in firms.values())
     names = {id_: row.name + f" ({row.number})" * (counts[bare(row.name)] > 1) for id_, row in firms.items()}
@@ -153,9 +152,19 @@ def _add_arrival(page: MembersPage, form: Form, title: str, span: int, *, but_id
         return "ok", " · ".join(filter(None, (_("No. {number}", number=firms[id_].number), firms[id_].city)))
 
     unknown = N_("No record has this name: choose one from the list. If it has none yet, first add it as a prospect.")
-    field = MemberField(names, hint=_("Type the beginning of its name"), unknown=unknown)
+    field = MemberField(names, unknown=unknown)
     field.textChanged.connect(lambda _text: field.value_changed.emit(field.value()))  # also when it is completed
-    form.add("organisation_id", title, field, span, check=found, missing=_("Choose the organisation."))
+    card, avatar = Panel("soft", margins=(14, 6, 14, 6)), Avatar("?", 36, square=True)
+    form.add_widget(boxed(row(*before, (card, 1))))
+    asked = form.add("organisation_id", title, field, check=found, help=_("Type the beginning of its name"),
+                     missing=_("Choose the organisation."))  # fmt: skip
+    card.add(row(avatar, (asked, 1), spacing=12))
+
+    def show(id_: int | None) -> None:
+        avatar.set_name(firms[id_].name if id_ else "?")
+        asked.set_state(*(found(id_) if id_ else ("", "")))
+
+    field.value_changed.connect(show)
     form.add("since", _("From"), DateEdit(Tense.EITHER, today=lambda: page.setting.today), 3, required=True)
     form.add("function", _("Function"), QLineEdit(), 4)
     form.add("email", _("New e-mail"), CodeEdit(check_email), 5)

@@ -42,7 +42,7 @@ class TwinPicker(SheetDialog):
         self.view = RowsView(self.model, name=_("Members"))
         self.search = SearchField(_("Name, SIRET, town…"))
         self.search.serve(self.view)
-        self.search.left_down.connect(self._take_the_only_one)
+        self.search.entered.connect(self.compare)
         self.problems = Problems()
         self.body.addWidget(self.search)
         self.body.addWidget(framed(self.view), 1)
@@ -60,15 +60,11 @@ class TwinPicker(SheetDialog):
         if self.model.rowCount():
             self.view.selectRow(0)
 
-    def _take_the_only_one(self) -> None:
-        """Entrée or ↓ in the search: there is nothing left to choose."""
-        if self.model.rowCount() == 1 and self.search.text():
-            self.compare()
-
     def compare(self) -> None:
         """Go on with the record that is chosen."""
         if not self.model.rowCount() or (other := self.view.current_row()) is None:
             self.problems.show_sentence(_("No record is chosen: type less of its name."))
+            self.search.setFocus()
             return
         self.accept()
         open_merge(self._page, self._member.id, other.id)

@@ -40,8 +40,14 @@ class _Completer(QCompleter):
             popup.hide()
             return QApplication.sendEvent(self.widget(), event)
         is_leaving = event.type() == QEvent.Type.KeyPress and event.key() in _LEAVING
-        if self.is_closed and is_leaving and self.completionCount() == 1:
-            popup.setCurrentIndex(self.completionModel().index(0, 0))
+        if self.is_closed and is_leaving and not popup.currentIndex().isValid():
+            model, typed = self.completionModel(), bare(self.completionPrefix())
+            offered = [model.index(at, 0) for at in range(self.completionCount())]
+            meant = [each for each in offered if bare(each.data()) == typed] or offered
+            if meant:
+                popup.setCurrentIndex(meant[0])
+            if len(meant) > 1:
+                return True
         return super().eventFilter(watched, event)
 
 
@@ -60,7 +66,7 @@ def completion(
 ) -> QCompleter:
     """A completer that finds any part of the words, however people write them; its list looks like those of the fields
     that open. Who gives a model chooses by himself what it offers. Where nothing else may be typed, the list
-    ``is_closed``: Entrée and Tab take the only one that is offered."""
+    ``is_closed``: Entrée and Tab take the only one that is meant; among several they go to the first."""
     if isinstance(words, QStringListModel):
         completer = _Completer(words, parent)
     else:

@@ -107,6 +107,7 @@ class SearchField(QLineEdit):
 
     searched = Signal(str)
     left_down = Signal()
+    entered = Signal()  # after ``left_down``, for Entrée alone
 
     def __init__(self, hint: str, *, key: str = "", delay: int = 0, quiet: bool = False, scope: QWidget | None = None,
                  widths: tuple[int, int] | None = None, parent: QWidget | None = None) -> None:
@@ -153,6 +154,8 @@ class SearchField(QLineEdit):
         if event.key() in (Qt.Key.Key_Down, Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self._flush()
             self.left_down.emit()
+            if event.key() != Qt.Key.Key_Down and not event.isAutoRepeat():
+                self.entered.emit()
             return
         super().keyPressEvent(event)
 
