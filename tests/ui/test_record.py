@@ -41,7 +41,7 @@ def page(opened: MainWindow, hands: Hands) -> MembersPage:
 
 
 def said(page: MembersPage) -> list[str]:
-    return [words.whole_text() for line, words in page.inspector.composer.tasks if line.isVisible()]
+    return [words.text() for line, words in page.inspector.composer.tasks if line.isVisible()]
 
 
 def test_a_call_is_noted_once_with_the_task_that_was_shown(opened: MainWindow, page: MembersPage, hands: Hands) -> None:

@@ -7,7 +7,7 @@ from typing import Any
 
 from PySide6.QtCore import QRect, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QTextCursor
-from PySide6.QtWidgets import QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QLabel, QPlainTextEdit, QWidget
 
 from secretariat.base import formats
 from secretariat.base.errors import Invalid, Refusal
@@ -25,7 +25,6 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import KeyCap, Picture, boxed, button, column, icon_button, label, named, row, spaced
 from secretariat.ui.widgets.chips import Segment
-from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.panels import Panel
 from secretariat.ui.widgets.recording import records
@@ -126,9 +125,8 @@ class Composer(Panel):
         self.person.activated.connect(self._choose_person)
         self.set_large(False)
 
-    def _task_line(self, at: int) -> tuple[QWidget, ElidedLabel]:
-        said = ElidedLabel("", "small")
-        said.setProperty("tone", "ok")
+    def _task_line(self, at: int) -> tuple[QWidget, QLabel]:
+        said = label("", "small", tone="ok", wrap=True)
         cross = icon_button("x", _("Make no task of it"), on=lambda: self._leave_out(at), compact=True)
         return boxed(row(Picture("check", "ok", 14), (said, 1), cross, spacing=6)), said
 

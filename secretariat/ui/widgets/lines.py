@@ -127,10 +127,13 @@ class EntryLine(QAbstractButton):
         name = QFontMetrics(look.font("bodym")).horizontalAdvance(entry.title) + 8
         while pills and right - left - _wide(pills) < (name if len(pills) > 1 else 90):
             pills.pop()
+        # Pills that would cut the second line stand beside the first alone.
+        end, detail = right, QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
+        are_raised = bool(pills) and not entry.right and right - left - _wide(pills) < detail
         for pill in reversed(pills):
             size = draw.pill_size(pill, small=True)
             right -= size.width()
-            top = (height - size.height()) // 2
+            top = -(_AIR // 2) if are_raised else (height - size.height()) // 2
             painter.drawPixmap(QPoint(right, top), draw.pill_pixmap(pill, ratio, small=True))
             right -= 4
         if entry.right:
@@ -145,7 +148,7 @@ class EntryLine(QAbstractButton):
         write_line(painter, look.font("bodym" if entry.avatar or entry.detail else "body"), token, entry.title,
                    QRect(left, 0, right - left - 4, half))
         if entry.detail:
-            below = QRect(left, first - 2, right - left - 4, height - first + 2)
+            below = QRect(left, first - 2, (end if are_raised else right) - left - 4, height - first + 2)
             write_line(painter, look.font("small"), "text2", entry.detail, below)
         painter.end()
 
