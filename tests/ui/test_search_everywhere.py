@@ -340,6 +340,7 @@ def test_what_is_done_to_one_record_is_found_from_anywhere(opened: MainWindow) -
         ("change d’entreprise", "Un contact change"), ("prospect", "Nouveau prospect"), ("séparer", "Séparer"),
         ("importer des inscrits", "Coller ou importer"), ("helloasso", "Coller ou importer"),
         ("traiteur", "Exporter les participants"), ("ajouter un contact", "Ajouter un contact"),
+        ("désinscrire", "Inscrits et"), ("liste d'attente", "Inscrits et"), ("places impayées", "Places à payer"),
         ("attestation", "Certificats"), ("saisir des p", "Enregistrer un paiement"),
     ):  # fmt: skip
         assert any(each.startswith(found) for each in titles(ask(opened, text), Group.ACTIONS)[:3]), text

@@ -81,6 +81,7 @@ class Known:
 
 
 _OF_MEMBER, _OF_EVENT = N_("Choose the member, then “⋯”"), N_("Choose the event, then “⋯”")
+_OF_PARTICIPANT = N_("Choose the event, then right-click the person")
 KNOWN = (
     Known(title=N_("Membership cards"), words=N_("card badges print"), icon="card", place=CardsToPrint()),
     Known(title=N_("Address labels"), words=N_("label envelopes mailing post"), icon="tag", place=LabelsToPrint()),
@@ -108,6 +109,10 @@ KNOWN = (
           icon="upload", place=Events(), way=_OF_EVENT),
     Known(title=N_("Export the participants, list for the caterer"), words=N_("registered Excel meals"),
           icon="download", place=Events(), way=_OF_EVENT),
+    Known(title=N_("Participants and waiting list"), words=N_("unregister withdraw registration"), icon="people",
+          place=Events(), way=_OF_PARTICIPANT),
+    Known(title=N_("Places to be paid or refunded"), words=N_("unpaid place ticket"), icon="euro", place=Events(),
+          way=_OF_PARTICIPANT),
     Known(title=N_("Certificates of a training"), words=N_("attestation of attendance half-days trainees"),
           icon="sign", place=Events(), way=_OF_EVENT),
     Known(title=N_("My tasks"), words=N_("to do list task pending"), icon="check", place=MyTasks()),
