@@ -111,6 +111,7 @@ class Application:
         "books.service:BooksService",
         volunteered="bodies.reads.hours:volunteered",
         for_places="events.reads.tickets:in_no_account",
+        places="events.reads.places:paid_places",
     )
     events: EventsService = _service("events.service:EventsService")
     attendance: AttendanceService = _service("events.service.attendance:AttendanceService")

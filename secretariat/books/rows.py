@@ -28,6 +28,7 @@ class Piece(enum.StrEnum):
     INVOICES = "invoices"
     SLIPS = "slips"
     LINES = "lines"
+    PLACES = "places"
     HOURS = "hours"
 
 
@@ -182,6 +183,19 @@ class Volunteered:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PaidPlace:
+    """Money for a place at an event that is ``held_on`` a day; only what ``is_at_bank`` is in the accounts."""
+
+    on: date
+    title: str
+    held_on: date
+    name: str
+    method: PaymentMethod
+    amount: Decimal
+    is_at_bank: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Accounts:
     """The accounts of a period as they stand ``today``; ``year`` names it when it is a whole year of the association.
 
@@ -210,6 +224,7 @@ class Accounts:
     locking: Locking | None
     locked_until: date | None
     volunteered: tuple[Volunteered, ...] = ()
+    places: tuple[PaidPlace, ...] = ()
 
     @property
     def is_over(self) -> bool:

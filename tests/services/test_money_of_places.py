@@ -2,8 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from secretariat.application import Application
 from secretariat.base.settings import Settings
+from secretariat.books.printing.tables import tables
+from secretariat.books.rows import Piece
+from secretariat.books.rules.periods import Span
 from secretariat.ui.home.page import Gathering
 from tests.services.bank_sample import arrive, take
 from tests.services.test_event_places import listed, pay
@@ -41,3 +46,11 @@ def test_the_record_and_the_search_know_what_a_firm_owes_and_paid_for_places(app
     assert ("90,00" in line.title, TITLE in line.detail) == (True, True)
     assert [each.passage.place for each in app.search.find("90,00").answers] == [line.place]
     assert not any("doit" in each.text for each in app.search.to_know(firm))
+
+
+def test_the_accountant_has_each_place_with_its_event_and_what_is_missing_or_paid_ahead(app: Application) -> None:
+    first, second = app.events.registrations(listed(app, "Luc Roy\nZoé Lenoir")[0])
+    pay(app, first, 40, paid_on=date(2027, 5, 20))
+    take(app, *arrive(app, f"24/05/2027;VIR {second.name};;90,00"))
+    table = tables(app.books.accounts(Span(date(2027, 1, 1), date(2027, 5, 31))))[Piece.PLACES]
+    assert ({row[1:3] for row in table.rows}, table.totals()[5:]) == ({(TITLE, date(2027, 6, 15))}, (130, 40, 130))

@@ -135,7 +135,13 @@ def test_what_is_missing_comes_first_when_narrow_and_each_button_leads_somewhere
     assert view.gaps.y() < view.totals.y() < view.pieces.y() < view.locking.y()
     assert view.gaps.height() >= view.gaps.minimumSizeHint().height()
     assert view.pill.text == "4 points à régler"
-    for at in range(4):
+    hands.click([each for each in view.gaps.findChildren(QPushButton) if each.isVisible()][3])
+    settle(opened)
+    paper = preview_shown()
+    assert paper.windowTitle() == "Places payées"
+    paper.reject()
+    hands.wait(600)
+    for at in range(3):
         hands.click([each for each in view.gaps.findChildren(QPushButton) if each.isVisible()][at])
         settle(opened)
         assert not view.isVisible()
@@ -173,7 +179,7 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     settle(opened)
     name = f"Dossier-{last_year(opened).first_on.year}.zip"
     with zipfile.ZipFile(home / name) as archive:
-        assert [Path(each).suffix for each in archive.namelist()] == [".pdf", ".txt", ".xlsx", ".pdf", ".pdf"]
+        assert [Path(each).suffix for each in archive.namelist()] == [".pdf", ".txt", ".xlsx", ".pdf", ".xlsx", ".pdf"]
         assert "volat" in archive.namelist()[-1], "hours were given last year"
     assert (notices[-1].written, view.make.text()) == (home / name, "Refaire le dossier")
     assert notices[-1].on_action is not None

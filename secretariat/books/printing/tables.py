@@ -10,7 +10,7 @@ from decimal import Decimal
 from secretariat.base import formats
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.books.rows import Accounts, Piece
+from secretariat.books.rows import Accounts, Lack, Piece
 from secretariat.books.rules.totals import Term
 from secretariat.dues.phrases import METHODS
 from secretariat.dues.rules import ZERO
@@ -205,11 +205,32 @@ def _hours(accounts: Accounts) -> Table:
     )  # fmt: skip
 
 
+def _places(accounts: Accounts) -> Table:
+    """What is in no account adds up to what is told as missing; what is paid ahead is for the accountant to defer."""
+    rows: list[tuple[Cell, ...]] = [
+        (each.on, each.title, each.held_on, each.name, _(METHODS[each.method]), each.amount,
+         None if each.is_at_bank else each.amount, each.amount if each.held_on > accounts.span.last_on else None)
+        for each in accounts.places
+    ]  # fmt: skip
+    told = sum((gap.amount or ZERO for gap in accounts.gaps if gap.lack is Lack.PLACES), ZERO)
+    if rest := told - sum(each.amount for each in accounts.places if not each.is_at_bank):
+        rows.append((None, _("Classed by hand, or refunds on no statement"), None, "", "", None, rest, None))
+    return Table(
+        title=_("Places paid"),
+        detail=_("By event, with its date"),
+        headers=((_("Date"), 2), (_("Event"), 5), (_("Date of the event"), 2.2), (_("Name"), 4),
+                 (pgettext("payment", "Means"), 2.4), (pgettext("payment", "Amount"), 2.2),
+                 (_("Of which in no account"), 2.4), (_("Of which paid ahead"), 2.2)),
+        rows=rows,
+        summed=(5, 6, 7),
+    )  # fmt: skip
+
+
 def _number(accounts: Accounts, party_id: int | None) -> str:
     return accounts.members[party_id][0] if party_id else ""
 
 
 _MAKERS: dict[Piece, Callable[[Accounts], Table]] = {
     Piece.JOURNAL: _journal, Piece.PAYMENTS: _payments, Piece.DUES: _dues, Piece.OWED: _owed,
-    Piece.INVOICES: _invoices, Piece.SLIPS: _slips, Piece.LINES: _lines, Piece.HOURS: _hours,
+    Piece.INVOICES: _invoices, Piece.SLIPS: _slips, Piece.LINES: _lines, Piece.PLACES: _places, Piece.HOURS: _hours,
 }  # fmt: skip

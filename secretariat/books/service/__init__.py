@@ -27,7 +27,7 @@ from secretariat.books.phrases import span_text
 from secretariat.books.printing import Archive
 from secretariat.books.reads.gaps import of_places
 from secretariat.books.records import AccountNumber, Handover
-from secretariat.books.rows import Accounts, MadeFile, Piece, Volunteered
+from secretariat.books.rows import Accounts, MadeFile, PaidPlace, Piece, Volunteered
 from secretariat.books.rules.periods import Span
 from secretariat.books.service.locking import LockActions
 from secretariat.store.attachments import LARGEST, content_of, keep
@@ -47,10 +47,11 @@ class BooksService(LockActions):
     def __init__(
         self, store: Store, *, volunteered: Callable[[Session, date, date], tuple[Volunteered, ...]],
         for_places: Callable[[Session, date, date], Decimal],
+        places: Callable[[Session, date, date], tuple[PaidPlace, ...]],
     ) -> None:  # fmt: skip
         """They read the time given in a period, and the money noted for places: both stand above the accounts."""
         super().__init__(store)
-        self._volunteered, self._for_places = volunteered, for_places
+        self._volunteered, self._for_places, self._places = volunteered, for_places, places
 
     def accounts(self, span: Span | None = None) -> Accounts:
         """The accounts of a period; by default of last year while it awaits its lock, else of this one."""
@@ -60,7 +61,8 @@ class BooksService(LockActions):
     def _accounts(self, unit: ReadUnit, span: Span | None) -> Accounts:
         found = reads.accounts(unit.session, span, self._today(unit))
         gaps = (*found.gaps, *of_places(self._for_places(unit.session, *found.span)))
-        return replace(found, gaps=gaps, volunteered=self._volunteered(unit.session, *found.span))
+        places = self._places(unit.session, *found.span)
+        return replace(found, gaps=gaps, places=places, volunteered=self._volunteered(unit.session, *found.span))
 
     def number_accounts(self, command: NumberAccounts) -> None:
         """Give accounts the numbers that the accountant uses, in every period."""

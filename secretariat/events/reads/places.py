@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from decimal import Decimal
 from zoneinfo import ZoneInfo
 
@@ -9,6 +10,7 @@ from sqlalchemy import ColumnElement, func, or_, select, union_all
 from sqlalchemy.orm import Session
 
 from secretariat.bank.records import BankMatch
+from secretariat.books.rows import PaidPlace
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.reads.tickets import moneys
@@ -72,3 +74,14 @@ def cheques_unseen(session: Session) -> list[Decimal]:
     noted = select(RegistrationPayment.registration_id).filter_by(method=PaymentMethod.CHEQUE).correlate(None)
     paid = (each for its in moneys(session, Registration.id.in_(noted)).values() for each in unbanked(its))
     return [each.amount for each in paid if each.method is PaymentMethod.CHEQUE and each.amount > 0]
+
+
+def paid_places(session: Session, first_on: date, last_on: date) -> tuple[PaidPlace, ...]:
+    """What came or went for places from one day to another, event by event; a firm stands for its people."""
+    return tuple(
+        PaidPlace(on=each.on, title=place.title, held_on=place.held_on, name=place.organisation_name or place.name,
+                  method=each.method, amount=each.amount, is_at_bank=each.is_at_bank)
+        for place in sorted(place_rows(session), key=lambda place: place.held_on)
+        for each in place.moneys
+        if first_on <= each.on <= last_on
+    )  # fmt: skip

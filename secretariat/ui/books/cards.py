@@ -41,7 +41,7 @@ _MARGINS = (16, 12, 16, 12)
 _RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 
 
-def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
+def _remedy(lack: Lack) -> tuple[str, str, Place | Piece | None]:
     """The pictogram of what is missing, the verb that sees to it, and where; nowhere for unlocking."""
     return {
         Lack.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLines()),
@@ -60,7 +60,7 @@ def _remedy(lack: Lack) -> tuple[str, str, Place | None]:
         Lack.SLIPS: ("cheque", pgettext("books", "Match"), BankLines()),
         Lack.CREDITS: ("euro", pgettext("books", "See"), Payments()),
         Lack.LEFT: ("door", pgettext("books", "See"), LateDues()),
-        Lack.PLACES: ("calendar", pgettext("books", "See"), BankLines()),
+        Lack.PLACES: ("calendar", pgettext("books", "See"), Piece.PLACES),
     }[lack]
 
 
@@ -89,7 +89,7 @@ def _wrapped(text: str, role: str) -> QLabel:
 
 
 class GapsCard(Card):
-    """``remedy_asked`` gives the place where something is seen to, or nothing where the lock is in the way."""
+    """``remedy_asked`` gives where something is seen to or listed, or nothing where the lock is in the way."""
 
     remedy_asked = Signal(object)
 

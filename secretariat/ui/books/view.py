@@ -277,8 +277,10 @@ class AccountsView(Page):
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         menu.popup(self.more.mapToGlobal(QPoint(self.more.width() - menu.sizeHint().width(), self.more.height())))
 
-    def _see_to(self, place: Place | None) -> None:
-        if place is not None:
+    def _see_to(self, place: Place | Piece | None) -> None:
+        if isinstance(place, Piece):
+            self.look_at(place)
+        elif place is not None:
             self.context.go_to(place)
         elif self.accounts is not None:
             open_unlocking(self, self.accounts)
