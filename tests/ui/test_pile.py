@@ -373,6 +373,8 @@ def test_a_place_that_is_owed_is_named_and_its_cheque_is_told_beside_the_slip(
     enter(hands, "11", "cai")
     assert said(pile, pile.row.name) == "Doit une place, pas de cotisation"
     assert " ".join(pile.row.owed_place.text.text().split()) == "Luc Roy doit 25,00 € pour « Formation »"
+    hands.type("25")
+    assert (said(pile, pile.row.amount), pile.row.others) == ("Pour une place ?", [])
     window.context.go_to = asked.append
     hands.click(pile.row.to_event)
     assert (asked, pile.row.is_blank, pile.total.beside.isVisible()) == ([OneEvent(event_id)], True, False)

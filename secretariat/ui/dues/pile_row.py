@@ -70,7 +70,7 @@ class PileRow(Card):
         self.later, self.strip = LaterLine(today), ResultStrip("bad")
         self.see = button(_("See"), "link", on=lambda: self.payment_asked.emit(self._seen))
         self.owed_place = ResultStrip("warn")
-        self.to_event = button(_("Open the event"), "link", on=self._open_event)
+        self.to_event = button(_("Note it in the event"), "link", on=self._open_event)
         self.also = button(_("Also for another member"), "link", icon="plus", on=self.add_other)
         self.keep = button(_("To be banked later"), "link", icon="clock", on=self.keep_for_later)
         self._held = Typed(method=PaymentMethod.CHEQUE, paid_on=None)  # what no control shows
@@ -172,7 +172,8 @@ class PileRow(Card):
         self._keeping.setVisible(is_cheque)
         if not is_cheque:
             self.later.hide()
-        if excess and not typed.keeps_credit and all(each.name.who for each in self.others):
+        place = typed.place(known)
+        if excess and not (typed.keeps_credit or place) and all(each.name.who for each in self.others):
             self._open().setProperty("unasked", True)
         for each in self.others[:]:
             if not excess and each.is_blank and each.property("unasked") and not each.name.hasFocus():
@@ -184,8 +185,8 @@ class PileRow(Card):
             each.part_field.set_state("")
         self.fields[self.name].set_state(*of_member(known, typed.who, typed.own))
         self.fields[self.amount].set_state(*typed.of_amount(known))
-        owed = place_left_text(place) if (place := typed.place(known)) else ""
-        self.owed_place.set_result("warn", owed, _("The money of a place is noted in its event, not here."))
+        where = "" if self._is_narrow else _("The money of a place is noted in its event, not here.")
+        self.owed_place.set_result("warn", place_left_text(place) if place else "", where)
         self.fields[self.number].set_state("")
         self.fields[self.bank].set_state(*typed.of_bank(known))
         self.later.field.set_state("")

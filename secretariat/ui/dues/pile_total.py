@@ -160,10 +160,11 @@ class PileTotal(QObject):
             part = BarPart(value=float(typed), token="warn_fill" if state == "warning" else "ok_fill", text="")
             each.set_parts([part] if typed else [], total=float(max(total or 1, typed)), sentence=self._so_far.text())
             each.setVisible(total is not None)
-        self._say_places(code, is_cheques=is_cheques)
+        self._say_places(code, is_cheques=is_cheques, is_typing=typing is not None)
         self._say_slip(sheet, lines, is_cheques=is_cheques, is_done=left == 0 and typing is None)
 
-    def _say_places(self, code: str, *, is_cheques: bool) -> None:
+    def _say_places(self, code: str, *, is_cheques: bool, is_typing: bool) -> None:
+        """On a low window the row needs the room while it is typed in."""
         said = ngettext(
             "{count} cheque for a place ({amount}) is on no slip and no statement: bank it separately.",
             "{count} cheques for places ({amount}) are on no slip and no statement: bank them separately.",
@@ -171,7 +172,7 @@ class PileTotal(QObject):
         )  # fmt: skip
         for each in (self.beside, self._beside_bar):
             each.setText(said)
-            each.setVisible(is_cheques and bool(self.of_places))
+            each.setVisible(is_cheques and bool(self.of_places) and (each is self.beside or not is_typing))
 
     def _say_slip(self, sheet: PileSheet, lines: Sequence[PileLine], *, is_cheques: bool, is_done: bool) -> None:
         code, waiting = sheet.currency, sheet.waiting

@@ -88,6 +88,8 @@ class Typed:
         owing = known.of(self.party_id)
         if self.party_id is None or not self.amount:
             return "", ""
+        if not self.keeps_credit and (place := self.place(known)) and place.left == self.own:
+            return "warning", _("For a place?")
         if excess := self.excess(known):
             said = ("ok", _("{amount} as credit")) if self.keeps_credit else ("warning", _("{amount} too much"))
             return said[0], said[1].format(amount=money(excess, known.currency))
