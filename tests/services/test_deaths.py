@@ -47,7 +47,7 @@ def test_what_was_listed_is_settled_in_one_step_and_the_firm_stays_a_member(app:
     }
     assert mandates(app) == [(firm, app.today)] * 2
     assert "Siège vacant après le décès de Marc Fontanel" in [e.title for e in app.meetings.sheet(he.board).agenda]
-    assert [each.partition("\xa0:")[0] for each in tasks(app)] == ["Rendre ou reporter ce qui a été payé"]
+    assert ([each.name for each in app.tickets.to_give_back()], tasks(app)) == (["Marc Fontanel"], [])
     with app.store.read() as unit:
         assert [each.withdrawn_on for each in unit.session.query(Consent).filter_by(party_id=he.person)] == [app.today]
 

@@ -47,12 +47,9 @@ def record_death(unit: WriteUnit, command: RecordDeath, today: date, add_item: A
         end_contact(unit, post, day)
         if there.is_representative:
             hand_over(unit, there, successor_id, day, today)
-    for place, title, paid in list(places(session, today, Registration.person_id == person_id)):
+    for place, title, _paid in list(places(session, today, Registration.person_id == person_id)):
         event = session.get_one(Event, place.event_id, with_for_update=True)
         place.state, place.arrived_at = RegistrationState.CANCELLED, None
-        if paid:
-            remind(unit, had, today, _("Give back or carry over what was paid: {amount}, {event}", amount=paid,
-                                       event=title))  # fmt: skip
         for each in give(unit, event):
             remind(unit, had, today, _("Tell {person} that a place is free: {event}", person=each.name, event=title))
     for mandate in (unit.get(Mandate, each.id) for each in (*had.clubs, *had.seats)):

@@ -59,7 +59,7 @@ def own_membership(session: Session, person_id: int) -> Membership | None:
 
 def _withdrawn(session: Session, person_id: int, today: date) -> Iterator[Belonging]:
     for row, title, paid in places(session, today, Registration.person_id == person_id):
-        said = _("Withdrawn; a task reminds you of the {amount} paid", amount=paid)
+        said = _("Withdrawn; the first page reminds you of the {amount} paid", amount=paid)
         yield _told(row.id, title, said if paid else _("Withdrawn: neither reminder nor badge"))
 
 
