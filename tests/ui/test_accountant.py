@@ -137,7 +137,8 @@ def test_what_is_missing_comes_first_when_narrow_and_each_button_leads_somewhere
     assert view.pill.text == "4 points à régler"
     hands.click([each for each in view.gaps.findChildren(QPushButton) if each.isVisible()][3])
     settle(opened)
-    assert (paper := preview_shown()).windowTitle() == "Places payées"
+    paper = preview_shown()
+    assert paper.windowTitle() == "Places payées"
     paper.reject()
     hands.wait(600)
     for at in range(3):
