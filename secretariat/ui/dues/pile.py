@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from functools import partial
-from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
@@ -20,9 +19,7 @@ from secretariat.dues.commands import CorrectPayment, RecordPayment
 from secretariat.dues.rows import PayerRow
 from secretariat.dues.rows.piles import Owing, PileLine, PileSheet, SlipRow
 from secretariat.dues.rules import PaymentMethod
-from secretariat.dues.service.payments import PAID
 from secretariat.events.rows.places import PlaceRow
-from secretariat.store.changes import Changes
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.columns import Setting
@@ -40,11 +37,6 @@ from secretariat.ui.widgets.plain import PlainMenu
 from secretariat.ui.widgets.rows_model import RowsModel
 from secretariat.ui.widgets.rows_view import RowsView
 from secretariat.ui.widgets.split import NARROW
-
-if TYPE_CHECKING:
-    from secretariat.application import Application
-
-_FEW = 100
 
 
 class PileView(QWidget):
@@ -73,7 +65,7 @@ class PileView(QWidget):
         self._connect()
         self._payers = Live(self, context, lambda app: app.dues.payers(), self._show_payers)
         self._owings, self.live = Live(self, context), Live(self, context)
-        self._owings.shorter = self._after_payment
+        self._owings.shorter = lambda changes: None if self._without else self._known.after_payment(changes)
         self._ask_owings(None)
         self._ask()
         self._places = Live(
@@ -142,14 +134,6 @@ class PileView(QWidget):
     def _ask_owings(self, without: int | None) -> None:
         self._without = without
         self._owings.ask(lambda app: (app.dues.owings(without), app.association.sheet().currency), self._show_owings)
-
-    def _after_payment(self, changes: Changes) -> Callable[[Application], Any] | None:
-        """Where nothing but a few payments were made, the other members are not read again."""
-        known, code = self._known.owings, self._known.currency
-        payments, dues = changes.tables.get("payment", frozenset()), changes.tables.get("due", frozenset())
-        if known is None or self._without or not 0 < len(payments | dues) <= _FEW or changes.tables.keys() - PAID:
-            return None
-        return lambda app: ({**known, **app.dues.owings_after(payments, dues)}, code)
 
     def _show_payers(self, payers: Sequence[PayerRow]) -> None:
         self._known.payers = payers

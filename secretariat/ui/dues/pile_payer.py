@@ -5,27 +5,32 @@ The proposals lie over the screen and never take the keyboard: no key of somebod
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from heapq import nsmallest
+from typing import Any
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QFontMetrics, QKeyEvent, QPainter
 from PySide6.QtWidgets import QFrame, QLineEdit, QListWidget, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
+from secretariat.application import Application
 from secretariat.base.formats import enumeration, money
 from secretariat.base.i18n import _, pgettext
 from secretariat.base.near import near_names
 from secretariat.base.text import bare, search_words, squeeze
 from secretariat.dues.rows import PayerRow
 from secretariat.dues.rows.piles import Owing
+from secretariat.dues.service.payments import PAID
 from secretariat.events.rows.places import PlaceRow
+from secretariat.store.changes import Changes
 from secretariat.ui import theme
 from secretariat.ui.dues.payer import begin_words, payer_words
 from secretariat.ui.icons import icon
 from secretariat.ui.widgets.basics import KeyCap, column, label, line, row
 
 _MOST, _WIDE, _HIGH = 5, 440, 44
+_FEW = 100
 _NOTHING = Owing()
 
 
@@ -37,6 +42,14 @@ class Known:
     owings: Mapping[int, Owing] | None = None
     currency: str = "EUR"
     places: Mapping[int, Sequence[PlaceRow]] = field(default_factory=dict)  # that are owed, by party
+
+    def after_payment(self, changes: Changes) -> Callable[[Application], Any] | None:
+        """Where nothing but a few payments were made, the other members are not read again."""
+        known, code = self.owings, self.currency
+        payments, dues = changes.tables.get("payment", frozenset()), changes.tables.get("due", frozenset())
+        if known is None or not 0 < len(payments | dues) <= _FEW or changes.tables.keys() - PAID:
+            return None
+        return lambda app: ({**known, **app.dues.owings_after(payments, dues)}, code)
 
     def of(self, party_id: int | None) -> Owing:
         """What a member owes; nothing, of a stranger."""
