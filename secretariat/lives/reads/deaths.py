@@ -28,7 +28,7 @@ def bereavement(session: Session, contact_id: int, on: date, today: date) -> Dep
     had, person_id = departure(session, contact_id, on, today), session.get_one(Contact, contact_id).person_id
     held, ends = mandates(session, on, Mandate.person_id == person_id), _("Ends that day")
     if (board := next_board(session, today)) is None:
-        vacant = _("Ends that day; the first page reminds you of the vacant seat")
+        vacant = _("Ends that day; a task reminds you of the vacant seat")
     else:
         vacant = _("Ends that day; the vacant seat goes on the board's agenda of {date}",
                    date=full_day_month(board.held_on))  # fmt: skip
