@@ -8,8 +8,6 @@ from datetime import date, time, timedelta
 from random import Random
 from typing import Any
 
-from sqlalchemy import select
-
 from secretariat.association.rules import MeetingKind
 from secretariat.base.dates import next_working_day
 from secretariat.bodies.rules import BodyKind
@@ -27,7 +25,7 @@ from secretariat.demo.sittings import (
     record_board,
 )
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
-from secretariat.reports.records import ReportVersion
+from secretariat.reports.reads.versions import versions_of
 
 _QUORUM_IN_REACH = 240  # members: with more, the assembly is a second one, that decides whatever the number present
 _BOARDS, _SEALED = 4, 2
@@ -65,7 +63,7 @@ def save_meetings(
         ))  # fmt: skip
     hold_assembly(past, random, board, held_on - timedelta(days=22))
     with services.store.write("") as unit:  # the vote froze the report today, and was on that evening
-        for version in unit.session.scalars(select(ReportVersion).where(ReportVersion.frozen_at.is_not(None))):
+        for version in versions_of(unit.session, held_on.year - 1):
             version.frozen_at = past.at(19, 0)
     save_after_assembly(services, board, today, held_on)
     _record_boards(services, random, board, place, [day for day in earlier if day > held_on])
