@@ -319,6 +319,8 @@ def test_the_foot_of_a_sheet_is_nobody(app: Application) -> None:
     pasted = (TakeList(event_id=event_id, text="\n".join(each).replace(";", "\t")) for each in (rows, rows[1:]))
     for command in (of_file(event_id, *rows), *pasted):
         assert [step.name for step in planned(app, command).steps] == ["Paul Somme"]
+    firms = of_file(event_id, rows[0], "Total Énergies;;;90", "NB Conseil;;;90")
+    assert len(planned(app, firms).steps) == 2
 
 
 def test_fees_that_the_buyer_paid_to_the_site_are_not_received(app: Application) -> None:

@@ -19,8 +19,10 @@ from secretariat.members.rules.names import is_civility
 
 _COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(.+)")  # in any language of the file
 _COUNTED = "(?:inscrite?s?|inscriptions?|participante?s?|personnes?|presente?s?|places?|billets?)"
+_OF_SUM = r"\d+|a|d|des?|du|total|general|ht|ttc|eur|euros?|adherents?|invites?|repas|(?:paye|regle|encaisse|recu)[rs]?"
 _SUM = re.compile(
-    r"(?:sous |sub ?|grand |montant )?tota(?:ls?|ux)\b.*|(?:nombre|nbre|nb)\b.*|reste (?:a|du)\b.*"
+    r"(?:sous |sub ?|grand |montant )tota(?:ls?|ux)\b.*|reste (?:a|du)\b.*"
+    rf"|(?:tota(?:ls?|ux)|nombre|nbre|nb)(?: (?:{_COUNTED}|{_OF_SUM}))*"  # « Total Énergies » is a firm
     rf"|(?:somme(?: totale| des .*)?|moyenne|solde|recettes?|(?:\d+ )?{_COUNTED})[ \d]*"
 )
 
