@@ -69,3 +69,12 @@ def test_who_bought_a_ticket_is_not_offered_as_a_member(app: Application) -> Non
     workshop(app)
     banked(app, ticket(5, "Ulysse Perrot", "u@mairie.example", tariff="Non adhérent"))
     assert app.bank.sheet().accounts[0].strangers == []
+
+
+def test_a_line_above_its_ticket_is_asked_about_and_leaves_nothing_to_give_back(app: Application) -> None:
+    event_id = workshop(app)
+    app.tickets.take_list(of_file(event_id, HELLOASSO, ORDER[0]))
+    (line,) = banked(app, ORDER[0].replace("45,00", "55,00"))
+    assert (line.is_certain, line.proposals[0].clues[-1].verdict) == (False, "against")
+    take(app, line)
+    assert people(app, event_id)["Nadia Nasri"].paid == 45

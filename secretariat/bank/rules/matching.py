@@ -109,7 +109,7 @@ class _Matcher:
 
     def judge(self, line: Movement) -> tuple[Proposal, ...]:
         if (sold := self._tickets.take_sold(line)) is not None:
-            return (sold._replace(score=_SURE),)
+            return (sold._replace(score=_SURE) if sold.proof else sold,)
         said = Said(line)
         leads = self._payers.leads(said)
         found, places = [*self._as_before(said, leads), *self._hinted(said)], [*self._tickets.proposals(said)]

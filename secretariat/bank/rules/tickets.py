@@ -45,6 +45,10 @@ class Tickets:
         if not line.amount or (ticket := self._sold.pop((line.reference, number, line.amount > 0), None)) is None:
             return None
         quoted = Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": number})
+        if abs(line.amount) > abs(ticket.price):  # a statement knows no price, and reads no promo code
+            less = Clue(About.AMOUNT, "against", N_("the place was sold for less: check its promo code"))
+            rest = classed(line.amount - ticket.price, Heading.EVENT, ticket.title)
+            return Proposal((*_shares(ticket), rest), _POSSIBLE, (quoted, less))
         share = _shares(ticket)[0]._replace(amount=line.amount)
         return Proposal((share,), _ORDERED, (quoted, _noted(ticket)), Proof.TICKET)
 

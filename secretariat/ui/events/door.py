@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
 
 from secretariat.association.rules.codes import is_card_number, is_code
 from secretariat.base import formats
-from secretariat.base.i18n import _
+from secretariat.base.i18n import _, ngettext
 from secretariat.base.near import near_names
 from secretariat.events.commands import Register
 from secretariat.events.commands.tickets import TakeList
@@ -146,7 +146,8 @@ class Door(QWidget):
         return (
             _("no place left")
             if free == 0
-            else _("{count} of {total} places free", count=free, total=sheet.row.capacity)
+            else ngettext("{count} place free of {total}", "{count} places free of {total}", free,
+                          total=sheet.row.capacity)
         )
 
     def _today(self) -> date:
