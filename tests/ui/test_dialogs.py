@@ -25,6 +25,7 @@ from secretariat.lives.commands import Merge
 from secretariat.meetings.preparing.rows import SecondCall
 from secretariat.meetings.register.rows import Pack
 from secretariat.members.rules import Channel
+from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.dialogs.bug import BugDialog
 from secretariat.ui.dialogs.question import PasswordDialog, Question
 from secretariat.ui.events.attendance import open_badges, open_half_days
@@ -262,3 +263,14 @@ def test_every_dialog_is_walked() -> None:
         bases |= {name for name, above in made.items() if above & bases}
     parents = set().union(*made.values())
     assert {name for name in bases if name in made and name not in parents} == set(WAYS)
+
+
+def test_a_sheet_that_is_told_to_stand_in_the_corner_finds_its_place_again(window: QWidget, hands: Hands) -> None:
+    sheet = SheetDialog(window, "Titre")
+    sheet.open()
+    hands.wait()
+    place = sheet.pos()
+    sheet.move(0, 0)
+    hands.wait()
+    assert (sheet.pos(), place.isNull()) == (place, False)
+    sheet.reject()

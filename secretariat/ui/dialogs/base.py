@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject, QSize, Qt
+from PySide6.QtCore import QEvent, QObject, QSize, Qt, QTimer
 from PySide6.QtGui import (
     QHideEvent,
     QKeyEvent,
     QKeySequence,
+    QMoveEvent,
     QPainter,
     QPaintEvent,
     QPen,
@@ -65,7 +66,7 @@ class SheetDialog(QDialog):
         self.setWindowTitle(title)
         self.setAccessibleName(title)
         self._veil: Veil | None = None
-        self._wanted = size
+        self._wanted, self._was_cornered = size, False
         self._typed_in: Form | None = None
         self.title = label(title, "title", wrap=True)
         self.subtitle = label(subtitle, "small", wrap=True)
@@ -156,6 +157,16 @@ class SheetDialog(QDialog):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """What it comes to hold may make it larger: it stays in the middle, and on the screen."""
         super().resizeEvent(event)
+        self._centre()
+
+    def moveEvent(self, event: QMoveEvent) -> None:
+        """Under X11 a new sheet is at times told to stand in the corner: its lists would open over their fields."""
+        super().moveEvent(event)
+        if event.pos().isNull() and self._veil is not None and not self._was_cornered:
+            self._was_cornered = True  # once: a window manager may really want it there
+            QTimer.singleShot(0, self, self._centre)
+
+    def _centre(self) -> None:
         if self._veil is not None and (window := self.parentWidget()) is not None:
             self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
 
