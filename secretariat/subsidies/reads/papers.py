@@ -40,7 +40,7 @@ from secretariat.subsidies.rules.papers import (
 
 ActivityOf = Callable[[Session, int], Activity]
 _AUDITOR_WORDS = ("commissaire", "auditor")
-_COMMON = (Paper.STATUTES, Paper.ACCOUNTS, Paper.AUDITOR, Paper.BUDGET)
+_COMMON = (Paper.ACCOUNTS, Paper.AUDITOR, Paper.BUDGET)
 _BUDGET_DAYS = 400  # an older one is that of another year
 
 
