@@ -203,7 +203,8 @@ class Hands:
         return list(found.values())
 
     def _left(self, timer: QTimer) -> int:
-        return timer.remainingTime() - self._gone.get(timer.timerId(), 0)
+        # Qt moves a clock to a round instant, by up to 5 % or half a second: no test depends on when it is run.
+        return min(timer.remainingTime(), timer.interval()) - self._gone.get(timer.timerId(), 0)
 
     def _pass(self, ms: int, clocks: list[QTimer]) -> None:
         running = {timer.timerId() for timer in clocks}

@@ -49,6 +49,17 @@ def test_clocks_ring_in_their_order_without_waiting(opened: MainWindow, hands: H
     assert rung.count("soon") == rung.count("late") == 1
 
 
+def test_a_clock_that_qt_rounds_up_rings_after_the_time_it_was_given(opened: MainWindow, hands: Hands) -> None:
+    class Rounded(QTimer):
+        def remainingTime(self) -> int:
+            return self.interval() + 499
+
+    timer = Rounded(opened, singleShot=True)
+    timer.start(60_000)
+    hands.wait(60_000)
+    assert not timer.isActive()
+
+
 def test_a_double_click_arrives_as_two_clicks(opened: MainWindow, hands: Hands) -> None:
     button = QPushButton("x", opened)
     pressed: list[int] = []
