@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import threading
+from unittest.mock import patch
 
 import pytest
 from PySide6.QtCore import QPoint
@@ -365,3 +366,26 @@ def test_the_menu_of_the_record_in_hand_is_searched_and_nothing_is_removed_at_on
     hands.press("Return")
     assert firm.contacts[0].name in QApplication.activeModalWidget().windowTitle()
     hands.press("Escape")
+
+
+def test_a_foreseen_key_asks_nothing_and_shows_what_an_unforeseen_one_does(opened: MainWindow, hands: Hands) -> None:
+    sheet, seen = ask(opened), []
+    for sheet.ahead.keys in (3, 0):
+        sheet.field.setText("quor")
+        hands.wait(200)
+        with patch.object(sheet.finder, "shown", wraps=sheet.finder.shown) as asked:
+            sheet.field.insert("u")
+        seen.append((asked.call_count, sheet.lines.grab().toImage()))
+    assert seen == [(0, seen[1][1]), (1, seen[0][1])]
+
+
+@pytest.mark.parametrize("is_left", [False, True])
+def test_what_was_foreseen_goes_when_the_file_changes(opened: MainWindow, hands: Hands, is_left: bool) -> None:
+    app, sheet = an_app(opened), ask(opened, "quor")
+    hands.wait(200)
+    if is_left:
+        sheet.leave()
+    app.members.add_member(AddMember(name="Quorum Conseil", category_id=app.members.categories()[0].id))
+    hands.wait()
+    ask(opened).field.setText("quoru")
+    assert titles(sheet, Group.PEOPLE) == ["Quorum Conseil"]

@@ -22,6 +22,7 @@ from secretariat.ui.live import Live
 from secretariat.ui.menus import Menus
 from secretariat.ui.search.actions import Offer, Today, all_offers, fitting, meant, of_record, read_today, usual_offers
 from secretariat.ui.search.hits import Hit, Part, parts_of
+from secretariat.ui.search.listing import Listing
 
 _WHOLE = 500  # lines of one group; its heading tells of the rest
 _USES = "search_uses"
@@ -31,7 +32,7 @@ _USES = "search_uses"
 class Shown:
     """The lines for a text, the ``counts`` of all groups, and what is ``said`` above them; ``is_nothing`` found."""
 
-    parts: list[Part]
+    listing: Listing
     counts: dict[Group, int] = field(default_factory=dict)
     said: str = ""
     is_nothing: bool = False
@@ -71,7 +72,7 @@ class Finder(QObject):
             uses = self._context.settings.ui.get(_USES) or {}
             recent = tuple(Hit(each, question, Fit.IS) for each in self._search.recent())
             usual = tuple(Hit(each, question, Fit.IS) for each in usual_offers(self._offers, uses))
-            return Shown([part for part in (Part(_("Lately"), recent), Part(_("Often"), usual)) if part.hits])
+            return Shown(Listing([part for part in (Part(_("Lately"), recent), Part(_("Often"), usual)) if part.hits]))
         offers = fitting(self._offers, question)
         found = self._search.answer(text, may_guess=not (offers or self.is_reading))
         if not (offers or found.sections or self.is_reading) and (other := meant(self._offers, question)):
@@ -79,13 +80,13 @@ class Finder(QObject):
         offers = fitting(self._offers, found.question) if found.instead else offers
         parts = parts_of(found, offers, EACH)
         if not parts:
-            return Shown([], said=_("Searching…")) if self.is_reading else self._nothing(text)
+            return Shown(Listing(()), said=_("Searching…")) if self.is_reading else self._nothing(text)
         counts = {part.group: part.count for part in parts if part.group is not None}
         said = _("No “{typed}”. Here is “{other}”.", typed=text.strip(), other=found.instead) if found.instead else ""
         if group in counts:
             whole = self._search.answer(found.question.text, group=group, most=_WHOLE, may_guess=False)
             parts = parts_of(whole, offers if group is Group.ACTIONS else (), _WHOLE)
-        return Shown(parts, counts, said)
+        return Shown(Listing(parts, offers_all=group not in counts), counts, said)
 
     def _nothing(self, text: str) -> Shown:
         said = _("Nothing for “{text}” among actions, members and their contacts, decisions, minutes, events, notes and"
@@ -99,7 +100,8 @@ class Finder(QObject):
             Offer(title=_("Write a note"), detail=_("My tasks"), icon="note", place=NewTask(typed)),
         )
         hits = tuple(Hit(each, question_of(""), Fit.IS) for each in offers)
-        return Shown([] if self._context.opened.store.is_read_only else [Part("", hits)], said=said, is_nothing=True)
+        parts = [] if self._context.opened.store.is_read_only else [Part("", hits)]
+        return Shown(Listing(parts), said=said, is_nothing=True)
 
     def remember(self, hit: Hit) -> None:
         """A line was opened: records for this session, actions for this seat."""

@@ -18,10 +18,12 @@ from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.pause import pause
 from secretariat.ui.search.actions import Offer
+from secretariat.ui.search.ahead import Ahead
 from secretariat.ui.search.finder import Finder, Shown
 from secretariat.ui.search.hits import Hit
 from secretariat.ui.search.keys import Keys, hint
 from secretariat.ui.search.lines import Lines
+from secretariat.ui.search.listing import Listing
 from secretariat.ui.search.panel import WIDTH, Reading
 from secretariat.ui.widgets.basics import Picture, boxed, column, label, line, row
 from secretariat.ui.widgets.chips import ChipBar
@@ -46,7 +48,8 @@ class SearchSheet(QWidget):
         self.hide()
         self._context = context
         self._before: QWidget | None = None  # what had the keyboard
-        self._shown, self._counted = Shown([]), dict[Group, int]()
+        self._shown, self._counted = Shown(Listing(())), dict[Group, int]()
+        self._group: Group | None = None  # the only one that is shown
         self._is_by_hand = self._is_reading_panel = False
         self._wish: Callable[[], object] | None = None  # a key that came before any answer
         self.finder = Finder(context, self, window.menus)
@@ -70,6 +73,7 @@ class SearchSheet(QWidget):
         self.said.setWordWrap(True)
         self.said.hide()
         self.lines, self.reading, self.keys = Lines(context.today), Reading(context), Keys()
+        self.ahead = Ahead(self.finder, self.lines)
         self._list = boxed(column(self.said, (self.lines, 1), spacing=0))
         self._rule = line(vertical=True)
         asking = Panel("asking", margins=(7, 0))
@@ -86,7 +90,7 @@ class SearchSheet(QWidget):
 
     def _connect(self) -> None:
         self.field.textChanged.connect(self._typed)
-        self.chips.chosen.connect(self._ask)
+        self.chips.chosen.connect(self._filter)
         self.finder.changed.connect(self._ask_again)
         self.lines.chosen.connect(self._chosen)
         self.lines.all_asked.connect(self.chips.choose)
@@ -104,7 +108,7 @@ class SearchSheet(QWidget):
         if self.isHidden():
             self._before = QApplication.focusWidget()
             self._forget_soon.stop()
-            self.chips.chip(_ALL).setChecked(True)
+            self._show_all()
             self.finder.catch_up()
             self.finder.look_at(self._window.current_page().menu_in_hand())
             self.setGeometry(self._window.rect())
@@ -128,6 +132,7 @@ class SearchSheet(QWidget):
         self._wish = None
         self.hide()
         self._read_soon.stop()
+        self.ahead.forget()
         self._forget_soon.start()
         before, self._before = self._before, None
         if before is not None and isValid(before) and before.isVisible() and before is not self._window.header.search:
@@ -141,11 +146,19 @@ class SearchSheet(QWidget):
     def _typed(self, text: str) -> None:
         self._wish = None
         if not text:
-            self.chips.chip(_ALL).setChecked(True)
+            self._show_all()
         if not self.isHidden():
             self._ask()
 
-    def _ask(self, _chip: str = "") -> None:
+    def _show_all(self) -> None:
+        self._group = None
+        self.chips.chip(_ALL).setChecked(True)
+
+    def _filter(self, chip: str) -> None:
+        self._group = None if chip == _ALL else Group(chip)
+        self._ask()
+
+    def _ask(self) -> None:
         self._is_by_hand = False
         self._show_panel(False)
         self._answer(None)
@@ -161,21 +174,20 @@ class SearchSheet(QWidget):
                 wish()
 
     def _answer(self, kept: Hit | None) -> None:
-        chip = self.chips.current()
         said, was = self._shown.said, self.lines.whole_height
-        shown = self._shown = self.finder.shown(self.field.text(), None if chip == _ALL else Group(chip))
-        if chip not in shown.counts:
-            self.chips.chip(chip := _ALL).setChecked(True)
+        shown = self._shown = self.ahead.shown(self.field.text(), self._group)
+        if self._group is not None and self._group not in shown.counts:
+            self._show_all()
         self._show_counts()
         if shown.said != said:
             self.said.setText(shown.said)
             self.said.setVisible(bool(shown.said))
-        hits = [hit for part in shown.parts for hit in part.hits]
-        same = next((at for at, hit in enumerate(hits) if kept is not None and hit.identity == kept.identity), None)
+        hits = shown.listing.hits
+        same = next((at for at, hit in enumerate(hits) if hit.identity == kept.identity), None) if kept else None
         at = same if same is not None else -1 if shown.is_nothing else 0
-        self.lines.show_parts(shown.parts, at=at, offers_all=chip == _ALL, stays=same is not None)
+        self.lines.show_listing(shown.listing, at=at, stays=same is not None)
         self.keys.news.setText(self.finder.news)
-        if self.lines.whole_height > max(was, self.lines.height()):
+        if self.lines.whole_height > was and self.lines.whole_height > self.lines.height():
             self._place()
         self._read_soon.start()
 
@@ -210,6 +222,7 @@ class SearchSheet(QWidget):
         said = ", ".join(filter(None, (hit.title.text, hit.detail.text))) if hit is not None else ""
         self.field.setAccessibleDescription(" ".join(filter(None, (self._shown.said, said))))
         self._place()
+        self.ahead.begin(self.field.text(), self._group)
 
     def _show_panel(self, is_alone: bool) -> None:
         """In a narrow window the panel takes the place of the answers."""
