@@ -226,3 +226,13 @@ def test_a_caller_hears_what_was_promised_and_whose_registration_it_is(app: Appl
     assert [" ".join(each.text.split()) for each in app.search.to_know(caillou, caller)] == [
         "À faire : Envoyer le plan", "Inscrit à « Atelier 20 »", "Élodie Jarry vient à « Atelier 10 »"
     ]  # fmt: skip
+
+
+def test_words_beside_a_day_find_what_is_held_that_day(app: Application, caillou: int) -> None:
+    for title, day in (("Atelier cyber", 14), ("Atelier export", 15), ("Visite du port", 14)):
+        held = date(2026, 12, day)
+        app.events.create_event(CreateEvent(title=title, starts_on=held, starts=time(9), ends_on=held, ends=time(11)))
+    for typed in ("atelier 14/12", "14/12/26 atelier", "atelier du 14 décembre"):
+        assert (lines(app, typed), app.search.find(typed).instead) == (["Atelier cyber"], "")
+    minutes(app, date(2026, 1, 8), "La majorité des 2/3 est atteinte.")
+    assert lines(app, "majorité 2/3") == ["La majorité des 2/3 est atteinte."]

@@ -16,6 +16,7 @@ from secretariat.search.rules.words import figures, forms, plurals, tokens
 
 _NUMBER = re.compile(r"\+?[\d ().-]*\d[\d ().-]*(?P<amount>,\d{0,2} ?(?:€|f|euros?)?|€|f|euros?)?")
 _DAY = re.compile(r"(\d{1,2})(?:/(\d{1,2})(?:/(\d{4}|\d\d)?)?|(?:er)? ([a-z]{3,})\.?(?: (\d{4}))?)")
+_DAY_AMONG_WORDS = re.compile(r"\d+(?:/\d+)+|\d+(?:er)? [a-z]+")
 _DIALLED_FROM = 4  # figures
 _MOST = 12  # words: a pasted page is searched by its beginning
 
@@ -117,7 +118,7 @@ def _understood(text: str, _language: str) -> Question:
     loose = [each for part in parts[::2] for each in part]
     telling = [each for each in loose if each not in small_words()] or ([] if phrases else loose)
     typed = tuple(Word(each) for part in parts for each in part)
-    return Question(text=text, terms=(*phrases, *_terms(telling)), typed=typed)
+    return Question(text=text, terms=(*phrases, *_terms(telling, _days(folded))), typed=typed)
 
 
 def day_words(day: date) -> tuple[str, str]:
@@ -139,6 +140,12 @@ def _day(folded: str) -> tuple[date, tuple[str, ...]] | None:
     return day, (day_words(day)[0], *([year if len(year) == 4 else str(day.year)] if year else []))
 
 
+def _days(folded: str) -> list[tuple[Phrase, tuple[Phrase, ...]]]:
+    """The words of a text that may be a day, each with its other spellings; « 2/3 » may be a majority too."""
+    found = ((written, _day(written)) for written in _DAY_AMONG_WORDS.findall(folded))
+    return [(tuple(tokens(each)), (day[1], tuple(tokens(full_day_month(day[0]))))) for each, day in found if day]
+
+
 @cache
 def month_words(month: int, _language: str) -> tuple[str, ...]:
     """The folded name of a month."""
@@ -155,11 +162,11 @@ def _split(said: str) -> frozenset[str]:
     return frozenset(tokens(said))
 
 
-def _terms(words: list[str]) -> list[Term]:
+def _terms(words: list[str], days: list[tuple[Phrase, tuple[Phrase, ...]]]) -> list[Term]:
     """Each word by itself, but those together that have a synonym together; the longest such run counts."""
     terms = []
     while words:
-        known = (each for each in _synonyms(language()).get(words[0], ()) if _begins(words, each[0]))
+        known = (each for each in (*days, *_synonyms(language()).get(words[0], ())) if _begins(words, each[0]))
         run, others = max(known, key=lambda each: len(each[0]), default=((words[0],), ()))
         terms.append(Term(tuple(map(Word, words[: len(run)])), synonyms=others))
         words = words[len(run) :]
