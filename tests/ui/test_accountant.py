@@ -62,8 +62,8 @@ def pay(window: MainWindow, **more: object) -> int:
 @pytest.fixture(autouse=True)
 def _owed(opened: MainWindow) -> None:
     """In the small demonstration, last year is all paid."""
-    dues = an_app(opened).dues
-    row = next(row for row in dues.payments() if last_year(opened).holds(row.paid_on))
+    dues, year = an_app(opened).dues, last_year(opened)
+    row = next(row for row in dues.payments() if year.holds(row.paid_on))
     dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé", ended_on=row.paid_on))
 
 
