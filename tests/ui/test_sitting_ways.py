@@ -209,6 +209,7 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Han
         page.resize(*size)
         hands.wait()
         look(held)
+        assert all(bar.isVisible() and bar.width() >= 48 for each in card.lines.values() for bar in each.bars)
     hands.press("Return")
     hands.wait()
     assert held.app.voting.election(election).is_closed

@@ -22,7 +22,7 @@ from secretariat.ui.widgets.basics import Pill, boxed, clear, column, icon_butto
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.panels import Card
 
-_FIELD, _BARS, _RESULT, _LEAVE = 60, 96, 140, 28
+_FIELD, _BARS, _SHORT_BARS, _RESULT, _LEAVE = 60, 120, 56, 140, 28
 
 
 class _Line(QWidget):
@@ -41,7 +41,7 @@ class _Line(QWidget):
         said += [label(warning, "small", tone="warn", wrap=True)] if warning else []
         for field, word in zip(self.fields, (_("Yes"), _("No")) if is_approved else (), strict=False):
             field.setPlaceholderText(word)  # the headings scroll away
-        self.drawn = _sized(boxed(column(None, *self.bars, None, spacing=3)), _BARS)
+        self.drawn = boxed(column(None, *self.bars, None, spacing=3))
         result = _sized(boxed(row(self.state, None, spacing=0)), _RESULT)
         self.end = row(spacing=0)
         inside = row((column(*said, spacing=0), 1), *self.fields, self.drawn, result, _sized(boxed(self.end), _LEAVE),
@@ -88,10 +88,10 @@ class CandidatesCard(Card):
         return [field for id_ in self.order for field in self.lines[id_].fields if field.isEnabled()]
 
     def set_compact(self, is_compact: bool) -> None:
-        """A small window has no room for bars."""
+        """A small window has shorter bars."""
         self._is_compact = is_compact
         for each in self._drawn:
-            each.setVisible(not is_compact)
+            _sized(each, _SHORT_BARS if is_compact else _BARS)
 
     def show_candidates(self, election: ElectionRow, round_: RoundRow | None) -> bool:
         """Show who stands, in the open round where there is one; whether the fields were made again."""
@@ -169,7 +169,7 @@ class CandidatesCard(Card):
         clear(self._rows)
         is_approved, is_list = election.kind is ElectionKind.APPROVAL, election.kind is ElectionKind.LIST
         heads = [_head(text) for text in ((_("Yes"), _("No")) if is_approved else (_("Votes"),))]
-        self._drawn = [_sized(QWidget(), _BARS)]
+        self._drawn = [QWidget()]
         result = _sized(label(_("Result"), "small"), _RESULT + _LEAVE + 8)
         first = label(_("Lists") if is_list else _("Candidates"), "small")
         self._rows.addWidget(boxed(row((first, 1), *heads, *self._drawn, result, margins=(20, 2, 8, 6))))
