@@ -206,8 +206,9 @@ def test_no_file_is_offered_where_the_statutes_know_no_vote_in_advance(held: Hel
     rule(held, electronic_vote_allowed=False)
     come(held, "1")
     assert held.page.opening.advance.isHidden()
-    with pytest.raises(AssertionError):
-        drop(held.page, held.settle, FILES / "google-forms.csv")
+    desk = drop(held.page, held.settle, FILES / "google-forms.csv")
+    assert "Les statuts ne prévoient pas le vote électronique" in texts(desk.taking)
+    assert (record(desk, held.settle), kept(held)) == (False, [])
 
 
 def test_the_step_of_a_meeting_and_a_drop_on_it_open_the_desk(opened: MainWindow) -> None:
@@ -227,6 +228,32 @@ def test_the_step_of_a_meeting_and_a_drop_on_it_open_the_desk(opened: MainWindow
     desk = drop(page.view, lambda: settle(opened), FILES / "tally.csv")
     assert desk.taking.about.whole_text() == "Tally reconnu · 4 lignes"
     desk.reject()
+
+
+@pytest.mark.parametrize("where", ["view", "editor", "roll", "list"])
+def test_a_file_dropped_anywhere_on_a_meeting_is_of_votes_whatever_the_statutes_say(
+    opened: MainWindow, where: str
+) -> None:
+    """A secretary's trial: the import of members opened."""
+    for name in ("electronic_vote_allowed", "postal_vote_allowed"):
+        set_rule(opened.context.opened, name, False, MeetingKind.ORDINARY)
+    opened.show_tab("meetings")
+    settle(opened)
+    page: Any = opened.page("meetings")
+    page.show_record(next(row.id for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past))
+    settle(opened)
+    if where == "editor":
+        page.edit_record()
+    elif where == "roll":
+        page.go(MeetingStep.ROLL)
+    settle(opened)
+    desk = drop(getattr(page, where), lambda: settle(opened), FILES / "tally.csv")
+    assert "statuts" in texts(desk.taking)
+    desk.reject()
+    for elsewhere in (page.show_bodies, page.show_decisions, page.show_seals, page.new_record):
+        elsewhere()
+        settle(opened)
+        assert not page.is_on_meeting()
 
 
 def test_a_wrong_file_is_told_where_it_was_dropped(held: Held, tmp_path: Path) -> None:

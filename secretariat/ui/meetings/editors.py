@@ -106,6 +106,10 @@ class MeetingEditor(Editor):
             draft_name="meeting:new", parent=parent,
         )  # fmt: skip
 
+    @property
+    def is_new(self) -> bool:
+        return self._sheet is None
+
     def open_new(self, bodies: tuple[BodyRow, ...], today: date) -> None:
         """An empty form, or the draft that was left."""
         self._sheet = None

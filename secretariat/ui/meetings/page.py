@@ -88,6 +88,13 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         shown = self.right.currentWidget()
         return isinstance(shown, TakesScans) and shown.take_scan(code)
 
+    def is_on_meeting(self) -> bool:
+        """Whether what is shown belongs to one meeting that exists."""
+        shown, built = self.right.currentWidget(), vars(self)
+        if shown is built.get("editor"):
+            return not self.editor.is_new
+        return self.view.sheet is not None and shown not in map(built.get, ("bodies", "decisions", "seals"))
+
     def new_record(self) -> None:
         """Type a new meeting; a new decision or hours where those are shown."""
         if isinstance(current := self.right.currentWidget(), DecisionsView):
@@ -360,7 +367,7 @@ def connect(page: MeetingsPage) -> None:
     page.list.place_asked.connect(page.context.go_to)
     page.list.menu_asked.connect(page.open_menu_at)
     view = page.view
-    VoteDrops(view, page.actions_of.open_online, page.actions_of.takes_online)
+    VoteDrops(page, page.actions_of.open_online, page.is_on_meeting)
     view.main_asked.connect(page.go)
     view.step_asked.connect(page.go)
     view.papers_asked.connect(page.actions_of.open_papers)

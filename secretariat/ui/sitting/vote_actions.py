@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 from secretariat.base.i18n import _
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, RecordRound
 from secretariat.meetings.voting.rows import CandidateRow, Doubt
-from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.meetings.voting.rules.figures import Figures
 from secretariat.meetings.voting.rules.words import Choice, ElectionKind, VoteMethod
 from secretariat.ui.act import act
@@ -138,10 +137,6 @@ class VoteActions:
         """What the chair decides of votes cast in advance."""
         voting, meeting_id = self._app.voting, self._page.meeting_id
         self._do(lambda: voting.settle_doubt(meeting_id, doubt, are_counted=are_counted), then=self._focus_again)
-
-    def takes_online(self) -> bool:
-        """Whether the statutes know votes that come in a file."""
-        return self._page.live is not None and bool(ways_in_advance(self._page.live.sheet.statutes))
 
     # Elections
 

@@ -48,7 +48,7 @@ def connect(page: SittingPage) -> None:
     page.recusal.given.connect(actions.recuse)
     page.recusal.taken_back.connect(actions.unrecuse)
     page.recusal.left.connect(page.take_focus)
-    VoteDrops(page, actions.take_online, actions.takes_online)
+    VoteDrops(page, actions.take_online)
     page.centre.doubt.settled.connect(actions.settle_doubt)
     page.centre.secrecy.given.connect(actions.ask_secret)
     page.centre.secrecy.left.connect(page.take_focus)
