@@ -129,6 +129,17 @@ def test_three_letters_name_who_spoke_those_present_first(
     assert typed(app, meeting) == ["del **Mme Guérin** et **Zoé Tanguy** (expert-comptable), puis **Zoé Tanguy**"]
 
 
+def test_a_word_typed_right_after_a_speaker_gets_its_space(
+    view: MinutesView, app: Application, meeting: int, hands: Hands
+) -> None:
+    click_below(view, hands, HUGO)
+    hands.type("gue")
+    hands.press("Return")
+    hands.type("approuve.")
+    hands.wait(600)
+    assert typed(app, meeting) == ["**Mme Guérin** approuve."]
+
+
 def test_a_slash_adds_a_fact_where_the_cursor_is_at_the_hour_of_its_neighbour(
     view: MinutesView, app: Application, meeting: int, hands: Hands, settle: Settle, context: UiContext, tmp_path: Path
 ) -> None:

@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QPoint, QRectF, QSize, Qt
-from PySide6.QtGui import QKeyEvent, QPainter, QPen, QTextCursor, QTextDocument
+from PySide6.QtGui import QInputMethodEvent, QKeyEvent, QPainter, QPen, QTextCursor, QTextDocument
 from PySide6.QtWidgets import QListWidget, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.base.i18n import _, pgettext
@@ -138,6 +138,7 @@ class TextOffers(QObject):
         self.correction: Callable[[], str] = str
         self._is_typing = self._is_slash = False
         self._offered_at = 0
+        self._named_at: int | None = None
         self.list = OfferList(_("Proposals"), text)
         self.list.setProperty("popup", True)
         self.list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
@@ -172,12 +173,23 @@ class TextOffers(QObject):
         if event.type() in (QEvent.Type.FocusOut, QEvent.Type.Resize):
             for each in (self.list, self.fact_bar, self.marks):
                 each.hide()
-        elif event.type() == QEvent.Type.InputMethod:  # an accent of two keys
+        elif isinstance(event, QInputMethodEvent):  # an accent of two keys
+            self._part_from_name(event.commitString())
             self._is_typing = True
         return False
 
+    def _part_from_name(self, typed: str) -> None:
+        """A word typed right after a speaker gets its space; a comma or a space needs none."""
+        cursor = self._text.textCursor()
+        is_behind = cursor.position() == self._named_at and not cursor.hasSelection()
+        if typed:
+            self._named_at = None
+            if is_behind and (typed[0].isalnum() or typed[0] in "(«"):
+                cursor.insertText(" ", char_format())
+
     def _answer(self, event: QKeyEvent) -> bool:
         key, shown = event.key(), self.list
+        self._part_from_name(event.text())
         self._is_typing = key == Qt.Key.Key_Backspace or (bool(event.text()) and event.text().isprintable())
         if shown.isHidden():
             return False
@@ -255,6 +267,7 @@ class TextOffers(QObject):
         cursor.endEditBlock()
         self._text.setTextCursor(cursor)
         self._text.setCurrentCharFormat(char_format())
+        self._named_at = cursor.position()
 
     def _follow(self, _value: int = 0) -> None:
         """The bars follow the cursor; a list goes once the cursor does."""
