@@ -359,6 +359,16 @@ def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
         assert words in text, words
 
 
+def test_an_election_names_its_body_and_lists_the_beaten_below_the_elected() -> None:
+    fact = election((MAN,))
+    her, him = sorted(fact.rounds[0].candidates, key=lambda each: -each.votes)
+    counted = (replace(her, against=51, is_elected=False), replace(him, is_elected=True))
+    round_ = replace(fact.rounds[0], candidates=counted, is_approved=True)
+    text = " ".join(" ".join(election_blocks(replace(fact, body="Bureau", rounds=(round_,)))).split())
+    assert "Bureau : 2 sièges sont à pourvoir." in text
+    assert text.index("| élu |") < text.index("| non élue |")
+
+
 def test_elected_women_agree_in_the_feminine_and_empty_seats_are_said() -> None:
     text = "\n".join(election_blocks(election((WOMAN,)))).replace(NBSP, " ")
     assert "Mme Hélène Fournier est **élue**. Le mandat prend fin le 30 juin 2030. Un siège reste vacant." in text
@@ -538,7 +548,10 @@ def test_an_organisation_agrees_as_a_man_does() -> None:
     ],
 )
 def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_strict: bool, rule: str) -> None:
-    assert quorum_rule(replace(QUORUM, fraction=fraction, is_strict=is_strict)) == f"Le quorum est fixé {rule}."
+    quorum = replace(QUORUM, fraction=fraction, is_strict=is_strict)
+    assert quorum_rule(quorum) == f"Le quorum est fixé {rule} des membres."
+    assert quorum_rule(replace(quorum, counts_votes=True)) == f"Le quorum est fixé {rule} des voix."
+    assert quorum_rule(replace(quorum, counts_up_to_date=True)) == f"Le quorum est fixé {rule} des membres à jour."
 
 
 @pytest.mark.parametrize(("by_votes", "with_proxies", "said"), [

@@ -45,12 +45,26 @@ def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: F
     app.voting.unanimous(resolution)
     app.voting.proclaim(resolution)
     text = written(app, sample.meeting_id)
-    assert "2 membres présents en salle, un qui a voté avant la séance, un absent et un sans droit de vote" in text
+    assert (
+        "2 membres présents en salle, un qui a seulement voté avant la séance, un absent et un sans droit de vote"
+    ) in text
     assert (
         "3 voix peuvent s’exprimer : 2 détenues par 2 membres présents et une exprimée en ligne."
         " Cette résolution, mise aux voix, est **adoptée** à l’unanimité (3 voix)."
     ) in text
     assert "pris part au vote" not in text
+
+
+def test_who_voted_before_and_came_makes_up_the_number_of_voters(app: Application, clock: FixedClock) -> None:
+    sample = prepare(app)
+    set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
+    add_resolution(app, sample.meeting_id)
+    file = file_of("Nom;Choix", "Abeille Data;Pour", "Tramontane;Pour")
+    app.voting.take_online_votes(TakeOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
+    in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
+    text = written(app, sample.meeting_id)
+    assert "un qui a seulement voté avant la séance" in text
+    assert "2 votants, 2 voix. L’un de ces votants est compté plus haut parmi les présents ou représentés." in text
 
 
 def test_who_leaves_while_a_vote_is_open_is_told_at_that_vote(app: Application, clock: FixedClock) -> None:
@@ -152,9 +166,9 @@ def test_the_extraordinary_part_tells_the_quorum_of_its_own(app: Application, cl
     voted(app, ordinary)
     voted(app, extraordinary)
     first, second = written(app, meeting).split("# Partie extraordinaire")
-    assert "Le quorum est fixé au quart au moins (art. 9). On compte 4 présents" in first
+    assert "Le quorum est fixé au quart au moins des membres (art. 9). On compte 4 présents" in first
     assert "Le quorum demeure" not in first
-    assert "Le quorum est fixé aux trois quarts au moins (art. 9). On compte 4 présents" in second
+    assert "Le quorum est fixé aux trois quarts au moins des membres (art. 9). On compte 4 présents" in second
 
 
 def test_an_extraordinary_part_without_its_quorum_is_said_to_lack_it(app: Application, clock: FixedClock) -> None:
@@ -164,7 +178,8 @@ def test_an_extraordinary_part_without_its_quorum_is_said_to_lack_it(app: Applic
     app.voting.not_put(extraordinary, "Faute de quorum")
     text = written(app, meeting, "# Partie extraordinaire")
     assert (
-        "Le quorum est fixé aux trois quarts au moins (art. 9). Le quorum n’étant pas atteint (2 présents ou "
+        "Le quorum est fixé aux trois quarts au moins des membres (art. 9)."
+        " Le quorum n’étant pas atteint (2 présents ou "
         "représentés sur 5, pour 4 requis), cette résolution n’est pas mise aux voix. Faute de quorum."
     ) in text
 

@@ -57,7 +57,8 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
         "La séance est présidée par Mme Alix Renard.",
         "**Présents** (17) :",
         "**Invité** (1) : Zoé Tanguy, expert-comptable",
-        "Le quorum est fixé à la moitié au moins (art. 9). On compte 17 présents ou représentés sur 17, pour 9 requis. "
+        "Le quorum est fixé à la moitié au moins des membres (art. 9)."
+        " On compte 17 présents ou représentés sur 17, pour 9 requis. "
         "Le quorum étant atteint, le conseil d’administration peut valablement délibérer.",
         "### Première résolution : ",
         "17 voix peuvent s’exprimer, détenues par 17 membres présents.",

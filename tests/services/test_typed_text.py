@@ -109,7 +109,7 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
         f"4. {typed} Rapporteur : {typed}.",
         f"Première résolution : {typed} Texte.",
         f"n’est pas mise aux voix. {typed[0].upper()}{typed[1:]}.",  # the reason, a sentence of its own
-        f"{typed} Un siège est à pourvoir.",
+        f"{typed} Bureau : un siège est à pourvoir.",
         f"Candidat : {typed}.",
         f"{typed} (Mme Ève Hu) quitte la séance à 18 h 30.",
     ):

@@ -47,7 +47,8 @@ MINUTES = (
     "11 membres présents à distance, 2 représentés et 4 absents.",  # 17 - 11 - 2 = 4
     "M. Hugo Perrin détient le pouvoir de M. Sami Khelif",
     "Mme Léa Roux détient le pouvoir de Mme Eva Lacombe",
-    "Le quorum est fixé à la moitié au moins (art. 10). On compte 13 présents ou représentés sur 17, pour 9 requis"
+    "Le quorum est fixé à la moitié au moins des membres (art. 10)."
+    " On compte 13 présents ou représentés sur 17, pour 9 requis"
     " (11 à distance, 2 représentés).",
     "Trois cours sont en ligne.",
     "Première résolution : Rapport moral Le rapport moral est approuvé. Vote exprimé à distance ; majorité requise :"

@@ -58,8 +58,9 @@ MINUTES = (
     "L’an deux mille vingt-sept, le dix juin, à dix-huit heures trente-cinq,",
     "La séance est présidée par Mme Claire Aubert. M. Simon Prat assure le secrétariat de séance. Scrutateurs : Mme"
     " Nora Gillet, M. Yves Tanguy.",
-    "9 membres présents en salle, 6 qui ont voté avant la séance et 5 absents.",  # 20 - 9 - 6 = 5
-    "Le quorum est fixé à la moitié au moins (art. 12). On compte 15 participants sur 20, pour 10 requis (9 en salle,"
+    "9 membres présents en salle, 6 qui ont seulement voté avant la séance et 5 absents.",  # 20 - 9 - 6 = 5
+    "Le quorum est fixé à la moitié au moins des membres (art. 12)."
+    " On compte 15 participants sur 20, pour 10 requis (9 en salle,"
     " 6 votants par anticipation).",
     "Vote en ligne du 3 juin au 9 juin : 13 votants, 13 voix. Une réponse n’a pas été comptée.",
     "Texte présenté : Le salon reçoit 9 000 €.",

@@ -61,7 +61,8 @@ FAILURE = (
     " 2027 par courriel.",
     "13 membres présents en salle, 3 représentés et 9 absents.",  # 25 - 13 - 3 = 9
     *POUVOIRS,
-    "Le quorum est fixé aux deux tiers au moins (art. 18). Le quorum n’étant pas atteint (16 présents ou représentés"
+    "Le quorum est fixé aux deux tiers au moins des membres (art. 18)."
+    " Le quorum n’étant pas atteint (16 présents ou représentés"
     " sur 25, pour 17 requis), l’assemblée ne peut valablement délibérer. Une seconde assemblée sera convoquée sur le"
     " même ordre du jour.",
     "La séance est levée à 19 h.",
@@ -73,7 +74,8 @@ MINUTES = (
     "La séance est présidée par Mme Odile Bastide. M. Marc Bastide assure le secrétariat de séance.",
     "10 membres présents en salle, 3 représentés et 12 absents.",  # 25 - 10 - 3 = 12
     *POUVOIRS,
-    "Le quorum est fixé au tiers au moins (art. 19). On compte 13 présents ou représentés sur 25, pour 9 requis",
+    "Le quorum est fixé au tiers au moins des membres (art. 19)."
+    " On compte 13 présents ou représentés sur 25, pour 9 requis",
     "À l’article 3, le siège est fixé à Castres. Vote à main levée ; majorité requise : deux tiers au moins des"
     " suffrages exprimés (art. 20). 13 voix peuvent s’exprimer, détenues par 10 membres présents.",
     "Cette résolution, mise aux voix, est adoptée par 8 voix pour, 4 contre et une abstention.",

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
+from secretariat.association.rules import QuorumBase
 from secretariat.base.fields import made_from
 from secretariat.meetings.reads.ruling import statutes_of_part
 from secretariat.meetings.records import Meeting
@@ -53,6 +54,7 @@ class Quorums:
             found,
             fraction=statutes.quorum,
             is_strict=statutes.quorum_is_strict,
+            counts_up_to_date=statutes.quorum_base is QuorumBase.ROLL_UP_TO_DATE,
             is_plus_one=statutes.quorum_plus_one,
             floor=statutes.quorum_floor,
             cap=statutes.quorum_cap,

@@ -17,7 +17,9 @@ from secretariat.meetings.writing.rules.people import Named, is_all_women, liste
 def election_blocks(fact: ElectionFact, level: str = "###") -> list[str]:
     """An election as Markdown blocks: seats, candidates, a table of votes a round, who is elected until when."""
     blocks = [f"{level} {fact.title}"]
-    seats = ngettext("One seat is to be filled.", "{count} seats are to be filled.", fact.seats)
+    seats = ngettext(
+        "{body}: one seat is to be filled.", "{body}: {count} seats are to be filled.", fact.seats, body=fact.body
+    )
     ballot = _("The ballot is secret.") if fact.is_secret else _("The vote is open.")
     blocks.append(f"{seats} {ballot}")
     if fact.lists:
@@ -97,7 +99,7 @@ def _votes(fact: RoundFact) -> str:
     rows = [f"| {' | '.join(titles)} |", f"|---|{'---:|' * len(counts)}:---:|"]
     rows += [
         f"| {each.who.text} | {each.votes} | {f'{each.against} | ' if fact.is_approved else ''}{_result(each)} |"
-        for each in sorted(fact.candidates, key=lambda each: -each.votes)
+        for each in sorted(fact.candidates, key=lambda each: (not each.is_elected, -each.votes))
     ]
     return "\n".join(rows)
 

@@ -31,6 +31,7 @@ class QuorumFact:
     fraction: Fraction | None = None
     is_strict: bool = False
     counts_votes: bool = False
+    counts_up_to_date: bool = False
     counts_represented: bool = True
     article: str = ""
     advance: int = 0

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date
 
@@ -152,7 +153,20 @@ def attendance_blocks(facts: MeetingFacts) -> list[str]:
         )
     if facts.quorum is not None:
         blocks.append(quorum_text(facts.quorum, facts))
-    return [*blocks, *facts.online, *_pouvoirs_ahead(there)]
+    return [*blocks, *facts.online, *_came_too(there), *_pouvoirs_ahead(there)]
+
+
+def _came_too(there: AttendanceFact) -> list[str]:
+    """Why a file has more voters than those who only voted before."""
+    givers = (giver for each in there.pouvoirs_ahead for giver in each.givers)
+    others = Counter(there.voters_ahead) - Counter((*there.advance, *givers))
+    count = (others & Counter((*there.room, *there.remote, *there.represented))).total()
+    said = ngettext(
+        "One of these voters is counted above among those present or represented.",
+        "Of these voters, {count} are counted above among those present or represented.",
+        count,
+    )
+    return [said] if count and there.advance else []
 
 
 def _pouvoirs_ahead(there: AttendanceFact) -> list[str]:
@@ -191,7 +205,7 @@ def _attendance_figures(there: AttendanceFact) -> list[str]:
     if there.excused:
         parts.append(ngettext("one excused", "{count} excused", len(there.excused)))
     if there.advance:
-        parts.append(ngettext("one who voted before", "{count} who voted before", len(there.advance)))
+        parts.append(ngettext("one who only voted before", "{count} who only voted before", len(there.advance)))
     if there.absent:
         parts.append(ngettext("one absent", "{count} absent", len(there.absent)))
     if there.without_vote and parts:

@@ -11,7 +11,7 @@ from secretariat.meetings.writing.rules.people import to
 
 
 def quorum_rule(quorum: QuorumFact) -> str:
-    """« Le quorum est fixé aux deux tiers au moins (art. 15). », empty where the statutes set none."""
+    """« Le quorum est fixé aux deux tiers au moins des membres (art. 15). », empty where the statutes set none."""
     if quorum.fraction is None:
         return ""
     words = the_fraction(quorum.fraction)
@@ -22,6 +22,12 @@ def quorum_rule(quorum: QuorumFact) -> str:
     )
     if quorum.is_plus_one:
         share = to(_("half plus one"))
+    if quorum.counts_votes:
+        share = _("{share} of the votes", share=share)
+    elif quorum.counts_up_to_date:
+        share = _("{share} of the members up to date", share=share)
+    else:
+        share = _("{share} of the members", share=share)
     share += bounds_text(quorum.floor, quorum.cap)
     article = f"{NO_BREAK}({quorum.article})" if quorum.article else ""
     return _("The quorum is {share}{article}.", share=share, article=article)
