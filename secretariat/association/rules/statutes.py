@@ -143,6 +143,15 @@ class Statutes:
         return not self.unsaid.issuperset(names)
 
     @property
+    def says_clear_days(self) -> bool:
+        return self.notice_mode is NoticeMode.CLEAR and self.says("notice_mode")
+
+    @property
+    def counts_cautiously(self) -> bool:
+        """Days of which nothing is said are counted as clear ones, and never called so."""
+        return self.notice_mode is NoticeMode.CLEAR and not self.says("notice_mode")
+
+    @property
     def says_majority(self) -> bool:
         return self.says("majority", "majority_base", "majority_is_strict")
 

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, time
 
-from secretariat.association.rules import MajorityBase, MeetingKind, NoticeMode, Statutes, quorum_threshold
+from secretariat.association.rules import MajorityBase, MeetingKind, Statutes, quorum_threshold
 from secretariat.base.formats import NO_BREAK, date_text, fraction_words, long_date, time_text
 from secretariat.base.i18n import N_, _, language, ngettext, pgettext
 from secretariat.meetings.rules import QuorumFigures, Reason, SendingLimit
@@ -150,6 +150,11 @@ def days_text(count: int, *, is_clear: bool = False) -> str:
     return ngettext("{count} day", "{count} days", count, shown=number_words(count))
 
 
+def with_caution(days: str, is_cautious: bool) -> str:
+    """Beside a date, the day that the program adds to those of the statutes."""
+    return _("{days} (and one day to be safe)", days=days) if is_cautious else days
+
+
 def sending_sentence(limit: SendingLimit, held_on: date) -> str:
     """« Quinze jours francs avant le 17 juin : dernier envoi le mardi 1er juin. », with a warning when it is late."""
     counted = notice_text(limit)
@@ -157,7 +162,7 @@ def sending_sentence(limit: SendingLimit, held_on: date) -> str:
         return _("No notice is recorded: the law asks for a reasonable one, such as {days}.", days=counted)
     text = _(
         "{days} before {meeting_day}: last sending on {last_day}.",
-        days=capitalised(counted),
+        days=capitalised(with_caution(counted, limit.is_cautious)),
         meeting_day=_without_year(held_on),
         last_day=_without_year(limit.last_on, with_weekday=True),
     )
@@ -185,7 +190,10 @@ def sending_steps(limit: SendingLimit, held_on: date) -> tuple[str, ...]:
     if limit.months:
         months = capitalised(notice_text(limit))
         steps.append(_("{months} before it: {count} days.", months=months, count=limit.notice_days))
-    if limit.is_clear:
+    if limit.is_cautious:
+        days = days_text(limit.notice_days)
+        steps.append(_("To be safe, {days} without the day of sending and that of the meeting.", days=days))
+    elif limit.is_clear:
         steps.append(
             ngettext(
                 "One clear day lies between the sending and the meeting: neither of the two days counts.",
@@ -287,8 +295,7 @@ def majorities_text(statutes: Statutes, dissolving: Statutes | None) -> str:
 
 def gap_text(statutes: Statutes) -> str:
     """« quinze jours francs » between a meeting without a quorum and the second one (AG-11)."""
-    is_clear = statutes.notice_mode is NoticeMode.CLEAR and statutes.says("notice_mode")
-    return days_text(statutes.second_gap_days, is_clear=is_clear) if statutes.second_gap_days else ""
+    return days_text(statutes.second_gap_days, is_clear=statutes.says_clear_days) if statutes.second_gap_days else ""
 
 
 def quorum_steps(figures: QuorumFigures) -> tuple[str, ...]:

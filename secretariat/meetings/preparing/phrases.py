@@ -7,7 +7,7 @@ from datetime import date
 from secretariat.base.fields import made_from
 from secretariat.base.formats import date_text, day_month, long_date
 from secretariat.base.i18n import N_, _, ngettext
-from secretariat.meetings.phrases import article_text, capitalised, sending_steps
+from secretariat.meetings.phrases import article_text, capitalised, sending_steps, with_caution
 from secretariat.meetings.preparing.rows import SecondCall
 from secretariat.meetings.preparing.rules import Deadline, Standing, Step
 from secretariat.meetings.rules import SendingLimit
@@ -65,6 +65,7 @@ def how_text(deadline: Deadline, held_on: date) -> str:
         if deadline.is_clear
         else ngettext("{count} day", "{count} days", deadline.days)
     )
+    days = with_caution(days, deadline.is_cautious)
     text = _("{days} before {date}", days=days, date=date_text(held_on))
     if deadline.on != deadline.raw_on:
         text = _("{text}, moved back from {date}, not worked", text=text, date=day_month(deadline.raw_on))
@@ -98,7 +99,7 @@ def second_text(second: SecondCall) -> str:
     )
     text = _(
         "{days} after {date}: from {earliest} on",
-        days=capitalised(days),
+        days=capitalised(with_caution(days, second.is_cautious)),
         date=date_text(second.first_on),
         earliest=long_date(second.earliest_on),
     )

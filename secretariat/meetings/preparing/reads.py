@@ -8,7 +8,6 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association import reads as association_reads
-from secretariat.association.rules import NoticeMode
 from secretariat.base.fields import made_from
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.preparing.rows import MeetingPlan, SecondCall
@@ -79,7 +78,8 @@ def second_call(session: Session, meeting: Meeting) -> SecondCall:
         first_on=meeting.held_on,
         earliest_on=earliest_second(meeting.held_on, statutes),
         gap_days=statutes.second_gap_days,
-        is_clear=statutes.notice_mode is NoticeMode.CLEAR,
+        is_clear=statutes.says_clear_days,
+        is_cautious=statutes.counts_cautiously,
         article=statutes.articles.get("second_gap_days", ""),
         meeting_id=called,
         latest_on=meeting.held_on + timedelta(days=within) if (within := statutes.second_within_days) else None,

@@ -20,6 +20,7 @@ class SecondCall:
     earliest_on: date
     gap_days: int
     is_clear: bool
+    is_cautious: bool = False
     article: str
     meeting_id: int | None
     latest_on: date | None = None

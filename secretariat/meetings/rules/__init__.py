@@ -247,6 +247,7 @@ class QuorumFigures:
     counts_represented: bool
     article: str
     counts_votes: bool = False
+    counts_up_to_date: bool = False
     is_plus_one: bool = False
     floor: int | None = None
     cap: int | None = None
@@ -278,6 +279,7 @@ def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigur
         counts_represented=statutes.quorum_counts_represented and statutes.proxies_allowed,
         article=statutes.articles.get("quorum", ""),
         counts_votes=statutes.quorum_base is QuorumBase.VOTES,
+        counts_up_to_date=statutes.quorum_base is QuorumBase.ROLL_UP_TO_DATE,
         is_plus_one=statutes.quorum_plus_one,
         floor=statutes.quorum_floor,
         cap=statutes.quorum_cap,
@@ -298,6 +300,7 @@ class SendingLimit:
     notice_days: int
     notice_given: int
     is_clear: bool
+    is_cautious: bool = False
     article: str
     months: int = 0
     is_advised: bool = False
@@ -313,14 +316,14 @@ def sending_limit(held_on: date, statutes: Statutes, territory: Territory, today
     days, is_advised = statutes.notice_before(held_on), not statutes.says("notice_days")
     found = last_sending_date(held_on, days, statutes.notice_mode, territory)
     added_on = held_on - timedelta(days=statutes.agenda_days) if statutes.agenda_days else found.rolled
-    is_clear = statutes.notice_mode is NoticeMode.CLEAR
     return SendingLimit(
         last_on=found.rolled,
         raw_on=found.raw,
         days_left=(found.rolled - today).days,
         notice_days=days,
-        notice_given=max(0, (held_on - today).days - (1 if is_clear else 0)),
-        is_clear=is_clear,
+        notice_given=max(0, (held_on - today).days - (statutes.notice_mode is NoticeMode.CLEAR)),
+        is_clear=statutes.says_clear_days,
+        is_cautious=statutes.counts_cautiously,
         article=statutes.articles.get("notice_days", ""),
         months=statutes.notice_months,
         is_advised=is_advised,

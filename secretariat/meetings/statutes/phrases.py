@@ -9,7 +9,7 @@ from datetime import date
 from secretariat.association.rules import BlankProxies, Statutes, Territory, quorum_threshold
 from secretariat.base.formats import NO_BREAK, enumeration, long_date
 from secretariat.base.i18n import _, ngettext
-from secretariat.meetings.phrases import bounds_text, clauses, majority_text, notice_text, quorum_share
+from secretariat.meetings.phrases import bounds_text, clauses, majority_text, notice_text, quorum_share, with_caution
 from secretariat.meetings.preparing.rules import earliest_second
 from secretariat.meetings.rules import RollEntry, quorum_figures, sending_limit
 from secretariat.meetings.statutes.rows import Effect
@@ -81,8 +81,7 @@ def _convener(case: Case) -> Effect:
 def _notice(case: Case) -> Effect:
     limit = sending_limit(case.held_on, case.ordinary, case.territory, case.held_on)
     detail = _("{notice} before", notice=notice_text(limit))
-    if limit.is_advised:
-        detail = _("{text} (advised)", text=detail)
+    detail = _("{text} (advised)", text=detail) if limit.is_advised else with_caution(detail, limit.is_cautious)
     return _effect("notice", _("Last day of sending"), _day(limit.last_on), detail, case.ordinary, "notice_days")
 
 
@@ -152,11 +151,10 @@ def _board(case: Case) -> Effect:
 
 
 def _secrecy(rules: Statutes) -> Effect:
-    value = _("as the chair decides")
-    if rules.secret_if_asked_by or rules.secret_if_asked_share:
-        share = rules.secret_if_asked_share
-        who = ASKERS.word((rules.secret_if_asked_by, None if share is None else str(share)))
-        value = _("at the request {who}", who=who)
+    count, share = rules.secret_if_asked_by, rules.secret_if_asked_share
+    if not count and not share:  # no article of theirs says so
+        return _effect("secret", _("Secret ballot"), _("as the chair decides"), "", rules)
+    value = _("at the request {who}", who=ASKERS.word((count, None if share is None else str(share))))
     return _effect("secret", _("Secret ballot"), value, "", rules, "secret_if_asked_by", "secret_if_asked_share")
 
 

@@ -6,7 +6,7 @@ import enum
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.association.rules import ASSEMBLIES, MeetingKind, NoticeMode, Statutes, Territory, earliest_second_date
+from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes, Territory, earliest_second_date
 from secretariat.base.i18n import N_, Labelled
 from secretariat.meetings.rules import sending_limit
 from secretariat.meetings.rules.subjects import Subject, subject_of
@@ -78,6 +78,7 @@ class Deadline:
     ruled_on: date
     days: int
     is_clear: bool
+    is_cautious: bool = False
     article: str
     standing: Standing
     days_left: int
@@ -109,7 +110,8 @@ def retro_planning(meeting: Preparation) -> tuple[Deadline, ...]:
             found.append(
                 _counted(
                     meeting, Step.DOCUMENTS, statutes.documents_days, statutes.articles.get("documents_days", ""),
-                    is_clear=statutes.notice_mode is NoticeMode.CLEAR,
+                    is_clear=statutes.says_clear_days,
+                    is_cautious=statutes.counts_cautiously,
                     is_done=bool(meeting.attached) and not meeting.expected,
                     is_advisory=not statutes.says("documents_days"),
                 )
@@ -143,6 +145,7 @@ def _sending(meeting: Preparation) -> Deadline:
         ruled_on=limit.last_on,
         days=limit.notice_days,
         is_clear=limit.is_clear,
+        is_cautious=limit.is_cautious,
         article=limit.article,
         standing=_standing(limit.last_on, meeting.today, is_done=meeting.convened_on is not None),
         days_left=(limit.last_on - meeting.today).days,
@@ -159,10 +162,11 @@ def _counted(
     *,
     chosen_on: date | None = None,
     is_clear: bool = False,
+    is_cautious: bool = False,
     is_done: bool = False,
     is_advisory: bool = False,
 ) -> Deadline:
-    ruled_on = meeting.held_on - timedelta(days=days + is_clear)
+    ruled_on = meeting.held_on - timedelta(days=days + (is_clear or is_cautious))
     on = chosen_on or ruled_on
     return Deadline(
         step=step,
@@ -171,6 +175,7 @@ def _counted(
         ruled_on=ruled_on,
         days=days,
         is_clear=is_clear,
+        is_cautious=is_cautious,
         article=article,
         standing=_standing(on, meeting.today, is_done=is_done, closes=step in _CLOSINGS),
         days_left=(on - meeting.today).days,
