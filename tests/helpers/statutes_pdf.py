@@ -33,11 +33,11 @@ majorité des deux tiers des membres présents ou représentés.""",
 )
 
 
-def statutes_pdf(*, is_scan: bool = False) -> bytes:
+def statutes_pdf(pages: tuple[str, ...] = PAGES, *, is_scan: bool = False) -> bytes:
     """Two pages; those of a scan hold a drawing and no text."""
     made = BytesIO()
     canvas = Canvas(made)
-    for page in PAGES:
+    for page in pages:
         lines = [line for paragraph in page.splitlines() for line in wrap(paragraph, 80)]
         for at, line in enumerate(() if is_scan else lines):
             canvas.drawString(60, 780 - 16 * at, line)

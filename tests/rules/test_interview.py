@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 from secretariat.association.rules import MeetingKind, Statutes, Territory, quorum_within, resolve
 from secretariat.base.errors import Invalid
 from secretariat.base.i18n import set_language
+from secretariat.meetings.phrases import sending_sentence, sending_steps
 from secretariat.meetings.rules import Voter, electoral_roll, quorum_figures, reference_day, sending_limit
 from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rules.answers import answer_of
@@ -177,7 +178,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
         "cap": ("13", "3 pouvoirs"),
         "majority": ("13", "la majorité ; suffrages exprimés"),
         "secret": ("13", "du quart des présents"),
-        "extraordinary_quorum": ("18", "la moitié plus un ; présents en personne"),
+        "extraordinary_quorum": ("18", "la moitié plus un ; membres ; présents en personne"),
         "change": ("18", "la majorité des deux tiers ; membres présents ou représentés"),
         "board": ("9", "Le conseil compte ; 11 membres au moins ; 16 au plus ; pour 3 ans ; par tiers"),
         "board_meeting": ("10", "la moitié au moins"),
@@ -210,6 +211,50 @@ def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(ke
     assert passage is not None
     filled = passage.filling(line, line.usual() | ({"mode": ("clear",)} if key == "notice" else {}))
     assert " ; ".join(words for words, name in line.pieces(filled) if name).split() == expected.split()
+
+
+HANDS = "Les délibérations sont prises à main levée, excepté l’élection des membres du conseil."
+YES, NO = "est admis", "n’est pas admis"
+
+
+@pytest.mark.parametrize(("key", "text", "expected"), [
+    ("notice", "La convocation part trois semaines avant.", {"delay": "21 jours"}),
+    ("second", "Une seconde assemblée se tient dans les deux semaines.", {"gap": "dans les 14 jours"}),
+    ("quorum", "Le quorum est du tiers des membres.", {"share": "le tiers au moins", "base": "membres"}),
+    ("quorum", "Le quorum se compte à partir des membres actifs à jour.", {"base": "membres à jour"}),
+    ("quorum", "Le quorum est du tiers des membres fondateurs.", {"share": "le tiers au moins"}),
+    ("advance", "Le vote par correspondance est interdit.", {"postal": NO}),
+    ("advance", "Il n’y a pas de vote par correspondance.", {"postal": NO}),
+    ("advance", "Nul ne peut voter en ligne.", {"online": NO}),
+    ("advance", "Le vote par correspondance est interdit, sauf pour les élections.", {}),
+    ("advance", "Les votes en ligne et par correspondance ne sont pas permis.", {"online": NO, "postal": NO}),
+    ("advance", "Le vote en ligne est admis, le vote par correspondance est exclu.", {"online": YES, "postal": NO}),
+    ("advance", "On peut voter en ligne. Le vote par correspondance est interdit.", {"online": YES, "postal": NO}),
+    ("holder", "Le vote par procuration est admis, le vote par correspondance est interdit.", {}),
+    ("holder", "Le vote par procuration n’est pas admis.", {"holder": "personne : pas de pouvoirs"}),
+    ("secret", HANDS, {"who": "de personne", "how": "au scrutin secret"}),
+    ("secret", f"{HANDS} Un membre peut demander le secret.", {"who": "d’un membre", "how": "au scrutin secret"}),
+    ("secret", f"{HANDS} Le président peut demander le secret.", {"how": "au scrutin secret"}),
+    ("secret", "On vote à main levée, excepté si le quart des présents s’y oppose.", {"who": "du quart des présents"}),
+    ("secret", "On vote à main levée, excepté pour exclure un membre.", {}),
+])  # fmt: skip
+def test_usual_turns_of_statutes_are_read_and_nothing_more(key: str, text: str, expected: dict[str, str]) -> None:
+    question = QUESTION_OF[key]
+    passage = passage_of(question, sentences_of([f"Article 8 - Votes\n{text}"]))
+    assert passage is not None
+    assert expected == {
+        name: " ".join(question.line(line).blanks[name].word(value).split())
+        for line, filled in {question.main.key: passage.blanks, **passage.added}.items()
+        for name, value in filled.items()
+    }
+
+
+def test_days_are_not_called_clear_unless_the_statutes_do() -> None:
+    statutes = rules_of("notice | 8 | 15 jours ; sans autre précision", AGO)
+    limit = sending_limit(DAY, statutes, Territory.METROPOLE, SINCE)
+    said = " ".join(sending_sentence(limit, DAY).split())
+    assert said == "Quinze jours (plus un jour par prudence) avant le 17 juin : dernier envoi le mardi 1er juin."
+    assert sending_steps(limit, DAY)[1].startswith("Par prudence")
 
 
 @given(st.lists(st.text(max_size=200) | st.sampled_from(PAGES[0].splitlines()), max_size=3))

@@ -163,6 +163,15 @@ def test_what_was_not_read_in_the_pdf_never_passes_for_its_words(new: MainWindow
     assert card.doubt.isHidden()
 
 
+def test_a_show_of_hands_except_for_elections_proposes_secret_elections(new: MainWindow) -> None:
+    text = "Article 11 - Votes\nLes délibérations sont prises à main levée, excepté l’élection des membres du conseil."
+    new.context.opened.statutes.attach(statutes_pdf((text,)), "Statuts.pdf", SINCE)
+    dialog = open_statutes(new)
+    dialog.choose("secret")
+    assert dialog.card is not None
+    assert dialog.card.typed().lines == {"secret": {"who": (None, None)}, "secret_elections": {"how": (True,)}}
+
+
 def test_entree_records_no_blank_that_was_not_read(new: MainWindow, hands: Hands) -> None:
     app = new.context.opened
     app.statutes.attach(statutes_pdf(), "Statuts.pdf", SINCE)

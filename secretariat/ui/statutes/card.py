@@ -97,7 +97,9 @@ class QuestionCard(Card):
         self.add(self.effect, line())
         self.add(row((silence, 1), self.beside), self.refusal, self.foot)
         for each in question.lines[1:]:
-            if each.key in answer.lines:
+            if passage is not None and answer.since is None and each.key in passage.added:
+                self._add(each, passage.added[each.key], "")
+            elif each.key in answer.lines:
                 own = answer.articles.get(each.key, "")
                 self._add(each, answer.lines[each.key], "" if own == article else own)
         self._arrange()

@@ -81,6 +81,7 @@ class Question:
 
     ``silence`` says what holds where the statutes do not speak of it; ``effect`` names the figure that it moves;
     ``cue`` finds its passage. ``links`` are the additions that stand in sight, each with the keys of its lines.
+    What ``is_scattered`` is read in several sentences of an article, its additions too.
     """
 
     key: str
@@ -90,6 +91,7 @@ class Question:
     silence: str
     effect: str
     cue: str
+    is_scattered: bool = False
     links: Sequence[tuple[str, Sequence[str]]] = ()
 
     @property

@@ -53,6 +53,12 @@ def _number(count: Any, unit: str = "") -> str:
     return rf"(?:{count}|{_LETTERS.get(count, count)})(?: \([\w -]+\))?" + (f" {unit}" if unit else "")
 
 
+def _days_cue(count: Any) -> str:
+    """« vingt et un jours », « trois semaines »."""
+    cue = _number(count, "jours?")
+    return f"(?:{cue}|{_number(count // 7, 'semaines?')})" if cue and not count % 7 else cue
+
+
 def _share_cue(share: str | None) -> str:
     if share not in _SHARES:
         return ""
@@ -76,12 +82,12 @@ def delay(names: str, usual: int) -> Blank:
     return _open(
         names, (*((days, 0) for days in _DAYS), *((0, months) for months in (1, 2, 3))), (usual, 0),
         lambda days, months: _months(months) if months else _days(days),
-        lambda days, months: _number(months, "mois") if months else _number(days, "jours?"),
+        lambda days, months: _number(months, "mois") if months else _days_cue(days),
     )  # fmt: skip
 
 
 def days(name: str, usual: int) -> Blank:
-    return _open(name, ((each,) for each in _DAYS), (usual,), _days, lambda count: _number(count, "jours?"))
+    return _open(name, ((each,) for each in _DAYS), (usual,), _days, _days_cue)
 
 
 def months(name: str) -> Blank:
@@ -195,9 +201,9 @@ def _gap_word(gap: int, within: int | None) -> str:
 
 GAP = _open(
     "second_gap_days second_within_days",
-    ((0, None), *((each, None) for each in _DAYS), *((0, each) for each in (8, 10, 15, 21, 30, 60))), (15, None),
+    ((0, None), *((each, None) for each in _DAYS), *((0, each) for each in _DAYS)), (15, None),
     _gap_word,
-    lambda gap, within: f"dans (?:les|un delai de) {_number(within, 'jours')}" if within else _number(gap, "jours"),
+    lambda gap, within: f"dans (?:les|un delai de) {_days_cue(within)}" if within else _days_cue(gap),
 )  # fmt: skip
 
 
@@ -225,10 +231,19 @@ def _askers_word(count: int | None, share: str | None) -> str:
     return _("of nobody") if count is None else ngettext("of one member", "of {count} members", count)
 
 
+ASKING = "demand|oppos|exig|reclam|requ[ei]|souhait"
+BUT_ELECTIONS = r",? (?:excepte|sauf|hormis|a l'exception)\w* (?:(?:pour|de|des|les) |l')*(?:elections?|elire)"
+
+
+def _askers_cue(count: int | None, share: str | None) -> str:
+    return _number(count, "(?:des )?membres?") or _share_cue(share) or rf"a mains? levees?(?=\.|{BUT_ELECTIONS})"
+
+
+NOBODY = (None, None)
 ASKERS = _open(
     "secret_if_asked_by secret_if_asked_share",
     (*((each, None) for each in range(1, 11)), *((None, each) for each in (*_USUAL_SHARES, None))),
-    (1, None), _askers_word, lambda count, each: _number(count, "(?:des )?membres?") or _share_cue(each),
+    (1, None), _askers_word, _askers_cue,
 )  # fmt: skip
 PROPOSERS = _open(
     "agenda_share", ((each,) for each in (None, *_USUAL_SHARES)), (None,),
@@ -241,7 +256,7 @@ UNTIL = _open(
 BOARD_NOTICE = _open(
     "notice_days", ((each,) for each in (UNSAID, *range(1, 31))), (8,),
     lambda count: _("with no time set") if count is UNSAID else _("{days} after it is convened", days=_days(count)),
-    lambda count: _number(count, "jours"),
+    _days_cue,
 )  # fmt: skip
 
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from secretariat.association.rules import MeetingKind
 from secretariat.meetings.statutes.rules import UNSAID, Blank, Filled, Line, Question, Value
+from secretariat.meetings.statutes.rules.blanks import ASKING, BUT_ELECTIONS, NOBODY
 
 _HEADING = re.compile(r"\s*art(?:icle|\.)\s*(\d+(?:[.-]\d+)*(?: (?:bis|ter|quater))?|premier|[ivx]+)(?:er)?\b(.*)")
 _END = re.compile(r"(?<=[.;!?])(?<!art\.)\s+(?=[A-ZÀ-ÖØ-Ý«•–-])")
@@ -34,6 +35,7 @@ class Passage:
     page: int
     article: str
     blanks: Mapping[str, Value]
+    added: Mapping[str, Filled]  # the other lines of the question that it says
     marks: tuple[tuple[int, int], ...]
 
     def filling(self, line: Line, known: Filled) -> dict[str, Value]:
@@ -92,7 +94,35 @@ def passage_of(question: Question, sentences: Sequence[Sentence]) -> Passage | N
     about = [each for each in sentences if _is_about(question, each) and cue.search(plain(each.text))]
     if question.key == "second":
         about = [each for each in about if not _is_grave(each)] or about
-    return max((_read(question, each) for each in about), key=lambda each: len(each.blanks), default=None)
+    found = [_read(question, each) for each in about]
+    if question.key == "secret":
+        found = _on_request(found)
+    best = max(found, key=lambda each: len(each.blanks), default=None)
+    if best is not None and question.is_scattered:
+        for each in found:
+            is_more = each.blanks.keys() - best.blanks.keys() or each.added.keys() - best.added.keys()
+            if is_more and each.article == best.article:
+                best = _joined(best, each)
+    return best
+
+
+def _on_request(found: Sequence[Passage]) -> list[Passage]:
+    """Who obtains a secret ballot is read only where one is asked for; « nobody », only if that is nowhere."""
+    asking = [each for each in found if re.search(ASKING, plain(each.text))]
+    passages = []
+    for each in (*asking, *(each for each in found if each not in asking)):
+        holds = not asking if NOBODY in each.blanks.values() else each in asking
+        passages.append(each if holds else replace(each, blanks={}, marks=each.marks if each.added else ()))
+    return passages
+
+
+def _joined(first: Passage, second: Passage) -> Passage:
+    before = f"{first.text} […] "
+    return replace(
+        first, text=before + second.text, blanks={**second.blanks, **first.blanks},
+        added={**second.added, **first.added},
+        marks=(*first.marks, *((start + len(before), end + len(before)) for start, end in second.marks)),
+    )  # fmt: skip
 
 
 def _is_grave(sentence: Sentence) -> bool:
@@ -101,7 +131,7 @@ def _is_grave(sentence: Sentence) -> bool:
 
 
 def _is_about(question: Question, sentence: Sentence) -> bool:
-    text, heading = plain(sentence.text), sentence.heading
+    text, heading = re.sub(f"{BUT_ELECTIONS}[^,;]*", "", plain(sentence.text)), sentence.heading
     of_board = bool(re.search("conseil|bureau|administrat", heading)) and "assemblee" not in heading
     of_board = of_board or ("assemblee" not in f"{heading} {text}" and bool(re.search("conseil|bureau", text)))
     if question.main.kind is MeetingKind.BOARD:
@@ -117,13 +147,20 @@ def _is_about(question: Question, sentence: Sentence) -> bool:
 
 def _read(question: Question, sentence: Sentence) -> Passage:
     text = plain(sentence.text)
-    read = {key: found for key, blank in question.main.blanks.items() if (found := _meant(blank, text))}
+    read: dict[str, dict[str, Value]] = {}
+    marks = []
+    for line in question.lines if question.is_scattered else (question.main,):
+        for key, blank in line.blanks.items():
+            if found := _meant(blank, text):
+                read.setdefault(line.key, {})[key] = found[0]
+                marks.append(found[1])
     return Passage(
         text=sentence.text,
         page=sentence.page,
         article=sentence.article,
-        blanks={key: value for key, (value, _span) in read.items()},
-        marks=tuple(sorted(span for _value, span in read.values())),
+        blanks=read.pop(question.main.key, {}),
+        added=read,
+        marks=tuple(sorted(marks)),
     )
 
 

@@ -9,6 +9,7 @@ from secretariat.association.rules import MeetingKind, Statutes
 from secretariat.base.i18n import N_
 from secretariat.meetings.statutes.rules import Question
 from secretariat.meetings.statutes.rules import sentences as s
+from secretariat.meetings.statutes.rules.blanks import ASKING
 from secretariat.meetings.statutes.rules.sentences import extraordinary
 
 _CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Who votes"), N_("Quorum"), N_("Proxies")
@@ -110,14 +111,15 @@ QUESTIONS: tuple[Question, ...] = (
         cue="preponderante|en cas (?:de partage|d'egalite)", silence=N_("The proposal is rejected."), lines=(s.TIE,),
     ),
     Question(
-        key="secret", chapter=_VOTES, title=N_("Secret ballot"), effect="secret", cue="secret.*demand|demand.*secret",
+        key="secret", chapter=_VOTES, title=N_("Secret ballot"), effect="secret",
+        cue=rf"secrets?\b.*(?:{ASKING})|(?:{ASKING}).*secrets?\b|mains? levee", is_scattered=True,
         silence=N_("Whoever chairs decides, with the assembly."),
         lines=(s.SECRET, s.SECRET_ELECTIONS, s.SECRET_STATUTES),
         links=((s.SECRET_ELECTIONS.offer, ("secret_elections",)),),
     ),
     Question(
         key="advance", chapter=_VOTES, title=N_("Voting online or by post"), effect="advance",
-        cue="vot.*(?:electronique|en ligne|par internet|par correspondance)",
+        cue="vot.*(?:electronique|en ligne|par internet|par correspondance)", is_scattered=True,
         silence=N_("It is not provided for: one votes at the assembly."), lines=(s.ADVANCE, s.ADVANCE_FOR),
     ),
     Question(

@@ -6,12 +6,15 @@ from dataclasses import replace
 
 from secretariat.association.rules import MeetingKind
 from secretariat.base.i18n import N_
-from secretariat.meetings.statutes.rules import UNSAID, Line, blanks
+from secretariat.meetings.statutes.rules import UNSAID, Blank, Line, blanks
 from secretariat.meetings.statutes.rules.blanks import choice
 
 _EXTRA, _BOARD = MeetingKind.EXTRAORDINARY, MeetingKind.BOARD
 _NEEDED = {True: (N_("is needed"), ""), False: (N_("is not needed"), "")}
 _UP_TO_DATE = "a jour(?: de (?:leurs?|sa|ses) (?:cotisations?|adhesion))?"
+_ALL_MEMBERS = "(?:des|de ses) (?:membres|adherents)(?! (?:fondateurs|du conseil|du bureau))(?!.*(?:a jour|des voix))"
+_ALLOWED = r"(?:admis|autorise|permis|accepte|possible)\w*"
+_FORBIDDEN = rf"(?:(?:interdit|exclu|prohibe|proscrit)e?s?\b|pas {_ALLOWED})"
 
 
 def extraordinary(line: Line, text: str) -> Line:
@@ -23,6 +26,21 @@ def extraordinary(line: Line, text: str) -> Line:
 def _convening(who: str) -> str:
     """« par le conseil », « du conseil », « le conseil convoque »."""
     return f"(?:par|du) (?:le |la )?{who}|l[ea] {who}(?= convoque\\b)"
+
+
+def _forbidding(what: str) -> str:
+    """« … est interdit », « pas de vote … », of this way of voting and with no exception."""
+    after = rf"(?:{what})(?:(?!{_ALLOWED}|\bmais\b)[^,;])*? {_FORBIDDEN}"
+    before = rf"(?:pas de|aucun|ni le|interdit de|ne peu\w+(?: pas)?) voter? (?:[\w ]+ (?:ni|ou) )?(?:{what})"
+    return rf"(?:{after}|{before})(?!.*\b(?:sauf|except|hormis|que\b|qu'))"
+
+
+def _way(name: str, what: str) -> Blank:
+    """Whether a way of voting is admitted."""
+    return choice(name, {
+        False: (N_("is not admitted"), _forbidding(what)),
+        True: (N_("is admitted"), f"(?:{what})(?:(?= (?:est|sont) {_ALLOWED})|(?![^;]*{_FORBIDDEN}))"),
+    })  # fmt: skip
 
 
 CONVENER = Line(key="convener", text=N_("The assembly is convened by {organ}."), blanks={
@@ -113,7 +131,7 @@ QUORUM = Line(
     blanks={
         "share": blanks.quorum("1/4"),
         "base": choice("quorum_base", {
-            "roll": (N_("members"), ""),
+            "roll": (N_("members"), _ALL_MEMBERS),
             "roll_up_to_date": (N_("members up to date"), _UP_TO_DATE),
             "votes": (N_("votes of the roll"), "des voix"),
         }),
@@ -172,7 +190,7 @@ HOLDER = Line(key="holder", text=N_("A member may be represented by {holder}."),
     "holder": choice("proxies_allowed proxies_members_only", {
         (True, True): (N_("another member"), "un autre (?:membre|adherent)"),
         (True, False): (N_("whoever he or she likes"), "(?:toute|la) personne de son choix"),
-        (False, UNSAID): (N_("nobody: there are no proxies"), r"interdit\w*|pas (?:admis|autorise)\w*"),
+        (False, UNSAID): (N_("nobody: there are no proxies"), _forbidding("par procuration")),
     }),
 })  # fmt: skip
 PROXIES_DUE = Line(
@@ -215,21 +233,17 @@ SECRET = Line(key="secret", text=N_("The ballot is secret at the request {who}."
 _SECRECY = {True: (N_("by secret ballot"), ""), False: (N_("by show of hands"), "")}
 SECRET_ELECTIONS = Line(
     key="secret_elections", text=N_("Elections are held {how}."), offer=N_("Secret elections"),
-    blanks={"how": choice("elections_are_secret", _SECRECY)},
+    blanks={"how": choice("elections_are_secret", {
+        **_SECRECY, True: (N_("by secret ballot"), f"mains? levees?{blanks.BUT_ELECTIONS}"),
+    })},
 )  # fmt: skip
 SECRET_STATUTES = Line(
     key="secret_statutes", text=N_("The statutes are changed {how}."), offer=N_("Secret vote on the statutes"),
     kind=_EXTRA, blanks={"how": choice("statutes_vote_secret", _SECRECY)},
 )  # fmt: skip
-_ADMITTED, _REFUSED = N_("is admitted"), N_("is not admitted")
-_NEGATED = "(?!.*(?:interdit|pas admis|pas autorise))"
 ADVANCE = Line(key="advance", text=N_("Voting online {online}; voting by post {postal}."), blanks={
-    "online": choice("electronic_vote_allowed", {
-        False: (_REFUSED, ""), True: (_ADMITTED, f"(?:electroniques?|en ligne|par internet){_NEGATED}"),
-    }),
-    "postal": choice("postal_vote_allowed", {
-        False: (_REFUSED, ""), True: (_ADMITTED, f"par correspondance{_NEGATED}"),
-    }),
+    "online": _way("electronic_vote_allowed", "electroniques?|en ligne|par internet"),
+    "postal": _way("postal_vote_allowed", "par correspondance"),
 })  # fmt: skip
 ADVANCE_FOR = Line(key="advance_for", text=N_("It holds {what}."), offer=N_("For elections only"), blanks={
     "what": choice("advance_for_elections_only", {
