@@ -260,3 +260,18 @@ def test_the_pack_names_who_left_the_board_and_keeps_an_office(app: Application,
     app.bodies.end_mandate(EndMandate(mandate_id=seat, ended_on=app.today))
     app.register.sign(meeting)
     assert app.register.pack(meeting).lacks[0].startswith("Karim Khelifi quitte le conseil")
+
+
+def test_the_pack_names_the_offices_that_nobody_holds(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+    app.register.sign(meeting)
+    bureau = app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU))
+    told = []
+    functions = Function.MEMBER, Function.CO_PRESIDENT, Function.TREASURER
+    for who, function in zip(app.bodies.person_choices(), functions, strict=False):
+        app.bodies.save_mandate(
+            SaveMandate(body_id=bureau, function=function, person_id=who.person_id, starts_on=date(2026, 1, 1))
+        )
+        lacks = " ".join(app.register.pack(meeting).lacks)
+        told.append(("la présidence" in lacks, "la trésorerie" in lacks))
+    assert told == [(True, True), (False, True), (False, False)]

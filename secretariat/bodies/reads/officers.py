@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.association.rules import Territory
 from secretariat.base.dates import add_months
 from secretariat.base.fields import made_from
+from secretariat.base.formats import enumeration
 from secretariat.base.i18n import _
 from secretariat.bodies.reads import mandate_rows
 from secretariat.bodies.records import Declaration, Mandate
@@ -58,6 +59,22 @@ def left_in_bureau(session: Session, day: date) -> list[str]:
           name=each.person, title=each.title)
         for each in rows
         if each.body_kind is BodyKind.BUREAU and each.person_id in leaving and _runs(each, day)
+    ]  # fmt: skip
+
+
+def empty_offices(session: Session, day: date) -> list[str]:
+    """A sentence where people are in charge at the end of a day, and none presides or none keeps the money."""
+    held = {each.function for each in _seated(session, day) if _runs(each, day)}
+    offices = (
+        (_("the presidency"), {Function.PRESIDENT, Function.CO_PRESIDENT}),
+        (_("the treasurer’s office"), {Function.TREASURER}),
+    )
+    empty = [name for name, functions in offices if not held & functions]
+    if not held or not empty:
+        return []
+    return [
+        _("Nobody is recorded on that day for {offices}. If your statutes ask for it, complete “Bodies”; for officers"
+          " chosen since, join the folder of the meeting that chose them.", offices=enumeration(empty))
     ]  # fmt: skip
 
 

@@ -18,7 +18,7 @@ from secretariat.base.paths import ensure_folder, free_file, safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.base.writing import replacing
 from secretariat.bodies.printing import officers_list
-from secretariat.bodies.reads.officers import left_in_bureau, officers_change
+from secretariat.bodies.reads.officers import empty_offices, left_in_bureau, officers_change
 from secretariat.bodies.rows import OfficersChange
 from secretariat.documents.minutes import Minutes, page_count, write_minutes
 from secretariat.documents.officers import write_officers
@@ -107,7 +107,7 @@ class AfterwardsActions(MeetingsPart, WritingActions):
             if (extract := self._extract(unit, meeting, numbers, with_elections=True)) is not None:
                 files.append((_("Certified extract") + ".pdf", _pdf(lambda file: write_minutes(file, extract))))
             change = officers_change(session, day - timedelta(days=1), day)
-            lacks = [*left_in_bureau(session, day), *_officers_lack(change)]
+            lacks = [*left_in_bureau(session, day), *empty_offices(session, day), *_officers_lack(change)]
             if change.incoming or change.changed or change.unchanged:
                 officers = officers_list(draft.association, draft.logo, change, draft.signatories)
                 files.append((f"{officers.title}.pdf", _pdf(lambda file: write_officers(file, officers))))
