@@ -13,6 +13,7 @@ from secretariat.base.errors import Refusal
 from secretariat.bodies.commands import SaveMandate
 from secretariat.bodies.records import Mandate
 from secretariat.meetings.commands import SaveMinutes
+from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.service.base import MeetingEnded
 from secretariat.meetings.service.sealing import MeetingSealed
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut
@@ -353,3 +354,27 @@ def test_a_latecomer_does_not_stand_in_for_an_elector_who_left(app: Application,
         app.sitting.check_out(CheckOut(meeting_id=room.meeting, party_id=party_id))
     assert app.voting.close_round(round_).votes_present == 16
     assert "pas pris part" not in told(room)
+
+
+@pytest.mark.parametrize(("since", "until", "advice"), [
+    (HELD_ON, None, "corrigez ses dates"),
+    (date(2027, 1, 1), None, "terminez ce mandat"),
+    (date(2027, 1, 1), HELD_ON + timedelta(days=9), ""),
+])  # fmt: skip
+def test_a_mandate_in_the_way_of_a_seat_is_told_from_the_candidacy_on(
+    app: Application, clock: FixedClock, since: date, until: date | None, advice: str
+) -> None:
+    room = board_in_session(app, clock)
+    election = add_election(room, seats=1)
+    body, person = app.voting.election(election).body_id, room.people["Hugo"]
+    app.bodies.save_mandate(SaveMandate(body_id=body, person_id=person, starts_on=since, planned_end_on=until))
+    (hugo,) = stand(room, election, "Hugo")
+    warned = reasons_text(app.voting.election(election).candidates[0].warnings)
+    hold_round(room, clock, election, {hugo: 17})
+    if advice:
+        assert advice in warned
+        with pytest.raises(SeatRefused, match=advice):
+            app.voting.close_election(election)
+    else:
+        assert "mandat" not in warned
+        assert app.voting.close_election(election)

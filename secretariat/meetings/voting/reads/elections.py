@@ -16,9 +16,10 @@ from secretariat.base.dates import add_months
 from secretariat.base.fields import made_from
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_
+from secretariat.bodies.reads import mandates_of_body
 from secretariat.bodies.reads import sitting as seats_of
 from secretariat.bodies.records import Body, Mandate
-from secretariat.bodies.rules import last_day
+from secretariat.bodies.rules import last_day, overlap
 from secretariat.dues.reads import standings
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.records import Meeting
@@ -41,6 +42,7 @@ from secretariat.members.records import Membership, Party
 from secretariat.members.rules import Gender, State, gender_of
 from secretariat.store.statements import records_with
 
+_OUTGOING_MONTHS = 6  # a mandate that ends so soon ends nearer to this yearly assembly than to the next
 _GAP_DAYS = 62
 """Two mandates follow one another when the next one starts within two months: assemblies are not held to the day."""
 
@@ -190,13 +192,14 @@ def candidate_warnings(
     joined = joined_on(session, party_ids)
     taken = taken_seats(session, election.body_id, meeting.held_on)
     groups = _groups(session, [*party_ids, *taken])
+    seated = seated_already(session, meeting, election)
     due_on = meeting.candidacies_due_on
     if due_on is None and meeting.kind in ASSEMBLIES:
         due_on = meeting.held_on - timedelta(days=statutes.candidacies_before(meeting.held_on))
     found: dict[int, tuple[Reason, ...]] = {}
     for each in known:
         party_id = members[each.id]
-        reasons: list[Reason] = []
+        reasons = [seated[each.person_id]] if each.person_id in seated else []
         if due_on is not None and each.received_on is not None and each.received_on > due_on:
             reasons.append((_LATE, {"date": short_date(due_on)}))
         standing_ = found_standings.get(party_id or 0)
@@ -231,6 +234,25 @@ def candidate_warnings(
     return found
 
 
+def is_outgoing(mandate: Mandate, day: date) -> bool:
+    """Assemblies do not fall on the same day each year: who is elected again ends such a mandate at this one."""
+    end, is_running = mandate.planned_end_on, mandate.ended_on is None and mandate.starts_on < day
+    return is_running and end is not None and day < end <= add_months(day, _OUTGOING_MONTHS)
+
+
+def seated_already(session: Session, meeting: Meeting, election: Election) -> dict[int | None, Reason]:
+    """By person, the mandate that keeps an election from giving another (CA-1), and what to do about it."""
+    day = meeting.held_on
+    return {
+        each.person_id: (_SITS if each.starts_on < day else _BEGINS, {"date": short_date(each.starts_on)})
+        for each in mandates_of_body(session, election.body_id)
+        if not is_outgoing(each, day)
+        and overlap((each.starts_on, last_day(each.planned_end_on, each.ended_on)), (day, election.mandate_ends_on))
+    }
+
+
+_SITS = N_("already sits since {date}: first end that mandate under “Bodies”")
+_BEGINS = N_("already has a mandate from {date}: first correct its dates or remove it under “Bodies”")
 _LATE = N_("candidacy received after {date}")
 _NOT_A_MEMBER = N_("not a member")
 _TOO_RECENT = N_("member since {since}, may stand from {day} on: {months} months are needed{article}")
@@ -253,7 +275,7 @@ def barring(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
 
 def personal(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
     """Those of the warnings that still mean something once the seats are given."""
-    return tuple(each for each in reasons if each[0] not in (_SEATS_PER_ORGANISATION, _SEATS_PER_GROUP))
+    return tuple(each for each in reasons if each[0] not in (_SITS, _BEGINS, _SEATS_PER_ORGANISATION, _SEATS_PER_GROUP))
 
 
 def _too_recent(since: date | None, months: int, article: str) -> Reason:

@@ -6,20 +6,17 @@ from sqlalchemy import select
 
 from secretariat.association import reads as association_reads
 from secretariat.association.rules import MeetingKind
-from secretariat.base.dates import add_months
 from secretariat.base.errors import Refusal
-from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_
 from secretariat.bodies import reads as bodies_reads
 from secretariat.bodies.records import Body, Mandate
 from secretariat.bodies.rules import Origin
+from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.voting.reads import elections as election_reads
 from secretariat.meetings.voting.records import Candidate, Election
 from secretariat.meetings.voting.rules.elections import keeps_seat
 from secretariat.store.units import WriteUnit
-
-_OUTGOING_MONTHS = 6  # a mandate that ends so soon ends nearer to this yearly assembly than to the next
 
 
 class PersonNeeded(Refusal):
@@ -62,12 +59,9 @@ def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple
 
 
 def _end_outgoing(unit: WriteUnit, meeting: Meeting, candidate: Candidate, body: Body) -> None:
-    """Assemblies do not fall on the same day each year: who is elected again ends the former mandate at this one."""
-    day = meeting.held_on
     for mandate in bodies_reads.mandates_of_body(unit.session, body.id):
-        is_running = mandate.person_id == candidate.person_id and mandate.ended_on is None and mandate.starts_on < day
-        if is_running and mandate.planned_end_on and day < mandate.planned_end_on <= add_months(day, _OUTGOING_MONTHS):
-            mandate.ended_on = day
+        if mandate.person_id == candidate.person_id and election_reads.is_outgoing(mandate, meeting.held_on):
+            mandate.ended_on = meeting.held_on
 
 
 def _refuse_seat(unit: WriteUnit, meeting: Meeting, election: Election, candidate: Candidate, body: Body) -> None:
@@ -77,20 +71,9 @@ def _refuse_seat(unit: WriteUnit, meeting: Meeting, election: Election, candidat
             N_("{name} is elected and a seat is held by a person: give the candidacy a person, or withdraw it."),
             name=candidate.name,
         )
-    other = bodies_reads.colliding_mandate(
-        unit.session,
-        body_id=body.id,
-        person_id=candidate.person_id,
-        starts_on=meeting.held_on,
-        end_on=election.mandate_ends_on,
-        but=None,
-    )
-    if other is not None:
+    if reason := election_reads.seated_already(unit.session, meeting, election).get(candidate.person_id):
         raise SeatRefused(
-            N_("{person} already sits in “{body}” since {date}: end that mandate first."),
-            person=candidate.name,
-            body=body.name,
-            date=short_date(other.starts_on),
+            N_("In “{body}”, {person} {reason}."), body=body.name, person=candidate.name, reason=reasons_text((reason,))
         )
     limit = association_reads.statutes_on(unit.session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
     if candidate.organisation_id is None or limit is None:
