@@ -31,7 +31,7 @@ class BankStatement(Record):
 
     ``layout`` names the format, or the headers, that the file was read by. ``shared`` are its lines that earlier files
     had brought: the ``runs`` of their ids, first and last, and its own ``prints`` of those that it words otherwise.
-    ``digest`` names the attachment that is the file itself, unless that was too large to be kept.
+    ``digest`` names the attachment that is the file itself, unless that was too large to be kept, or came from a site.
     """
 
     __tablename__ = "bank_statement"

@@ -2,12 +2,22 @@
 
 from __future__ import annotations
 
+from datetime import date
+from pathlib import Path
+
 import pytest
+from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.bank.records import BankStatement
 from secretariat.bank.rows import MatchRow
+from secretariat.base.clock import FixedClock
+from secretariat.books.rules.periods import Span
 from secretariat.events.commands import Register
+from secretariat.store.attachments import keep
 from tests.services.bank_sample import take
+from tests.services.books_sample import files_in, go_to
+from tests.services.privacy_sample import GUEST, known, left_in_tables
 from tests.services.tickets_sample import HELLOASSO, content, of_file, people, ticket, workshop
 
 NADIA = "nadia@cobalt.example"
@@ -78,3 +88,39 @@ def test_a_line_above_its_ticket_is_asked_about_and_leaves_nothing_to_give_back(
     assert (line.is_certain, line.proposals[0].clues[-1].verdict) == (False, "against")
     take(app, line)
     assert people(app, event_id)["Nadia Nasri"].paid == 45
+
+
+def as_formerly_kept(app: Application, *lines: str) -> None:
+    with app.store.write("Sample") as unit:
+        digest = keep(unit.session, content(HELLOASSO, *lines), file_name="billets.csv", media_type="text/csv")
+        unit.session.scalars(select(BankStatement)).one().digest = digest
+
+
+def test_the_file_of_a_site_is_neither_kept_nor_given_to_the_accountant(app: Application, tmp_path: Path) -> None:
+    workshop(app)
+    banked(app, *ORDER)
+    assert not left_in_tables(app, ("gluten",))
+    as_formerly_kept(app, *ORDER)
+    app.books.make_file(tmp_path / "a.zip", Span(date(2027, 1, 1), date(2027, 12, 31)))
+    assert [name for name, held in files_in(tmp_path / "a.zip").items() if b"gluten" in held] == []
+
+
+def test_a_question_of_an_older_form_is_in_no_text_either(app: Application) -> None:
+    workshop(app)
+    headers = "Numéro;Formule;Montant adhésion;Nom;Prénom;Date;Email;Champ additionnel: Informations"
+    (line,) = banked(app, f"1;Annuelle;45,00;Nasri;Nadia;27/05/2027;{NADIA};sans gluten", headers=headers)
+    assert line.line.text == "Annuelle"
+
+
+@pytest.mark.parametrize("more", [{}, {"status": "Annulé"}, {"payer": "Pim Zwolle"}])
+def test_who_is_made_anonymous_is_in_no_file_of_a_site(
+    app: Application, clock: FixedClock, more: dict[str, str]
+) -> None:
+    """An order that was cancelled is in the file, and on no line."""
+    app.tickets.take_list(of_file(workshop(app), HELLOASSO, ticket(1, GUEST, "od@ailleurs.example", meal="casher")))
+    lines = (*ORDER, ticket(1, GUEST, "od@ailleurs.example", meal="casher", **more))
+    banked(app, *lines)
+    as_formerly_kept(app, *lines)
+    go_to(clock, date(2027, 7, 1))
+    app.anonymise([known(app, GUEST).id])
+    assert not left_in_tables(app, ("Ombeline", "Dratzkow", "od@ailleurs", "casher"))

@@ -125,8 +125,9 @@ class Arrival:
             self._added[at] += len(lines)
 
     def keep(self, content: bytes) -> None:
-        """Keep the file as it came, for the accountant, if it told anything new."""
-        if self._statements and len(content) <= LARGEST:
+        """Keep the file as it came, for the accountant, if it told anything new. Not that of a site: it holds what
+        people answered to its form."""
+        if self._statements and not self._file.is_online and len(content) <= LARGEST:
             kind = "application/octet-stream"
             digest = keep(self._unit.session, content, file_name=self._file_name, media_type=kind)
             for statement in self._statements.values():

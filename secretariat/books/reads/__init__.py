@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.reads import association_sheet, standing_locks
 from secretariat.association.rules import membership_period
-from secretariat.bank.records import BankStatement
+from secretariat.bank.records import BankAccount, BankStatement
 from secretariat.base.fields import made_from
 from secretariat.books.reads.gaps import gaps
 from secretariat.books.reads.lists import cheques_over, dues_over, lines_over, payments_over, totals_twice
@@ -68,7 +68,7 @@ def files_of(session: Session, span: Span) -> list[Handover]:
 def originals(session: Session, span: Span) -> list[tuple[str, bytes]]:
     """The name and the bytes of each file of a bank that tells of a period, as it came; the earliest first."""
     told = (BankStatement.first_on <= span.last_on, BankStatement.last_on >= span.first_on)
-    query = select(BankStatement.digest, BankStatement.file_name).where(*told)
+    query = select(BankStatement.digest, BankStatement.file_name).join(BankAccount).where(~BankAccount.is_online, *told)
     names = {row[0]: row[1] for row in session.execute(query.order_by(BankStatement.first_on, BankStatement.id))}
     return [(name, content_of(session, digest)) for digest, name in names.items() if digest]
 

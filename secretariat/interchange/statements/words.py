@@ -56,7 +56,7 @@ ASIDE = _set("""
     fee fees foreign frais ht local locale original origine personnelle pointage rate sous statut subcategory tag tags
     taux tax taxe tva type vat
 """)
-UNTOLD = ASIDE | _set("amount montant moyen verse versement")
+UNTOLD = ASIDE | _set("additionnel amount montant moyen verse versement")
 """Of columns that are no part of the text of a line."""
 ORDER = _set("commande order")
 SOLD = _set("""

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from sqlalchemy import delete, select, update
 
+from secretariat.bank.records import BankStatement
 from secretariat.dues.records import Invoice
 from secretariat.mailing.records import Message, MessageFile
 from secretariat.privacy.changes.tables import Eraser
@@ -14,7 +15,7 @@ from secretariat.privacy.reads.finding import rows_of
 from secretariat.privacy.reads.gone import Values, chunks
 from secretariat.privacy.reads.holdings import Holding
 from secretariat.privacy.reads.papers import Papers, digests_in_use
-from secretariat.privacy.reads.plans import vouchers
+from secretariat.privacy.reads.plans import files_of_sites, vouchers
 from secretariat.store.attachments import attachment
 from secretariat.store.pieces import Packer, forget_pieces, joined, keep_pieces
 
@@ -22,7 +23,8 @@ from secretariat.store.pieces import Packer, forget_pieces, joined, keep_pieces
 def remove_rows_and_files(eraser: Eraser, papers: Papers, *, with_documents: bool) -> None:
     """Their rows that go, with their files; of the others' files saved e-mails, and the rest ``with_documents``."""
     found, session = eraser.found, eraser.unit.session
-    digests, outdated = set(papers.removed), set()
+    digests = set(papers.removed)
+    outdated = {_detach(eraser, holding_of(BankStatement), row) for row in files_of_sites(found).values()}
     _rewrite_texts(eraser, papers)
     for holding, row in (*papers.letters, *(papers.documents if with_documents else ())):
         digests.add(_detach(eraser, holding, row))

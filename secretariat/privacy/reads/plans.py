@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 
 from sqlalchemy import select
 
-from secretariat.bank.records import BankLine, BankStatement
+from secretariat.bank.records import BankAccount, BankLine, BankStatement
 from secretariat.base.formats import enumeration, short_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.books.records import Handover
@@ -60,11 +60,18 @@ def _owners_of(found: Finding, kind: type[Record], is_meant: Callable[[Values], 
     return sorted({found.owners[name][id_] for id_, row in found.rows[name].items() if is_meant(row)})
 
 
+def files_of_sites(found: Finding) -> dict[int, Values]:
+    """The statements of a site whose file an earlier version kept, with the answers to its form: no law keeps those."""
+    kept = select(BankStatement.id).join(BankAccount).where(BankAccount.is_online, BankStatement.digest.is_not(None))
+    return rows_of(found.session, holding_of(BankStatement).table, set(found.session.scalars(kept)))
+
+
 def vouchers(found: Finding) -> Iterator[tuple[Holding, Values]]:
     """The files of the bank and of the accountant that tell of their money."""
     session = found.session
     lines = found.touched(holding_of(BankLine)).values()
-    statements = rows_of(session, holding_of(BankStatement).table, {row["statement_id"] for row in lines})
+    of_banks = {row["statement_id"] for row in lines} - files_of_sites(found).keys()
+    statements = rows_of(session, holding_of(BankStatement).table, of_banks)
     yield from ((holding_of(BankStatement), row) for row in statements.values() if row["digest"])
     days = [row["booked_on"] for row in lines]
     for kind, day in ((Due, Due.called_on), (Payment, Payment.paid_on)):
