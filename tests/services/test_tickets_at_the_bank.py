@@ -124,3 +124,30 @@ def test_who_is_made_anonymous_is_in_no_file_of_a_site(
     go_to(clock, date(2027, 7, 1))
     app.anonymise([known(app, GUEST).id])
     assert not left_in_tables(app, ("Ombeline", "Dratzkow", "od@ailleurs", "casher"))
+
+
+@pytest.mark.parametrize(("price", "more", "paid"), [
+    ("45,00", {"promo": "15,00"}, 30), ("45,00", {"promo": "15,00", "lunch": "18,00"}, 48),
+    ("30,00", {"promo": "15,00"}, 30),
+])  # fmt: skip
+def test_a_line_is_what_was_paid_for_its_ticket(app: Application, price: str, more: dict[str, str], paid: int) -> None:
+    """With its options, less its promo code, which is taken off once; and so is its refund."""
+    event_id, sold = workshop(app), ticket(7, "Karim Khelifi", "karim@courriel.example", price, **more)
+    app.tickets.take_list(of_file(event_id, HELLOASSO, ORDER[0], sold))
+    lines = banked(app, ORDER[0], sold)
+    assert [(each.line.amount, each.is_certain) for each in lines] == [(45, True), (paid, True)]
+    assert banked(app, ORDER[0], sold.replace("Validé", "Remboursé"))[-1].line.amount == -paid
+
+
+def test_a_ticket_that_was_read_without_its_code_does_not_come_twice(app: Application) -> None:
+    workshop(app)
+    banked(app, ticket(6, "Nadia Nasri", NADIA))
+    lines = banked(app, ticket(6, "Nadia Nasri", NADIA, promo="15,00"))
+    assert [each.line.amount for each in lines] == [45]
+    assert banked(app, ticket(6, "Nadia Nasri", NADIA, promo="15,00", status="Remboursé"))[-1].line.amount == -45
+
+
+def test_a_line_below_its_ticket_is_not_certain(app: Application) -> None:
+    app.tickets.take_list(of_file(workshop(app), HELLOASSO, ORDER[0]))
+    (line,) = banked(app, ORDER[0].replace("45,00", "35,00"))
+    assert (line.is_certain, line.proposals[0].clues[-1].verdict) == (False, "against")

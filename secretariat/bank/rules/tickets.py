@@ -45,11 +45,14 @@ class Tickets:
         if not line.amount or (ticket := self._sold.pop((line.reference, number, line.amount > 0), None)) is None:
             return None
         quoted = Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": number})
-        if abs(line.amount) > abs(ticket.price):  # a statement knows no price, and reads no promo code
+        if abs(line.amount) > abs(ticket.price):
             less = Clue(About.AMOUNT, "against", N_("the place was sold for less: check its promo code"))
             rest = classed(line.amount - ticket.price, Heading.EVENT, ticket.title)
             return Proposal((*_shares(ticket), rest), _POSSIBLE, (quoted, less))
         share = _shares(ticket)[0]._replace(amount=line.amount)
+        if line.amount != ticket.price:
+            more = Clue(About.AMOUNT, "against", N_("the place was sold for more: check its promo code"))
+            return Proposal((share,), _POSSIBLE, (quoted, more))
         return Proposal((share,), _ORDERED, (quoted, _noted(ticket)), Proof.TICKET)
 
     def proposals(self, said: Said) -> Iterator[Proposal]:

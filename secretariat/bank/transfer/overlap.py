@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.bank.records import BankAccount, BankLine, BankStatement
 from secretariat.bank.rules.known import Movement
-from secretariat.bank.rules.texts import are_same_words
+from secretariat.bank.rules.texts import TICKET, are_same_words
 from secretariat.base.i18n import _
 from secretariat.base.text import fold
 from secretariat.interchange.statements.shapes import Section, StatementLine
@@ -89,14 +89,17 @@ class Overlap:
 
     def refunds(self, section: Section) -> Iterator[StatementLine]:
         """Money out, on the last day of the file, for the known orders that it calls refunded and no longer paid."""
-        for day, amount, email, reference in section.refunded:
+        for day, amount, email, reference, said in section.refunded:
             same = select(BankLine).filter_by(email=email, reference=reference, booked_on=date.fromisoformat(day))
             same = same.where(BankLine.statement_id.in_(self._is_same_layout))
-            found = self._session.scalars(same.filter_by(amount=Decimal(amount).scaleb(-2)).order_by(BankLine.id))
+            # A ticket is itself by its number, whatever was made of its promo code.
+            its = BankLine.amount == Decimal(amount).scaleb(-2)
+            its = its | (BankLine.text == said) if TICKET.search(said) else its
+            found = self._session.scalars(same.where(its).order_by(BankLine.text != said, BankLine.id))
             if (paid := next((each for each in found.all() if each.id not in self._ids), None)) is not None:
                 self._ids.add(paid.id)
                 on, text = max(section.last_on or date.min, paid.booked_on), _("Refunded: {text}", text=paid.text)
-                yield StatementLine(-paid.id, on, -amount, text, paid.payer, "", email, reference, None)
+                yield StatementLine(-paid.id, on, -int(paid.amount * 100), text, paid.payer, "", email, reference, None)
 
     def shared(self) -> dict[str, object] | None:
         """The known lines that were found, as a statement keeps them."""

@@ -21,6 +21,7 @@ from secretariat.interchange.statements.cells import (
     mark_of,
     order_of,
 )
+from secretariat.interchange.statements.sales import Sale, sale_of
 from secretariat.interchange.statements.shapes import Question, Unclear
 from secretariat.interchange.statements.sieve import CURRENCY, Places, Sieve, sieve_of
 from secretariat.interchange.statements.sums import Money, Moves, Numbers, are_apart, denies, meets, sum_of
@@ -52,6 +53,7 @@ class Columns:
     account: int | None
     is_online: bool
     fee: Money | None
+    sale: Sale | None
 
 
 class Judge:
@@ -94,6 +96,9 @@ class Judge:
         self._lines = kept or self._lines
         self._columns = _columns(self._lines)
         day, sign, numbers = self._days[0], None, list(self._numbers())
+        if sale := sale_of(self._said, self._lines):
+            beside = {each.at for each in (*sale.options, *sale.codes)}
+            numbers = [each for each in numbers if each.at not in beside]
         moves, balance, newest_first, fee = self._moves(numbers)
         self._taken |= {each.at for each in moves} | {balance.at if balance else None}
         account = self._take(self._account())
@@ -120,6 +125,7 @@ class Judge:
             iban=iban, ticket=next(tickets, None) if is_sold else None,
             value_day=next((at for at in self._days[1:] if words.day_rank(self._said[at]) > 2), None), email=email,
             reference=reference, sieve=sieve, account=account, is_online=is_online, fee=fee,
+            sale=sale if sale and sale.tariff.at == moves[0].at else None,
         )  # fmt: skip
 
     def _take(self, at: int | None) -> int | None:

@@ -70,7 +70,9 @@ def _read(row: Row, columns: Columns) -> Event | None:
         return Unread(row.line, joined(cells))
     written = cell_at(cells, columns.day)
     day = day_of(written, columns.order)
-    amounts = [each.read(cells) for each in columns.moves]
+    sale = columns.sale
+    parts = (*columns.moves, *sale.options, *sale.codes) if sale else columns.moves
+    amounts = [each.read(cells) for each in parts]
     text = joined(cell_at(cells, at) for at in columns.texts)
     payer = " ".join(" ".join(cell_at(cells, at) for at in columns.payer).split())
     if not any(cell_at(cells, each.at) for each in columns.moves) or (not payer and words.is_balance(text)):
@@ -84,9 +86,9 @@ def _read(row: Row, columns: Columns) -> Event | None:
     if columns.sieve.is_foreign(row):
         return Unread(row.line, is_foreign=True)
     if day is None or None in amounts:
-        wrong = (cell_at(cells, each.at) for each, value in zip(columns.moves, amounts, strict=True) if value is None)
+        wrong = (cell_at(cells, each.at) for each, value in zip(parts, amounts, strict=True) if value is None)
         return Unread(row.line, (written or text) if day is None else next(wrong))
-    amount = sum(value or 0 for value in amounts)
+    amount = sale.paid(amounts[0] or 0, cells) if sale else sum(value or 0 for value in amounts)
     if columns.sign is not None:
         amount = words.way_of(cell_at(cells, columns.sign)) * abs(amount)
     if ticket := cell_at(cells, columns.ticket):
@@ -96,6 +98,7 @@ def _read(row: Row, columns: Columns) -> Event | None:
         iban=cell_at(cells, columns.iban).replace(" ", ""), reference=cell_at(cells, columns.reference),
         value_on=day_of(cell_at(cells, columns.value_day), columns.order),
         balance=columns.balance.read(cells) if columns.balance and cell_at(cells, columns.balance.at) else None,
+        tariff=amounts[0] if sale else None,
     )  # fmt: skip
     return Unread(row.line, refunded=line) if is_refunded else line
 

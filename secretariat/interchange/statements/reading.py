@@ -137,7 +137,8 @@ class _Walk:
             elif not event.cell:
                 section.pending += 1
                 if (order := event.refunded) is not None:
-                    section.refunded.append((order.booked_on.isoformat(), order.amount, order.email, order.reference))
+                    day = order.booked_on.isoformat()
+                    section.refunded.append((day, order.amount, order.email, order.reference, order.text))
             else:
                 section.unread_count += 1
                 if len(section.unread) < _SHOWN:
@@ -191,7 +192,7 @@ def _blocks(lines: Iterable[tuple[int, Line]], is_sorted: Sequence[bool]) -> Ite
             yield last, block
             block = []
         last = at
-        block.append((prints[at].of(line), *line[:-1]))
+        block.append((prints[at].of(line), *line[:-2]))
     if block:
         yield last, block
 
@@ -210,7 +211,7 @@ class _Prints:
             self._day = line.booked_on
             self._counts.clear()
         written = _LOST.sub("", f"{line.text}{line.payer}{line.reference}".lower())
-        known = f"{line.booked_on}|{line.amount}|{written}"
+        known = f"{line.booked_on}|{line.amount if line.tariff is None else line.tariff}|{written}"
         place = hash(known)
         self._counts[place] = count = self._counts.get(place, 0) + 1
         print_ = int.from_bytes(blake2b(f"{known}|{count}".encode(), digest_size=5).digest(), "big")

@@ -30,6 +30,8 @@ class Line(NamedTuple):
     reference: str = ""
     value_on: date | None = None
     balance: int | None = None
+    tariff: int | None = None
+    """Of an order, before options and promo code: the line is known again by it, however those are read."""
 
 
 class Ended(NamedTuple):
@@ -107,8 +109,8 @@ class Section:
     unread_count: int = 0
     unread: list[tuple[int, str]] = field(default_factory=list)
     """The first of them: their line in the file, and the cell."""
-    refunded: list[tuple[str, int, str, str]] = field(default_factory=list)
-    """Of the orders that were given back: their day in ISO 8601, amount, e-mail and reference."""
+    refunded: list[tuple[str, int, str, str, str]] = field(default_factory=list)
+    """Of the orders that were given back: their day in ISO 8601, amount, e-mail, reference and text."""
 
 
 class StatementLine(NamedTuple):
