@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 from PySide6.QtCore import QStringListModel
+from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QLineEdit
 from pytestqt.qtbot import QtBot
 
@@ -47,3 +48,20 @@ def test_an_open_list_does_not_keep_the_keys_that_record(
     with qtbot.waitSignal(form.submitted):
         hands.press(key)
     assert (field.text(), field.completer().popup().isVisible()) == ("BNP", False)
+
+
+@pytest.mark.parametrize("key", ["Ctrl+K", "F1", "Alt+Left"])
+def test_an_open_list_does_not_keep_the_shortcuts_of_the_window(qtbot: QtBot, hands: Hands, key: str) -> None:
+    form, field = Form(), QLineEdit()
+    form.add("bank", "Banque", field)
+    qtbot.addWidget(form)
+    action, done = QAction(form), list[bool]()
+    action.setShortcut(key)
+    action.triggered.connect(lambda: done.append(True))
+    form.addAction(action)
+    field.setCompleter(completion(["BNP"], field))
+    form.show()
+    form.activateWindow()
+    hands.type("BN", into=field)
+    hands.press(key)
+    assert (len(done), field.text(), field.completer().popup().isVisible()) == (1, "BN", False)

@@ -13,6 +13,12 @@ from secretariat.base.text import bare
 
 _KEY = Qt.ItemDataRole.UserRole
 _LEAVING = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab)
+_HELD = (Qt.Key.Key_Control, Qt.Key.Key_Alt, Qt.Key.Key_AltGr, Qt.Key.Key_Shift)
+
+
+def _is_command(event: QKeyEvent) -> bool:
+    is_held = bool(event.modifiers() & (Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier))
+    return (is_held and event.key() not in _HELD) or Qt.Key.Key_F1 <= event.key() <= Qt.Key.Key_F12
 
 
 class _Words(QStringListModel):
@@ -27,7 +33,7 @@ class _Words(QStringListModel):
 
 
 class _Completer(QCompleter):
-    """Closes its list for the keys that are the form's, as Ctrl+Entrée."""
+    """Closes its list for the keys that are the form's or the window's, as Ctrl+Entrée and Ctrl+K."""
 
     is_closed = False
 
@@ -35,8 +41,8 @@ class _Completer(QCompleter):
         # Asking for the list makes it: not while its field is being taken apart.
         if not isinstance(event, QKeyEvent) or (popup := self.popup()) is None or watched is not popup:
             return super().eventFilter(watched, event)
-        has_control = bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier)
-        if event.type() == QEvent.Type.KeyPress and has_control and event.key() != Qt.Key.Key_Control:
+        # A shortcut is asked for before its key is pressed, and then that key never comes.
+        if event.type() in (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress) and _is_command(event):
             popup.hide()
             return QApplication.sendEvent(self.widget(), event)
         is_leaving = event.type() == QEvent.Type.KeyPress and event.key() in _LEAVING
