@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from decimal import Decimal
+from itertools import accumulate
 from typing import Any, NamedTuple
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, check_amount, parse_amount
 from secretariat.base.text import bare, squeeze, words
+from secretariat.base.totals import is_total, may_be_total
 from secretariat.subsidies.rows import SubsidyRow
 from secretariat.subsidies.rules import Nature
 
@@ -18,7 +20,6 @@ _HEADERS = {
     "prevu prevision previsionnel budget planned": "planned", "libelle intitule depense poste label expense": "label",
     "compte account": "account", "annee exercice year": "year", "paye realise montant solde paid amount": "paid",
 }  # fmt: skip
-_TOTALS = ("total", "totaux", "totals", "soustotal", "subtotal")
 _MOST_LINES, _LONGEST_LABEL = 1000, 200
 
 
@@ -46,26 +47,24 @@ def listed_expenses(headers: Sequence[str], rows: Sequence[Sequence[Any]], subsi
     for cells in rows:
         line = {key: squeeze("" if cell is None else str(cell)) for key, cell in zip(keys, cells, strict=False)}
         label, account = line.get("label", "")[:_LONGEST_LABEL], line.get("account", "")
-        if not bare(label) or _is_total(label, account) or account[:1] in set("12345789"):
+        has_account = len(account.rstrip("0")) > len("60")  # of its own, beyond its class: a total has none
+        if not bare(label) or (is_total(label) and not has_account) or account[:1] in set("12345789"):
             continue
+        paid, planned = (_amount(label, line.get(key, ""), subsidy.currency) for key in ("paid", "planned"))
+        if may_be_total(label) and not has_account:
+            above = ((each.paid if paid else each.planned) or 0 for each in reversed(found.values()))
+            if (paid or planned or 0) in (0, *accumulate(above)):
+                continue
         year = line.get("year") or str(subsidy.year_from) * (subsidy.year_from == subsidy.year_to)
         if year not in map(str, range(subsidy.year_from, subsidy.year_to + 1)):
             raise Refusal(N_("“{label}”: give it a year of this subsidy, in a column “Year”."), label=label)
         if (bare(label), int(year)) in found:
             raise Refusal(N_("“{label}” stands twice in this table: give its total on one line."), label=label)
-        paid, planned = (_amount(label, line.get(key, ""), subsidy.currency) for key in ("paid", "planned"))
         nature = next((each for each in Nature if each.value == account[:2]), None)
         found[bare(label), int(year)] = ListedExpense(label, int(year), nature, paid, planned)
     if not found:
         raise Refusal(N_("This table holds no expense: choose another file."))
     return list(found.values())
-
-
-def _is_total(label: str, account: str) -> bool:
-    """« Total des achats », but no supplier of such a name: that one has an account of its own, beyond its class."""
-    first, second = (*words(label), "", "")[:2]
-    is_called_so = (second if first in ("sous", "sub") else first) in _TOTALS
-    return is_called_so and len(account.rstrip("0")) <= len("60")
 
 
 def _amount(label: str, text: str, currency: Currency) -> Decimal | None:

@@ -7,6 +7,7 @@ from collections.abc import Container, Sequence
 
 from secretariat.base.i18n import _
 from secretariat.base.text import fold
+from secretariat.base.totals import is_total, may_be_total
 from secretariat.interchange.tables import Table
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.facts import ANSWERS, PLACE, REGISTER, telling
@@ -20,17 +21,17 @@ from secretariat.members.transfer.words import state_remarked
 # What lists count, and the words around it: a line of nothing else holds a sum. Other lines only part a list.
 _COUNTED = (r"(?:adherente?s?|membres?|entreprises?|societes?|structures?|personnes?|lignes?|contacts?|cotisants?"
             r"|cotisations|hommes|femmes)")  # fmt: skip
-_TOTAL = re.compile(
-    rf"(?:(?:sous[ -]?|grand )?tota(?:l|ux)|sommes?|(?:\d+|(?:nombre|nbre|nb)(?: total)?(?: des?| d')?) ?{_COUNTED})"
+_COUNT = re.compile(
+    rf"(?:sommes?|(?:\d+|(?:nombre|nbre|nb)(?: total)?(?: des?| d')?) ?{_COUNTED})"
     rf"(?:[ :=.,'()-]+(?:{_COUNTED}|\d+|general|d|des?|la|les?|l|listes?|actifs?|actives?|inscrits?|inscrites?))*"
     r"[ :=.,'()-]*"
     r"|\(?suite\)?|(?:page|departement|section|secteur|annee|exercice|saison)s? [\d /-]*\d"
-    r"|\d+ (?:tota(?:l|ux)|nombre|nbre|nb)\b.*|sous[ -]?tota(?:l|ux)\b.*|(?:reste|solde|montant) (?:a|du|total)\b.*"
+    r"|\d+ (?:nombre|nbre|nb)\b.*|(?:reste|solde|montant) (?:a|du|total)\b.*"
 )
 _FOOT = re.compile(r"legende\b|fait a .*\d|(?:mise?|mettre) a jour\b|(?:edite|imprime|arrete)e? (?:le|au) "
                    r"|.+ page [\d/]+$")  # fmt: skip
 _OF_FORMER = re.compile(r"(?:les )?(?:anciens (?:membres|adherents)|radies|decedes|demissionnaires)[\d /-]*")
-_SUM = re.compile(r"(?:tota(?:l|ux)|moyenne|recettes?)\b.*")
+_SUM = re.compile(r"(?:moyenne|recettes?)\b.*")
 _OF_ITSELF = telling(REGISTER, PLACE)
 _REACHED_AT = ("postcode", *telling(REGISTER, ANSWERS))
 _TELLS_WHO = ("contacts", *telling(REGISTER, ANSWERS, PLACE))
@@ -71,7 +72,7 @@ class Sections:
         if is_usual and draft.values.get("postcode") and draft.folded_name.partition(" ")[0] not in self._words:
             self._above, self._lone = draft if draft.kind is PartyKind.ORGANISATION else None, None
             return
-        is_total = bool(_TOTAL.fullmatch(draft.folded_name))
+        is_sum = _is_sum(draft.folded_name)
         before, self._lone = self._lone, draft if sum(map(bool, cells)) == 1 else None
         if self._is_of_headers(draft, cells):
             self._begin_list(draft, cells)
@@ -83,18 +84,18 @@ class Sections:
             )
         elif draft.line in self._members:
             pass
-        elif not is_total and _is_remark(draft, [cell for cell in cells if cell]):
+        elif not is_sum and _is_remark(draft, [cell for cell in cells if cell]):
             draft.reasons, draft.warnings = (_("This line is a remark, not a member."),), ()
             draft.done, draft.may_be_member = _("Title or total"), bool(draft.name)
-        elif draft.name and (is_total or self._is_title(draft)):
-            self._refuse(draft, draft.name, is_title=not is_total)
+        elif draft.name and (is_sum or self._is_title(draft)):
+            self._refuse(draft, draft.name, is_title=not is_sum)
         elif not draft.name and (alone := self._alone(cells)):
-            self._refuse(draft, alone, is_title=not _TOTAL.fullmatch(fold(alone)))
+            self._refuse(draft, alone, is_title=not _is_sum(fold(alone)))
         elif self._above and not draft.name and _is_of_the_line_above(draft):
             draft.speak_of(self._above)
         if self._title and not draft.reasons:
             self._put_under_title(draft)
-        self._is_below = self._says_more and bool(draft.reasons) and (self._is_below or is_total)
+        self._is_below = self._says_more and bool(draft.reasons) and (self._is_below or is_sum)
         if draft.name or draft.done:
             self._above = draft if draft.kind is PartyKind.ORGANISATION and not draft.reasons else None
 
@@ -149,13 +150,17 @@ class Sections:
         draft.done = _("Title or total")
 
 
+def _is_sum(folded_name: str) -> bool:
+    return is_total(folded_name) or bool(_COUNT.fullmatch(folded_name))
+
+
 def _is_remark(draft: Draft, cells: Sequence[str]) -> bool:
     """« Fait à Lyon le… », « Total encaissé » beside a figure: unless somebody is reached there."""
     if not cells or any(map(draft.values.get, _REACHED_AT)):
         return False
     first, *others = cells
     has_figures = bool(others) and not any(char.isalpha() for cell in others for char in cell)
-    return bool(_FOOT.match(fold(first)) or (has_figures and _SUM.fullmatch(fold(first))))
+    return bool(_FOOT.match(fold(first)) or (has_figures and (may_be_total(first) or _SUM.fullmatch(fold(first)))))
 
 
 def _is_of_the_line_above(draft: Draft) -> bool:

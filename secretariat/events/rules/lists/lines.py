@@ -13,6 +13,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import _
 from secretariat.base.identifiers import check_email
 from secretariat.base.text import as_name, squeeze, words
+from secretariat.base.totals import is_total
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules.tickets import ZERO
 from secretariat.members.rules.names import is_civility
@@ -21,8 +22,8 @@ _COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of 
 _COUNTED = "(?:inscrite?s?|inscriptions?|participante?s?|personnes?|presente?s?|places?|billets?)"
 _OF_SUM = r"\d+|a|d|des?|du|total|general|ht|ttc|eur|euros?|adherents?|invites?|repas|(?:paye|regle|encaisse|recu)[rs]?"
 _SUM = re.compile(
-    r"(?:sous |sub ?|grand |montant )tota(?:ls?|ux)\b.*|reste (?:a|du)\b.*"
-    rf"|(?:tota(?:ls?|ux)|nombre|nbre|nb)(?: (?:{_COUNTED}|{_OF_SUM}))*"  # « Total Énergies » is a firm
+    r"reste (?:a|du)\b.*"
+    rf"|(?:nombre|nbre|nb)(?: (?:{_COUNTED}|{_OF_SUM}))*"  # « NB Conseil » is a firm
     rf"|(?:somme(?: totale| des .*)?|moyenne|solde|recettes?|(?:\d+ )?{_COUNTED})[ \d]*"
 )
 
@@ -93,7 +94,7 @@ def is_list(text: str) -> bool:
 
 def is_sum(name: str) -> bool:
     """Whether what stands in the place of a name is the foot of a sheet: « Total général », « 12 inscrits »."""
-    return bool(_SUM.fullmatch(" ".join(words(name))))
+    return is_total(name) or bool(_SUM.fullmatch(" ".join(words(name))))
 
 
 def tidy_name(typed: str) -> str:
