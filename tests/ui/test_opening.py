@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QSignalBlocker
+from PySide6.QtCore import QRect, QSignalBlocker
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 from pytestqt.qtbot import QtBot
@@ -419,3 +419,17 @@ def test_who_goes_back_to_a_file_that_is_gone_is_led_to_its_backup(opened: MainW
     settle(opened)
     assert isinstance(opened.current_page(), WelcomePage)
     assert said[-1] == "Voir la dernière sauvegarde"
+
+
+def test_the_window_of_a_copy_is_no_higher_than_a_small_screen(
+    opened: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    area = QRect(0, 0, 911, 472)
+    monkeypatch.setattr("secretariat.ui.window_place.work_areas", lambda: [area])
+    opened.opening.look_at(home / "demo.secretariat", "Copie")
+    settle(opened)
+    (look,) = opened.looks
+    settle(look)
+    heights = look.minimumHeight(), look.normalGeometry().height()
+    look.close()
+    assert max(heights) < area.height()

@@ -14,6 +14,7 @@ from secretariat.ui.home.rescue import work_in
 from secretariat.ui.opened import Opened
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.notices import ResultStrip
+from secretariat.ui.window_place import place_kept, restore_place
 
 
 class LookSettings(Settings):
@@ -46,7 +47,7 @@ def show_look(window: Any, opened: Opened, words: str, usable: Path | None = Non
 
         banner.add_action(button(_("Work in this copy from now on"), "ghost", compact=True, on=work_in_it))
     look.show_banner(banner)
-    look.resize(window.size())
+    restore_place(look, place_kept(window))
     look.show()
     look.show_opened(opened.app, opened.name, opened.year, is_demonstration=opened.is_demonstration)
     kept: list[Any] = window.looks
