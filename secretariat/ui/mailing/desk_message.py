@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from PySide6.QtCore import QTimer, Signal
+from PySide6.QtCore import QSignalBlocker, QTimer, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QPushButton, QWidget
 
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.directory.places import Identity, PageBefore, Signatories
 from secretariat.mailing.printing import Remedy
+from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.mailing.desk_compose import Composed, Joined, Wanted, compose, joined
@@ -40,8 +41,8 @@ from secretariat.ui.widgets.pdf_preview import PdfPreview
 PAUSE_MS = 150
 HEAD = 49  # pixels above what is read
 _MOST_SEGMENTS = 3
+_BESIDE = 330  # pixels of the head that the arrows, the name and its rank need
 _NOBODY, _MAIL, _PAGES = range(3)
-_MOST_LETTERS = 56  # of all segments together: longer names would be cut at both ends
 _REMEDIES = {
     Remedy.TEXT: (N_("Change the text"), None),
     Remedy.SUBJECT: (N_("Go back and complete it"), PageBefore()),
@@ -54,14 +55,20 @@ class Versions(QWidget):
     """The versions of the text, each with how many read it; ``chosen`` gives the name of one."""
 
     chosen = Signal(str)
+    changed = Signal()
 
     def __init__(self) -> None:
         super().__init__()
         self._title = label("", "small")
         self._choice = row()
         self._counts: Mapping[str, int] = {}
-        self._part: Segment | ComboField | None = None
-        self.setLayout(row(self._title, self._choice))
+        self._segment: Segment | None = None
+        self._combo = named(ComboField(), _("Versions of the text"))
+        self._combo.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)  # as far as there is room
+        self._combo.currentTextChanged.connect(self._combo.setToolTip)
+        self._combo.activated.connect(lambda _at: self.chosen.emit(self._combo.value()))
+        self.setLayout(row(self._title, self._choice, self._combo))
+        self.hide()
 
     def show_versions(self, counts: Mapping[str, int], title: str) -> None:
         """Offer the first reader of each; nothing where everybody reads the same."""
@@ -72,31 +79,33 @@ class Versions(QWidget):
             return
         self._counts = dict(counts)
         clear(self._choice)
-        options = [(name, f"{name} {count}") for name, count in counts.items()]
-        if len(counts) > _MOST_SEGMENTS or sum(map(len, counts)) > _MOST_LETTERS:
-            counted = [(name, f"{count} · {name}") for name, count in counts.items()]  # the end may not be seen
-            combo = named(ComboField(counted), _("Versions of the text"))
-            combo.setMinimumContentsLength(16)
-            combo.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)  # as far as there is room
-            combo.currentTextChanged.connect(combo.setToolTip)
-            combo.activated.connect(lambda _at: self.chosen.emit(combo.value()))
-            self._part = combo
-        elif options:
-            self._part = Segment(options, name=_("Versions of the text"))
-            self._part.chosen.connect(self.chosen)
-        if self._part is not None:
-            self._choice.addWidget(self._part)
+        self._combo.set_options([(name, f"{count} · {name}") for name, count in counts.items()])
+        self._combo.setCurrentIndex(0)
+        self._segment = None
+        if 0 < len(counts) <= _MOST_SEGMENTS:
+            options = [(name, f"{name} {count}") for name, count in counts.items()]
+            self._segment = Segment(options, name=_("Versions of the text"))
+            self._segment.chosen.connect(self.chosen)
+            self._choice.addWidget(self._segment)
+        self.changed.emit()
 
     def mark(self, name: str) -> None:
         """Show which one is being read."""
-        if self._part is not None and name in self._counts:
-            self._part.blockSignals(True)
-            self._part.choose(name) if isinstance(self._part, Segment) else self._part.set_value(name)
-            self._part.blockSignals(False)
+        if name in self._counts:
+            self._combo.set_value(name)
+            if self._segment is not None:
+                with QSignalBlocker(self._segment):
+                    self._segment.choose(name)
 
-    def set_brief(self, is_brief: bool) -> None:
-        """Leave out the words before the versions."""
-        self._title.setVisible(not is_brief)
+    def fit(self, room: int) -> bool:
+        """Give up the words before the versions, then the segments for a list; whether ``room`` is enough."""
+        part = self._segment if self._segment and self._segment.sizeHint().width() <= room else self._combo
+        for each in (self._segment, self._combo):
+            if each is not None:
+                each.setVisible(each is part)
+        left = room - part.sizeHint().width()
+        self._title.setVisible(left >= self._title.sizeHint().width() + self._choice.spacing())
+        return left >= 0
 
 
 class MessagePane(QFrame):
@@ -118,7 +127,12 @@ class MessagePane(QFrame):
         self.options.setCheckable(True)
         previous = icon_button("left", _("Previous reader"), on=lambda: self.stepped.emit(-1), steps=True, key="Alt+←")
         following = icon_button("right", _("Next reader"), on=lambda: self.stepped.emit(1), steps=True, key="Alt+→")
-        bar = boxed(row(previous, following, 4, self.name, self.place, None, self.versions, self.options,
+        self._beside, self._under = row(self.versions), row(None, margins=(12, 0, 16, 8))
+        self._below = boxed(self._under)
+        self._below.setProperty("panel", "surface")
+        self._below.hide()
+        self.versions.changed.connect(self._place_versions)
+        bar = boxed(row(previous, following, 4, self.name, self.place, None, self._beside, self.options,
                         margins=(12, 0, 16, 0)))
         bar.setProperty("panel", "surface")
         bar.setFixedHeight(HEAD - 1)
@@ -138,7 +152,7 @@ class MessagePane(QFrame):
         ))  # fmt: skip
         self.nobody = EmptyState("people", "")
         self._stack = stacked(centred(self.nobody, "sunken"), self.mail, self.pages)
-        self.setLayout(column(bar, line(), self.fault, self._bar, (self._stack, 1), spacing=0))
+        self.setLayout(column(bar, self._below, line(), self.fault, self._bar, (self._stack, 1), spacing=0))
         self._bar.hide()
         self.pages.page_changed.connect(self._say_page)
         self._wait = pause(self, PAUSE_MS, self._compose)
@@ -152,8 +166,19 @@ class MessagePane(QFrame):
         if self.change.isVisible():
             self.text_asked.emit()
 
+    def _place_versions(self) -> None:
+        """Beside the name of the reader, or on a line of their own where they would be cut."""
+        versions = self.versions
+        is_below = not versions.fit(self.width() - theme.current().px(_BESIDE)) and not versions.isHidden()
+        if is_below == self._below.isHidden():
+            was_hidden = versions.isHidden()
+            (self._under if is_below else self._beside).addWidget(versions)
+            versions.setHidden(was_hidden)
+            self._below.setVisible(is_below)
+
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
+        self._place_versions()
         if self._stack.currentIndex() == _PAGES:
             self._fit.start()
 
@@ -171,7 +196,6 @@ class MessagePane(QFrame):
 
     def set_brief(self, is_brief: bool) -> None:
         """Keep to what is needed where there is little room."""
-        self.versions.set_brief(is_brief)
         self.mail.set_brief(is_brief)
 
     def say_place(self, name: str, at: int, count: int) -> None:
