@@ -59,7 +59,7 @@ def in_short(line: Line) -> str:
         case Trouble.PAST:
             return _("This day is past")
         case Trouble.UNUSUAL_MONTH:
-            return _("None in {month} last year", month=month_name(remark.day))
+            return _("None planned in {month}", month=formats.month_year(remark.day))
         case Trouble.CLOSED:
             return _("The office is closed")
 
@@ -88,11 +88,13 @@ def _sentence(remark: Remark, line: Line) -> str:
         case Trouble.PLANNED:
             assert remark.other is not None
             day = formats.full_day_month(remark.other.day)
+            if line.unnamed:
+                return _("The draft of {day} waits for its theme: no second event is made.", day=day)
             return _("“{title}” is planned already on {day}.", title=remark.other.title, day=day)
         case Trouble.PAST:
             return _("{day} is past.", day=day)
         case Trouble.UNUSUAL_MONTH:
-            return _("There was none in {month} last year.", month=month_name(remark.day))
+            return _("The calendar has none a year earlier, in {month}.", month=formats.month_year(remark.day))
         case Trouble.CLOSED:
             return _("The office is closed on {day}.", day=day)
 

@@ -82,7 +82,14 @@ class SeasonsService(Actions):
                     made.append(replace(wanted, key=f"{MEETING}:{_copy_meeting(unit, model, copy, wanted).id}"))
                 else:
                     made.append(replace(wanted, key=f"{EVENT}:{_copy_event(unit, model, copy, wanted).id}"))
-            if len(made) == 1:
+            named = sum(bool(copy.completes) and copy.id not in overtaken for copy in copies)
+            if 0 < named < len(made):
+                unit.label(N_("{count} events created or named"), count=len(made))
+            elif named > 1:
+                unit.label(N_("{count} events named"), count=named)
+            elif named:
+                unit.label(N_("Event “{title}” named"), title=made[0].title)
+            elif len(made) == 1:
                 unit.label(N_("Event “{title}” created"), title=made[0].title)
             else:
                 unit.label(N_("{count} events created"), count=len(made))

@@ -21,6 +21,7 @@ from secretariat.directory.places import Events, EventSettings, OneEvent, OneGro
 from secretariat.events.commands import Register
 from secretariat.events.rows import EventRow
 from secretariat.events.rules import EventKind, EventState
+from secretariat.seasons.phrases import in_short
 from secretariat.store.store import Store
 from secretariat.ui.app import make_window
 from secretariat.ui.main_window import MainWindow
@@ -307,3 +308,30 @@ def test_the_page_of_a_club_shows_who_comes_and_begins_its_next_event(
     hands.click(group.add)
     hands.press("Ctrl+Return")
     assert [(row.title, row.kind) for row in app.events.rows_of_body(club)][1:] == [("Club RH", EventKind.CLUB)]
+
+
+def test_drafts_are_named_one_after_the_other_and_nothing_says_created(
+    window: MainWindow, app: Application, hands: Hands
+) -> None:
+    model, keys = add(app, *breakfasts())[8], Keys(hands)
+    at_event(window, hands, model)
+    keys.press("Ctrl+D", "Ctrl+Return")
+    at_event(window, hands, model)
+    keys.press("Ctrl+D")
+    for theme in "ABC":
+        keys.theme(theme)
+    assert dialog().record.text() == "Nommer 3 événements"
+    assert (plan := dialog().plan) is not None
+    assert [line.day.day for line in plan.ticked] == [9, 14, 18]  # the 11th is a holiday
+    keys.press("Ctrl+Return")
+    assert [row.title.removeprefix("Petit déjeuner") for row in coming(app)] == [" A", " B", " C", *[""] * 7]
+    assert "3 événements nommés" in notice(window)
+
+
+def test_a_month_still_to_come_is_not_called_last_year(window: MainWindow, app: Application, hands: Hands) -> None:
+    at_event(window, hands, add(app, *breakfasts())[8])
+    hands.press("Ctrl+D")
+    plan = dialog().plan
+    assert plan is not None
+    assert in_short(plan.lines[-2]).split() == ["Aucun", "prévu", "en", "juillet", "2027"]
+    hands.press("Esc")

@@ -137,8 +137,19 @@ class Line:
     @property
     def completed(self) -> Occasion | None:
         """The draft that waited for the theme of this line: it is given it, and no second one is made."""
-        twin, unnamed = self.twin, replace(self.wish, theme="").title
-        return twin if twin is not None and twin.is_draft and twin.title == unnamed != self.wish.title else None
+        draft = self.unnamed
+        return draft if draft is not None and draft.title != self.wish.title else None
+
+    @property
+    def unnamed(self) -> Occasion | None:
+        """Its twin, where that is a draft without a theme."""
+        twin = self.twin
+        return twin if twin and twin.is_draft and twin.title == replace(self.wish, theme="").title else None
+
+    @property
+    def awaits_theme(self) -> bool:
+        """Whether a theme is still to be typed: for what is to be made, or for its draft."""
+        return self.wish.lacks_theme and (self.is_ticked or self.unnamed is not None)
 
     @property
     def occasion(self) -> Occasion:
@@ -181,6 +192,8 @@ def _line(wish: Wish, ground: Ground, planned: Sequence[Line]) -> Line:
     if wish.model.is_assembly:
         return Line(wish=wish, day=day, remarks=(Remark(Trouble.ASSEMBLY, day),))
     remarks = [] if wish.known is None or wish.chosen is not None else [wish.known]
+    if draft := Line(wish=wish, day=day, remarks=tuple(remarks)).unnamed:  # it has its day already
+        return Line(wish=wish, day=draft.day, remarks=tuple(remarks))
     if _has_to_move(wish, calendar) and (holiday := _holiday(wish, day, calendar)) is not None:
         near = (day + WEEK, day - WEEK, day + 2 * WEEK)  # 1 and 8 May are a week apart
         weeks = [each for each in near if not any(map(calendar.holiday, wish.on(each).days))][:2] or [near[0]]

@@ -80,12 +80,12 @@ def series(ground: Ground, model: Occasion, season: Season, rank: Rank, hour: ti
     first_month = min((each.day for each in ground.occasions), default=model.day).replace(day=1)
     wishes = []
     for month in season.months:
-        day, known = rank.in_month(month), None
-        is_told = len(before) >= SERIES and season.after(-1).month(month.month) >= first_month
+        day, earlier, known = rank.in_month(month), season.after(-1).month(month.month), None
+        is_told = len(before) >= SERIES and earlier >= first_month
         if twin := next((each for each in planned if each.day.month == month.month), None):
             known = Remark(Trouble.PLANNED, day, other=twin)
         elif is_told and all(each.day.month != month.month for each in before):
-            known = Remark(Trouble.UNUSUAL_MONTH, day)
+            known = Remark(Trouble.UNUSUAL_MONTH, earlier)
         if day >= ground.calendar.today:
             wish = Wish(id=f"month:{month:%Y-%m}", model=model, habit=habit, asked=day, hour=hour, known=known)
             wishes.append(_themed(wish, "" if habit.beginning else model.title))

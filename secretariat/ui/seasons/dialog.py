@@ -177,7 +177,7 @@ class RepeatDialog(SheetDialog):
         self.season.setText(_("Season {season}", season=plan.season.name))
         self.earlier.setEnabled(plan.season > plan.first_season)
         self.promise.setText(words.promise(plan))
-        self.record.setText(words.verb(len(plan.ticked)))
+        self.record.setText(words.verb(len(plan.ticked), sum(each.completed is not None for each in plan.ticked)))
         self.record.setEnabled(bool(plan.ticked) and not self._context.opened.store.is_read_only)
         for widget in (self._kept, self.drop):
             widget.setVisible(self._context.drafts.get(self._draft_name) is not None)
@@ -198,7 +198,7 @@ class RepeatDialog(SheetDialog):
             self.rule.show_day(plan.lines[0].day)
 
     def _say_end(self) -> None:
-        self.strip.say(_("That was the last date. Ctrl+Enter creates what is ticked."), "check", "ok")
+        self.strip.say(_("That was the last date. Ctrl+Enter records what is ticked."), "check", "ok")
 
     def _turn(self, by: int) -> None:
         if self.plan is not None:

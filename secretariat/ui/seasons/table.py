@@ -99,10 +99,10 @@ class DatesView(TickedRowsView):
             if below is not None and below.id not in plan.watched and len(plan.lines) > len(model.heading_lines()) > 1:
                 model.fold_group(at, True)
         shown = [(at, line) for at in range(model.rowCount()) if (line := model.row_at(at)) is not None]
-        lacking = [at for at, line in shown if line.is_ticked and line.wish.lacks_theme]
+        lacking = [at for at, line in shown if line.awaits_theme]
         self._go_to(next(iter(lacking or [at for at, _line in shown]), 0))
         if not lacking and plan.draft():  # who comes back goes on, and does not type over a theme
-            left = (line.id for line in self._in_order() if line.is_ticked and line.wish.lacks_theme)
+            left = (line.id for line in self._in_order() if line.awaits_theme)
             self._reach(next(left, ""))
         self.horizontalHeader().viewport().update()
 
@@ -236,8 +236,8 @@ class DatesView(TickedRowsView):
             title = model.heading_at(max(0, self.currentIndex().row()))
             lines = lines[next((at for at, line in enumerate(lines) if self._headings_of[line.id][1] == title), 0) :]
         if plan.way is Way.SEASON:
-            lines = [line for line in lines if line.id in plan.watched or (line.is_ticked and line.wish.lacks_theme)]
-        return next((line for line in lines if line.is_ticked or line.twin is None), None)
+            lines = [line for line in lines if line.id in plan.watched or line.awaits_theme]
+        return next((line for line in lines if line.is_ticked or line.twin is None or line.unnamed), None)
 
     def _answer(self, event: QKeyEvent) -> bool:
         """The keys that mean the same on the date and in the theme."""

@@ -26,6 +26,8 @@ def sign(line: Line) -> tuple[str, str]:
     remark = line.remark
     if remark is None:
         return "", "text2"
+    if line.completed:
+        return "edit", "info"
     if remark.trouble in _SETTLED:
         return _SETTLED[remark.trouble], "info"
     return ("minus", "text2") if remark.trouble in LEFT_OUT and not line.is_ticked else ("alert", "warn")
@@ -118,8 +120,13 @@ def lacking(line: Line) -> str:
     return _("theme to find") if line.wish.habit.has_theme or not line.wish.habit.beginning else _("no theme")
 
 
-def verb(count: int) -> str:
-    """What the button does."""
+def verb(count: int, named: int = 0) -> str:
+    """What the button does with some lines, of which ``named`` give its theme to a draft."""
+    if 0 < named < count:
+        return ngettext("Create {count} event, name {named}", "Create {count} events, name {named}", count - named,
+                        named=named)  # fmt: skip
+    if named:
+        return ngettext("Name {count} event", "Name {count} events", named)
     if count > 1:
         return ngettext("Create {count} event", "Create {count} events", count)
     return _("Create the event") if count else _("Tick a date")
