@@ -16,9 +16,11 @@ from secretariat.bodies.commands import SaveMandate
 from secretariat.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.meetings.preparing.commands import CallSecond
 from secretariat.meetings.rules import MeetingState, Presence
-from secretariat.meetings.voting.commands import SaveResolution
+from secretariat.meetings.voting.commands import Counted, SaveResolution
+from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.voting.service.base import NoQuorum
+from secretariat.meetings.writing.commands import CorrectVote
 from secretariat.members.rules import Channel
 from secretariat.projects.commands import Schedule
 from secretariat.projects.phrases import state_text, voted_parts
@@ -317,3 +319,16 @@ def test_an_adjourned_project_ends_when_it_is_presented_again(app: Application, 
     assert_undoable(app, lambda: app.projects.save_project(again))
     old = app.projects.project(project)
     assert (old.stage, state_text(old)) == (Stage.CLOSED, "Présenté à nouveau")
+
+
+def test_a_label_rejected_in_the_minutes_is_sent_to_another_sitting(app: Application, committee: Committee) -> None:
+    project = committee.write(committee.schedule(committee.read()))
+    committee.open()
+    committee.vote(project)
+    current, at, told = committee.current(project), committee.clock.now(), list[str]()
+    app.sitting.close_sitting(current.meeting_id)
+    app.changes.subscribe(lambda changes: told.extend(changes.entailed))
+    app.writing.correct_vote(CorrectVote(meeting_id=current.meeting_id, resolution_id=current.resolution_id, at=at,
+                                         counts=(Counted(tally=Tally(against_count=7)),)))  # fmt: skip
+    assert ["une autre séance" in each for each in told if "sans avis" in each] == [True]
+    assert app.projects.project(project).stage is Stage.READY
