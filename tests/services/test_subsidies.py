@@ -43,6 +43,7 @@ from secretariat.subsidies.commands import (
     SaveInstalment,
     SaveSubsidy,
 )
+from secretariat.subsidies.phrases.papers import printed_faults
 from secretariat.subsidies.reads.sheets import accounts_votes
 from secretariat.subsidies.rows import SubsidyRow
 from secretariat.subsidies.rules import Aid, Nature, Standing, StepKind
@@ -598,7 +599,7 @@ def test_once_its_account_is_sent_a_subsidy_is_judged_by_what_was_paid(app: Appl
     id_ = granted(app, 12_000, year_from=2027)
     app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=70))
     spend(app, id_, "Salaires", 15_000, 18_000, year=2027)
-    assert cautions(app, id_) == ""
+    assert [each.tone for each in phrases.cautions(app.subsidies.sheet(id_))] == ["info"]
     render(app, id_)
     assert cautions(app, id_).startswith("1 500 € seraient à rendre")
 
@@ -668,3 +669,31 @@ def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path
     for each, said in ((id_, "déjà là"), (fair, "Affiches")):
         with pytest.raises(Refusal, match=said):
             app.subsidies.import_expenses(each, file)
+
+
+@pytest.mark.parametrize("is_cut", [False, True])
+def test_a_balance_without_its_advance_is_asked_about_and_lowers_nothing(app: Application, is_cut: bool) -> None:
+    spend(app, id_ := granted(app, 9000), "Salles", 10_000)
+    pay(app, id_, 3000, kind=StepKind.BALANCE)
+    assert "6 000 € accordés ne sont pas notés" in cautions(app, id_)
+    assert "74 · Région 9 000 €" in plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_))[0].content))
+    if is_cut:
+        app.subsidies.record_decision(RecordDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(3000)))
+    else:
+        pay(app, id_, 6000)
+    assert (cautions(app, id_), row(app, id_).funding) == ("", 3000 if is_cut else 9000)
+
+
+def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Application) -> None:
+    id_ = granted(app, 12_000, year_from=2027)
+    app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
+    spend(app, id_, "Salaires", 58_500, 63_000, year=2027)
+    (page,), (dossier,) = phrases.faults(app.subsidies.sheet(id_)), printed_faults(app.subsidies.dossier(id_))
+    assert plain(page.text) == "Sur ce qui est payé à ce jour, le plafond est dépassé de 300 €"
+    assert (page.tone, page.detail) == ("info", dossier.detail)
+
+
+def test_a_request_is_judged_by_the_budget_that_it_prints(app: Application) -> None:
+    spend(app, id_ := granted(app, 9000), "Salles", 8000, 10_000)
+    steps = (StepKind.REQUEST, StepKind.REPORT)
+    assert [len(printed_faults(app.subsidies.dossier(id_, step))) for step in steps] == [0, 1]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
@@ -146,12 +147,23 @@ def faults(sheet: SubsidySheet) -> Iterator[Caution]:
             payers = [f"{each.funder} {shown(part)}" for each, part in ((row, row.funding), *sheet.others)]
             lines.append(_("{payers}, for a cost of {cost}", payers=" + ".join(payers), cost=shown(sheet.cost)))
         yield Caution("bad", _("{amount} are asked for twice", amount=shown(sheet.twice)), "\n".join(lines))
-    if sheet.over_ceiling:
-        said = _("{amount} would have to be given back")
-        said = said if sheet.is_spent else _("{amount} over what the budget allows")
-        why = _("For a cost of {cost}, {funder} pays {most} at most.", cost=shown(sheet.cost), funder=row.funder,
-                most=shown(sheet.ceiling))
-        yield Caution("bad" if sheet.is_spent else "warn", said.format(amount=shown(sheet.over_ceiling)), why)
+    account = replace(sheet, printed_for=sheet.printed_for or StepKind.REPORT)
+    if sheet.over_ceiling and sheet.is_spent:
+        yield _over_ceiling(sheet, "bad", _("{amount} would have to be given back"))
+    elif sheet.over_ceiling:
+        yield _over_ceiling(sheet, "warn", _("{amount} over what the budget allows"))
+    if row.unnoted:
+        yield Caution("warn", _("{amount} that were granted are not noted as received", amount=shown(row.unnoted)),
+                      _("The last payment came: note the advance, or correct the amount granted."))  # fmt: skip
+    if account.over_ceiling > sheet.over_ceiling:
+        yield _over_ceiling(account, "info", _("On what is paid so far, the ceiling is passed by {amount}"))
+
+
+def _over_ceiling(sheet: SubsidySheet, tone: str, said: str) -> Caution:
+    shown = partial(sum_text, currency=sheet.row.currency)
+    why = _("For a cost of {cost}, {funder} pays {most} at most.", cost=shown(sheet.cost), funder=sheet.row.funder,
+            most=shown(sheet.ceiling))  # fmt: skip
+    return Caution(tone, said.format(amount=shown(sheet.over_ceiling)), why)
 
 
 def cautions(sheet: SubsidySheet) -> Iterator[Caution]:

@@ -7,7 +7,6 @@ from dataclasses import replace
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.subsidies.phrases import Caution, faults
 from secretariat.subsidies.rows.papers import Dossier, PaperRow
-from secretariat.subsidies.rules import StepKind
 from secretariat.subsidies.rules.papers import Readiness
 
 _LEFT = {
@@ -30,7 +29,7 @@ def readiness_text(paper: PaperRow) -> str:
 
 def printed_faults(dossier: Dossier) -> list[Caution]:
     """What is wrong in the figures as its papers print them: an account rests on what was paid, whatever the day."""
-    return list(faults(replace(dossier.sheet, is_account=dossier.step is StepKind.REPORT)))
+    return list(faults(replace(dossier.sheet, printed_for=dossier.step)))
 
 
 def fault_line(fault: Caution) -> str:

@@ -108,9 +108,15 @@ class SubsidyRow:
         return ZERO if is_over else max(ZERO, (self.granted or ZERO) - self.received)
 
     @property
+    def unnoted(self) -> Decimal:
+        """What lacks where the last payment came without its advances: forgotten, or never paid, nobody has said."""
+        is_told = self.advances and all(each.done_on for each in self.advances)
+        return max(ZERO, self.amount - self.received) if self.step(StepKind.BALANCE).done_on and not is_told else ZERO
+
+    @property
     def funding(self) -> Decimal:
-        """What it brings to its action: its amount, and once the last payment came, all that came."""
-        return self.received if self.step(StepKind.BALANCE).done_on else self.amount
+        """What it brings to its action: its amount, and once all payments are noted, all that came."""
+        return self.received + self.unnoted if self.step(StepKind.BALANCE).done_on else self.amount
 
     @property
     def report_due_on(self) -> date:
@@ -304,7 +310,7 @@ class SubsidySheet:
     ``spare`` are the expenses of its years that its action has no share of, ``others`` the other subsidies of that
     action with their part in these years, ``unrendered`` those of the same funder whose account is due, ``de_minimis``
     the aid of that kind over three years. It ``can_carry`` the expenses of the year before. ``party_id`` is the
-    record that bears the funder's name. With ``is_account`` it is read as its financial account prints it.
+    record that bears the funder's name. ``printed_for`` is the step whose dossier it is read as.
     """
 
     row: SubsidyRow
@@ -318,7 +324,7 @@ class SubsidySheet:
     vote: AccountsVote | None
     can_carry: bool
     party_id: int | None
-    is_account: bool = False
+    printed_for: StepKind | None = None
 
     @property
     def kept(self) -> Decimal:
@@ -333,8 +339,10 @@ class SubsidySheet:
         """Whether it is judged by what was paid; by its budget as long as it is asked for, or its years run and no
         account was sent."""
         row = self.row
+        if self.printed_for is not None:
+            return bool(row.granted) and self.printed_for is StepKind.REPORT
         return bool(row.granted) and (row.today > row.closed_on or row.standing is not Standing.RUNNING
-                                      or self.kept > self.planned or self.is_account
+                                      or self.kept > self.planned
                                       or row.step(StepKind.REPORT).done_on is not None)
 
     @property

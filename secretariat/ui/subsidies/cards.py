@@ -56,7 +56,7 @@ def _paid(subsidy: SubsidyRow, kind: StepKind) -> Step:
         awaited = max(0, subsidy.awaited - sum(each.amount or 0 for each in subsidy.advances if not each.done_on))
     amount = sum(came) or awaited
     detail = phrases.sum_text(amount, subsidy.currency) if amount else ""
-    is_done = len(came) == len(theirs) and bool(came or (subsidy.received and not subsidy.awaited))
+    is_done = len(came) == len(theirs) and bool(came or (subsidy.received and not subsidy.awaited + subsidy.unnoted))
     return Step(key=kind, name=name, detail=_("{amount} came", amount=detail) if came else detail,
                 state=_state(subsidy, kind, is_done=is_done))  # fmt: skip
 
@@ -83,13 +83,14 @@ class PayersCard(Card):
 
     def show_sheet(self, sheet: SubsidySheet) -> None:
         subsidy = sheet.row
-        ours = subsidy.received + subsidy.awaited if subsidy.granted else subsidy.asked
+        ours = subsidy.received + subsidy.awaited + subsidy.unnoted if subsidy.granted else subsidy.asked
         parts = [
             draw.BarPart(value=float(amount), token=token,
                          text=said.format(amount=phrases.sum_text(amount, subsidy.currency)))
             for amount, token, said in (
                 (subsidy.received, "ok_fill", _("{amount} came")),
-                (ours - subsidy.received, "info_fill", _("{amount} to come")
+                (subsidy.unnoted, "warn_fill", _("{amount} not noted")),
+                (ours - subsidy.received - subsidy.unnoted, "info_fill", _("{amount} to come")
                  if subsidy.granted else _("{amount} asked for")),
                 (sheet.from_others, "plum_fill", _("{amount} from others")),
                 (sheet.cost - ours - sheet.from_others, "neutral_fill", _("{amount} from our own funds")),
