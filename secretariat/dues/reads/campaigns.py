@@ -83,10 +83,13 @@ def campaign_sheet(session: Session, year: int | None, on: date) -> CampaignShee
 def campaign_after(session: Session, sheet: CampaignSheet, due_ids: Collection[int]) -> CampaignSheet:
     """What a sheet has become since a few dues were paid: they alone are read."""
     read = {row.id: row for row in dues_where(session, sheet.on, Due.id.in_(due_ids))}
-    rows = tuple(read.get(row.id, row) for row in sheet.rows)
+    rows, figures = list(sheet.rows), sheet.figures
+    for at in [at for at, row in enumerate(rows) if row.id in read]:
+        gone, rows[at] = rows[at], read[rows[at].id]
+        figures = figures.exchanged(figures_of([gone]), figures_of([rows[at]]))
     late = {row.id: row for row in sheet.overdue} | read
     overdue = tuple(row for row in late.values() if row.overdue)
-    return replace(sheet, rows=rows, figures=figures_of(rows), overdue=overdue, late=_late_years(overdue))
+    return replace(sheet, rows=tuple(rows), figures=figures, overdue=overdue, late=_late_years(overdue))
 
 
 def _late_years(overdue: Collection[DueRow]) -> tuple[LateYear, ...]:

@@ -128,6 +128,10 @@ class Figure:
     amount: Decimal = ZERO
     count: int = 0
 
+    def exchanged(self, gone: Figure, come: Figure) -> Figure:
+        """This figure without some of its dues, and with others."""
+        return Figure(amount=self.amount - gone.amount + come.amount, count=self.count - gone.count + come.count)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CampaignFigures:
@@ -141,6 +145,16 @@ class CampaignFigures:
     to_come: Figure
     late: Figure
     partly_count: int
+
+    def exchanged(self, gone: CampaignFigures, come: CampaignFigures) -> CampaignFigures:
+        """These figures without some of their dues, and with others."""
+        return CampaignFigures(
+            called=self.called.exchanged(gone.called, come.called),
+            collected=self.collected.exchanged(gone.collected, come.collected),
+            to_come=self.to_come.exchanged(gone.to_come, come.to_come),
+            late=self.late.exchanged(gone.late, come.late),
+            partly_count=self.partly_count - gone.partly_count + come.partly_count,
+        )
 
     @property
     def share(self) -> Fraction:

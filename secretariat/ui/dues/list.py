@@ -17,7 +17,7 @@ from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.notices import StatusFooter
 from secretariat.ui.widgets.panels import Card, EmptyState, centred
-from secretariat.ui.widgets.rows_model import RowsModel
+from secretariat.ui.widgets.rows_model import RowsModel, exchanged
 from secretariat.ui.widgets.rows_ticked import TickedRowsView
 from secretariat.ui.widgets.rows_view import RowsView
 
@@ -51,7 +51,7 @@ class ListCard(Card):
         super().__init__(margins=(1,), spacing=0, parent=parent)
         self._filters: Mapping[str, Filter] = {key: predicate for key, _word, predicate in filters}
         self._nothing = nothing
-        self._chips_of: dict[int, tuple[Any, tuple[str, ...]]] = {}  # by id: a row, and the chips that it answers to
+        self._chips_of: dict[int, tuple[str, ...]] = {}  # by the id of a row: the chips that it answers to
         self._in_all = Counter[str]()
         self._pause = pause(self, _PAUSE_MS, self._count)
         self.search = SearchField(hint, widths=(216, 216))
@@ -82,18 +82,24 @@ class ListCard(Card):
         self.table.selection_count.connect(lambda _count: self._count_soon())
 
     def set_rows(self, rows: Sequence[Any]) -> None:
-        """Show other rows under the same search and filter; those that were there already are not judged again."""
-        known, filters = self._chips_of, self._filters.items()
-        self._chips_of = {
-            each.id: was if (was := known.get(each.id)) and was[0] is each
-            else (each, tuple(key for key, answers in filters if answers(each)))
-            for each in rows
-        }  # fmt: skip
-        self._in_all = self._counted(rows)
-        self.model.replace(rows)
+        """Show other rows under the same search and filter; where a few changed, they alone are judged again."""
+        if places := exchanged(self.model.rows, rows):
+            changed = [rows[at] for at in places]
+            self._in_all -= self._counted(changed)
+            self._judge(changed)
+            self.model.exchange(rows, places)
+        else:
+            self._chips_of, self._in_all = {}, Counter()
+            self._judge(rows)
+            self.model.replace(rows)
         if self._pause.isActive() and len(rows) < _COUNTED_SOON:  # nobody is typing
             self._pause.stop()
             self._count()
+
+    def _judge(self, rows: Sequence[Any]) -> None:
+        filters = self._filters.items()
+        self._chips_of |= {each.id: tuple(key for key, answers in filters if answers(each)) for each in rows}
+        self._in_all += self._counted(rows)
 
     def choose(self, key: str) -> None:
         """Show the rows of one chip."""
@@ -152,7 +158,7 @@ class ListCard(Card):
     def _counted(self, rows: Iterable[Any]) -> Counter[str]:
         """How many of these rows answer to each chip."""
         counts = Counter[str]()
-        for chips, count in Counter([self._chips_of[each.id][1] for each in rows]).items():
+        for chips, count in Counter([self._chips_of[each.id] for each in rows]).items():
             counts.update(dict.fromkeys(chips, count))
         return counts
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
 from typing import Any
 from uuid import uuid4
@@ -46,7 +46,7 @@ class Task:
     title: str
     detail: str
     verb: str
-    call: Callable[[], Any] = field(compare=False)  # the same words lead to the same place
+    call: Callable[[], Any]
 
 
 class MethodSegment(Segment):
@@ -108,7 +108,7 @@ class PaymentPanel(SidePanel):
         for each in (self.form, self.record):
             each.setEnabled(not context.opened.store.is_read_only)
         self._tasks = QVBoxLayout()
-        self._listed: Sequence[Task] | None = None
+        self._listed: list[_TaskRow] = []
         self._build()
         self._connect()
 
@@ -207,12 +207,13 @@ class PaymentPanel(SidePanel):
 
     def set_tasks(self, tasks: Sequence[Task]) -> None:
         """Show the treasurer's list; it hides itself when there is nothing to do."""
-        if tasks == self._listed:
-            return
-        self._listed = tasks
-        clear(self._tasks)
-        for task in tasks:
-            self._tasks.addWidget(_task_row(task))
+        if [(each.icon, each.tone, each.verb) for each in tasks] != [each.look for each in self._listed]:
+            clear(self._tasks)
+            self._listed = [_TaskRow(task) for task in tasks]
+            for each in self._listed:
+                self._tasks.addWidget(each)
+        for each, task in zip(self._listed, tasks, strict=True):
+            each.show_task(task)
         self.tasks_section.setVisible(bool(tasks))
 
     def begin_entry(self) -> None:
@@ -329,8 +330,22 @@ def _name(party_id: int) -> str:
     return f"payment:{party_id}"
 
 
-def _task_row(task: Task) -> QWidget:
-    act = button(task.verb, compact=True, on=task.call)
-    act.setAccessibleDescription(f"{task.title}. {task.detail}")
-    words = column(label(task.title, "medium", wrap=True), label(task.detail, "small", wrap=True), spacing=0)
-    return boxed(row(Tile(task.icon, task.tone, 32), (words, 1), act, spacing=10))
+class _TaskRow(QWidget):
+    """Stays while only its figures change, as they do at each payment."""
+
+    def __init__(self, task: Task) -> None:
+        super().__init__()
+        self._task, self.look = task, (task.icon, task.tone, task.verb)
+        self._act = button(task.verb, compact=True, on=self._call)
+        self._title, self._detail = label(task.title, "medium", wrap=True), label(task.detail, "small", wrap=True)
+        words = column(self._title, self._detail, spacing=0)
+        self.setLayout(row(Tile(task.icon, task.tone, 32), (words, 1), self._act, spacing=10))
+
+    def show_task(self, task: Task) -> None:
+        self._task = task
+        self._title.setText(task.title)
+        self._detail.setText(task.detail)
+        self._act.setAccessibleDescription(f"{task.title}. {task.detail}")
+
+    def _call(self) -> None:
+        self._task.call()

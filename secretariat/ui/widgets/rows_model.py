@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from itertools import compress
-from operator import and_
+from operator import and_, is_not
 from typing import Any
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersistentModelIndex, Qt, Signal
@@ -73,6 +73,8 @@ class RowsModel(QAbstractTableModel):
     def shown_rows(self) -> tuple[Any, ...]:
         """The rows on screen after filters and sort, headings left out."""
         self.settle()
+        if self._sort is None and not self._groups.titles and len(self._shown) == len(self._rows):
+            return self._rows
         return tuple(self._rows[at] for at in self._shown if at >= 0)
 
     def shown_count(self) -> int:
@@ -148,14 +150,29 @@ class RowsModel(QAbstractTableModel):
         """Show other rows; the view keeps selection and scroll by ``id``."""
         self.beginResetModel()
         self._rows = tuple(rows)
-        self._search.read(self._search_keys())
-        self._order.read(self._rows)
+        self._search.read(self._search_keys(self._rows))
         self._known_places.clear()
-        self._kept = self._pool = None
+        self._kept = None
+        self._end_replacing()
+
+    def exchange(self, rows: Sequence[Any], places: Sequence[int]) -> None:
+        """Show rows that differ from those before at the :func:`exchanged` places only: no other is looked at."""
+        self.beginResetModel()
+        self._rows, keys = tuple(rows), self._search.keys
+        if self._search_keys([rows[at] for at in places]) != [keys[at] for at in places]:
+            self._search.read(self._search_keys(rows))
+        if self._kept is not None:
+            for at in places:
+                self._kept[at] = all(test(rows[at]) for test in self._filters.values())
+        self._end_replacing()
+
+    def _end_replacing(self) -> None:
+        self._order.read(self._rows)
+        self._pool = None
         self._set_shown(self._search.matching(self._allowed()))
         self.endResetModel()
         self.shown_changed.emit()
-        if len(rows) > LARGE:
+        if len(self._rows) > LARGE:
             self._preparing = self._order.prepare()
             self._prepare.start(_REST_MS)
 
@@ -322,12 +339,20 @@ class RowsModel(QAbstractTableModel):
             self._pool = order if all(self._kept) else list(compress(order, map(self._kept.__getitem__, order)))
         return self._pool
 
-    def _search_keys(self) -> list[str]:
+    def _search_keys(self, rows: Sequence[Any]) -> list[str]:
         if self._search_of is not None:
-            return [self._search_of(row) for row in self._rows]
-        if self._rows and hasattr(self._rows[0], "search_key"):
-            return [row.search_key for row in self._rows]
-        return [search_key(*(column.text(row) for column in self.columns)) for row in self._rows]
+            return [self._search_of(row) for row in rows]
+        if rows and hasattr(rows[0], "search_key"):
+            return [row.search_key for row in rows]
+        return [search_key(*(column.text(row) for column in self.columns)) for row in rows]
+
+
+def exchanged(before: Sequence[Any], after: Sequence[Any]) -> list[int] | None:
+    """Where a few rows gave way to later states of themselves; ``None`` where the lists differ otherwise, or not."""
+    if len(before) != len(after):
+        return None
+    places = list(compress(range(len(after)), map(is_not, before, after)))
+    return places if 0 < len(places) <= _FEW and all(before[at].id == after[at].id for at in places) else None
 
 
 _ANSWERED = frozenset({
