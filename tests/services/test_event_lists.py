@@ -334,7 +334,12 @@ def test_fees_that_the_buyer_paid_to_the_site_are_not_received(app: Application)
 
 def test_a_promo_code_is_taken_off_once(app: Application) -> None:
     event_id = workshop(app)
-    for amount in ("90,00", "80,00"):
-        sold = ticket(1, "Ulysse Perrot", "u@a.example", amount, tariff="Non adhérent", promo="10,00")
+    for promo in ("10,00", "-10,00"):
+        sold = ticket(1, "Ulysse Perrot", "u@a.example", "90,00", tariff="Non adhérent", promo=promo)
         (step,) = planned(app, of_file(event_id, HELLOASSO, sold)).steps
         assert (step.money, step.left) == (80, 0)
+
+
+def test_a_negative_line_takes_back_its_options_too(app: Application) -> None:
+    lines = (ticket(1, "Luc Roy", "", f"{sign}45,00", lunch=f"{sign}18,00") for sign in ("", "-"))
+    assert not planned(app, of_file(workshop(app), HELLOASSO, *lines)).ticked

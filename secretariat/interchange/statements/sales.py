@@ -10,19 +10,16 @@ from secretariat.interchange.statements.sums import Money, Moves, sum_of
 
 
 class Sale(NamedTuple):
-    """The columns of amounts of a list of orders; ``prices`` are the tariffs of its lines that have no code."""
+    """The columns of amounts of a list of orders."""
 
     tariff: Money
     options: Moves
     codes: Moves
-    prices: frozenset[int | None]
 
     def paid(self, tariff: int, cells: Sequence[str]) -> int:
-        """A tariff is before its code, unless only their sum is a price."""
-        price, more, less = abs(tariff), abs(sum_of(self.options, cells) or 0), abs(sum_of(self.codes, cells) or 0)
-        is_taken_off = price not in self.prices and price + less in self.prices
-        paid = max(0, price + more - (0 if is_taken_off else less))
-        return -paid if tariff < 0 else paid
+        """A tariff is before its code, which is written with a minus or without."""
+        more, less = sum_of(self.options, cells) or 0, abs(sum_of(self.codes, cells) or 0)
+        return min(0, tariff - abs(more) + less) if tariff < 0 else max(0, tariff + more - less)
 
 
 def sale_of(said: Sequence[set[str]], lines: Sequence[Sequence[str]]) -> Sale | None:
@@ -34,4 +31,4 @@ def sale_of(said: Sequence[set[str]], lines: Sequence[Sequence[str]]) -> Sale | 
     tariff = next(Money(at, mark) for at in of if of[at] == {"tarif"})
     codes = [Money(at, mark) for at in of if of[at] == {"code", "promo"}]
     options = [money for at in of if of[at] in said and (money := Money(at, mark)) not in (tariff, *codes)]
-    return Sale(tariff, options, codes, frozenset(tariff.read(cells) for cells in lines if not sum_of(codes, cells)))
+    return Sale(tariff, options, codes)

@@ -152,13 +152,9 @@ class _Reader:
         status, means, said_paid = cell(Held.STATUS), cell(Held.METHOD), cell(Held.PAID)
         amount = self._amount(row, self._at.get(Held.AMOUNT))
         is_told = self._is_sold or any(map(str.isdecimal, said_paid))
-        told = [row.cells[self._at[each]] for each in (Held.AMOUNT, Held.PAID) if each in self._at]
-        is_back = any((amount_of(each, self._mark) or 0) < 0 for each in told if each)
+        is_back = any(self._has_minus(row, self._at[each]) for each in (Held.AMOUNT, Held.PAID) if each in self._at)
         if amount is None and is_told and (amount := self._amount(row, self._at.get(Held.PAID))) is not None:
             amount = self._less_fees(row, amount)
-        discount = self._amount(row, self._at.get(Held.DISCOUNT)) or ZERO
-        if amount is not None and amount not in self._prices and amount + discount in self._prices:
-            amount += discount  # it was taken off already
         method = next((_METHODS[word] for word in words(f"{means} {said_paid}") if word in _METHODS), None)
         is_online = self._is_sold and method in (None, PaymentMethod.CARD) and "hors" not in words(status)
         is_part, is_disputed = _says(status, ("partiel", "partial")), _says(status, _DISPUTED)
@@ -174,9 +170,10 @@ class _Reader:
             order=Order.REFUNDED if is_back else Order.STANDS if is_part else _order(status, cell(Held.ATTENDS)),
             is_given_back=is_back,
             extras={
-                self._question(asked): price for at, asked in self._priced.items() if (price := self._amount(row, at))
+                self._question(asked): -price if self._has_minus(row, at) and not is_back else price
+                for at, asked in self._priced.items() if (price := self._amount(row, at))
             },
-            discount=discount,
+            discount=self._amount(row, self._at.get(Held.DISCOUNT)) or ZERO,
             is_paid=amount is not None and (is_told or bool(said_paid)) and not is_unpaid,
             is_settled=amount is None and " ".join(words(said_paid)) in _SETTLED | _METHODS.keys(),
             method=method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN), is_online=is_online,
@@ -188,6 +185,9 @@ class _Reader:
 
     def _question(self, at: int) -> str:
         return squeeze(self._headers[at]).removeprefix("Champ additionnel:").strip()[:_LONGEST]
+
+    def _has_minus(self, row: Row, at: int) -> bool:
+        return bool(row.cells[at]) and (amount_of(row.cells[at], self._mark) or 0) < 0
 
     def _amount(self, row: Row, at: int | None) -> Decimal | None:
         if at is None or not (cell := row.cells[at]):
@@ -223,7 +223,7 @@ def _netted(lines: Sequence[ListLine]) -> list[ListLine]:
             sold[line.ticket, bare(line.name)].append(at)
     for at, back in enumerate(lines):
         if back.is_given_back and back.order is Order.REFUNDED and (same := sold[back.ticket, bare(back.name)]):
-            line, amount = found[same[-1]], found.pop(at).amount or ZERO
+            line, amount = found[same[-1]], sum(found.pop(at).extras.values(), back.amount or ZERO)
             if amount < line.paid:
                 found[same[-1]] = replace(line, discount=line.discount + amount)
             else:
