@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.bank.records import BankStatement
 from secretariat.bank.rows import MatchRow
 from secretariat.base.clock import FixedClock
+from secretariat.base.errors import Refusal
 from secretariat.books.rules.periods import Span
 from secretariat.events.commands import Register
 from secretariat.store.attachments import keep
@@ -128,7 +129,8 @@ def test_who_is_made_anonymous_is_in_no_file_of_a_site(
 
 @pytest.mark.parametrize(("price", "more", "paid"), [
     ("45,00", {"promo": "15,00"}, 30), ("45,00", {"promo": "15,00", "lunch": "18,00"}, 48),
-    ("30,00", {"promo": "15,00"}, 30),
+    ("30,00", {"promo": "15,00", "tariff": "Étudiant"}, 15), ("45,00", {"promo": "-15,00"}, 30),
+    ("45,00", {"lunch": "-10,00"}, 35),
 ])  # fmt: skip
 def test_a_line_is_what_was_paid_for_its_ticket(app: Application, price: str, more: dict[str, str], paid: int) -> None:
     """With its options, less its promo code, which is taken off once; and so is its refund."""
@@ -151,3 +153,27 @@ def test_a_line_below_its_ticket_is_not_certain(app: Application) -> None:
     app.tickets.take_list(of_file(workshop(app), HELLOASSO, ORDER[0]))
     (line,) = banked(app, ORDER[0].replace("45,00", "35,00"))
     assert (line.is_certain, line.proposals[0].clues[-1].verdict) == (False, "against")
+
+
+def test_a_place_that_a_code_made_free_brings_nothing(app: Application) -> None:
+    workshop(app)
+    lines = banked(app, ticket(6, "Nadia Nasri", NADIA, promo="45,00"), ticket(5, "Luc Roy", "l@roy.example", "90,00"))
+    assert sum(each.line.amount for each in lines) == 90
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_an_order_does_not_come_once_by_its_tickets_and_again_by_its_payment(app: Application, step: int) -> None:
+    workshop(app)
+    headers = "Référence commande;Référence paiement;Montant total;Date du paiement;Nom payeur;Email payeur"
+    first, second = ((HELLOASSO, *ORDER), (headers, f"6;77;90,00;27/05/2027 14:25;Nasri;{NADIA}"))[::step]
+    banked(app, *first[1:], headers=first[0])
+    with pytest.raises(Refusal, match="commande 6 "):
+        banked(app, *second[1:], headers=second[0])
+    assert sum(each.line.amount for each in app.bank.waiting()) == 90
+
+
+def test_a_form_that_asks_another_question_brings_its_new_orders_only(app: Application) -> None:
+    workshop(app)
+    banked(app, *ORDER)
+    later = (*ORDER, ticket(7, "Luc Roy", NADIA, "90,00"))
+    assert len(banked(app, *later, headers=HELLOASSO.replace("Repas", "Bus"))) == 3

@@ -35,7 +35,7 @@ class WhichAccount(Refusal):
 
 
 class Untrue(Refusal):
-    """A file tells what cannot be: a day far ahead, or cents of francs."""
+    """A file tells what cannot be: a day far ahead, cents of francs, or a known order by other amounts."""
 
 
 class Unanswered(Refusal):
@@ -97,6 +97,10 @@ class Arrival:
             self._write(at, others[at].sift(lines, self._known_prints(at, lines)))
         for each in others:
             each.settle()
+            if again := each.told_otherwise():
+                message = N_("The order {order} of {day} came already in another export, with other amounts: it would "
+                             "count twice. Keep to one kind of export, or export only the days that are missing.")
+                raise Untrue(message, order=again.reference, day=short_date(again.booked_on))
         if not twins and (pairs := [pair for each in others for pair in each.twins()]):
             raise Unanswered(twins_question(pairs, self._accounts[0].currency))
         for at, section in enumerate(sections):

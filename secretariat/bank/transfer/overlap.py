@@ -42,6 +42,7 @@ class Overlap:
         self._days: set[date] = set()
         self._lines: dict[tuple[date, int], dict[int, _Known]] = {}
         self._doubted: list[StatementLine] = []
+        self._orders: dict[tuple[date, str, str], set[int]] = {}  # what a site told in another layout
         self._ids: set[int] = set()
         self._prints: dict[str, int] = {}
         self.is_answered = False  # the user said that a twin is the known line: that is to be kept
@@ -51,8 +52,8 @@ class Overlap:
         self._ids.update(known.values())
         unknown = [each for each in lines if each.fingerprint not in known]
         self._read({each.booked_on for each in unknown} - self._days)
-        self._doubted += (each for each in unknown if (each.booked_on, each.amount) in self._lines)
-        return [each for each in unknown if (each.booked_on, each.amount) not in self._lines]
+        self._doubted += filter(self._may_be_known, unknown)
+        return [each for each in unknown if not self._may_be_known(each)]
 
     def settle(self) -> None:
         """Once all were sifted: find the known lines that no fingerprint took, by their texts."""
@@ -69,6 +70,10 @@ class Overlap:
             else:
                 left.append(line)
         self._doubted = left
+
+    def told_otherwise(self) -> StatementLine | None:
+        """Once settled: a line of an order that is known by other amounts, as by its tickets and by its payment."""
+        return next((each for each in self._doubted if self._of_order(each) - self._ids), None)
 
     def twins(self) -> Iterator[tuple[Movement, str]]:
         """Once settled: each twin, with the text of the known line that no other one is."""
@@ -114,9 +119,19 @@ class Overlap:
             for line in self._session.scalars(query):
                 known = _Known(self._said(line), line.reference, self._is_same_layout[line.statement_id])
                 self._lines.setdefault((line.booked_on, int(line.amount.scaleb(2))), {})[line.id] = known
+                if self._is_online and line.reference and line.amount > 0 and not known.is_same_layout:
+                    self._orders.setdefault((line.booked_on, line.reference, known.said), set()).add(line.id)
+
+    def _of_order(self, line: StatementLine) -> set[int]:
+        if not self._orders or line.amount <= 0:
+            return set()
+        return self._orders.get((line.booked_on, line.reference, self._said(line)), set())
+
+    def _may_be_known(self, line: StatementLine) -> bool:
+        return (line.booked_on, line.amount) in self._lines or bool(self._of_order(line))
 
     def _free(self, line: StatementLine) -> dict[int, _Known]:
-        return self._lines[line.booked_on, line.amount]
+        return self._lines.get((line.booked_on, line.amount), {})
 
     def _take(self, id_: int, line: StatementLine) -> None:
         del self._free(line)[id_]
