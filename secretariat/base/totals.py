@@ -15,6 +15,8 @@ _SUMMED = (
 )
 _TOTAL = re.compile(rf"(?:sous ?|sub ?|grand |montant |\d+ ){_WORD}|{_WORD}(?:$| {_SUMMED})")
 _BEGUN = re.compile(_WORD)
+_ANYWHERE = re.compile(r"\btota(?:le?s?|ux)\b|^(?:somme|cumul)\b")
+_FIRM = re.compile(r"total (?:energies|direct|access|pacifique)\b|.* (?:sa|sas|sasu|sarl|se)$")
 
 
 def is_total(name: str) -> bool:
@@ -28,3 +30,13 @@ def is_total(name: str) -> bool:
 def may_be_total(name: str) -> bool:
     """« Total Niort » and « Total Énergies »: only the figures, or the user, can tell."""
     return bool(_BEGUN.match(" ".join(words(name))))
+
+
+def is_likely_total(name: str) -> bool:
+    """One that may be, and that nothing in its name makes a firm: « Total Niort », « Total chèques »."""
+    return may_be_total(name) and not _FIRM.match(" ".join(words(name)))
+
+
+def speaks_of_total(name: str) -> bool:
+    """« Coût total » and « Station Total » too: it is one only where its figure is a sum."""
+    return bool(_ANYWHERE.search(" ".join(words(name))))

@@ -11,7 +11,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, check_amount, parse_amount
 from secretariat.base.text import bare, squeeze, words
-from secretariat.base.totals import is_total, may_be_total
+from secretariat.base.totals import is_likely_total, is_total, speaks_of_total
 from secretariat.subsidies.rows import SubsidyRow
 from secretariat.subsidies.rules import Nature
 
@@ -21,6 +21,7 @@ _HEADERS = {
     "compte account": "account", "annee exercice year": "year", "paye realise montant solde paid amount": "paid",
 }  # fmt: skip
 _MOST_LINES, _LONGEST_LABEL = 1000, 200
+_NO_CHARGES = frozenset("12345789")  # classes of accounts
 
 
 class ListedExpense(NamedTuple):
@@ -44,17 +45,26 @@ def listed_expenses(headers: Sequence[str], rows: Sequence[Sequence[Any]], subsi
     if len(rows) > _MOST_LINES:
         raise Refusal(N_("This table has more than {most} lines: give the total of each expense."), most=_MOST_LINES)
     found: dict[tuple[str, int], ListedExpense] = {}
+    before = ""  # the account of the last line that is no total
     for cells in rows:
         line = {key: squeeze("" if cell is None else str(cell)) for key, cell in zip(keys, cells, strict=False)}
         label, account = line.get("label", "")[:_LONGEST_LABEL], line.get("account", "")
-        has_account = len(account.rstrip("0")) > len("60")  # of its own, beyond its class: a total has none
-        if not bare(label) or (is_total(label) and not has_account) or account[:1] in set("12345789"):
+        has_account = len(account.rstrip("0")) > len("60")  # of its own, beyond its class
+        if not bare(label) or (is_total(label) and not has_account):
+            continue
+        if account[:1] in _NO_CHARGES or (not account and before[:1] in _NO_CHARGES and is_likely_total(label)):
+            before = account or before
             continue
         paid, planned = (_amount(label, line.get(key, ""), subsidy.currency) for key in ("paid", "planned"))
-        if may_be_total(label) and not has_account:
+        if speaks_of_total(label) and (not has_account or before.startswith(account.rstrip("0"))):
             above = ((each.paid if paid else each.planned) or 0 for each in reversed(found.values()))
             if (paid or planned or 0) in (0, *accumulate(above)):
                 continue
+        if is_likely_total(label) and not has_account:
+            said = N_("“{label}” is not the sum of the lines above it. If it is a total, remove its line; if it is an "
+                      "expense, begin its label with another word.")
+            raise Refusal(said, label=label)
+        before = account
         year = line.get("year") or str(subsidy.year_from) * (subsidy.year_from == subsidy.year_to)
         if year not in map(str, range(subsidy.year_from, subsidy.year_to + 1)):
             raise Refusal(N_("“{label}”: give it a year of this subsidy, in a column “Year”."), label=label)

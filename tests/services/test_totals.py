@@ -6,10 +6,12 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
+from secretariat.base.errors import Refusal
 from secretariat.base.totals import is_total
 from secretariat.events.rules.lists.lines import is_sum
 from secretariat.subsidies.transfer import listed_expenses
 from tests.services.test_subsidies import granted, row
+from tests.services.tickets_sample import of_file, planned, workshop
 
 TOTALS = ("TOTAL :", "Grand total", "Montant total", "Subtotal", "Sous-total Niort", "Total des achats", "Total TTC",
           "Total membres", "Total charges de personnel", "Total 2027")  # fmt: skip
@@ -27,3 +29,26 @@ def test_a_supplier_stays_among_the_expenses_unless_its_line_sums_others_up(app:
              *((name, 7) for name in TOTALS)]  # fmt: skip
     found = listed_expenses(("Libellé", "Payé"), lines, row(app, granted(app)))
     assert tuple(each.label for each in found) == FIRMS
+
+
+def expenses(app: Application, table: str) -> list[str]:
+    app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+    lines = [line.split(";") for line in table.split("|")]
+    return [each.label for each in listed_expenses(("Compte", "Libellé", "Payé"), lines, row(app, granted(app)))]
+
+
+@pytest.mark.parametrize("foot", ["6132;Total compte 6132;300", ";Coût total;300", ";Dépenses totales;300",
+                                  "74;Région;900|;Total subventions;900"])  # fmt: skip
+def test_a_sum_is_no_expense_however_it_is_called(app: Application, foot: str) -> None:
+    assert expenses(app, f"6132;Loyer;200|6132;Salle;100|{foot}") == ["Loyer", "Salle"]
+
+
+@pytest.mark.parametrize("table", [";Total locaux;300|;Loyer;200|;Salle;100", ";Loyer;200|;Salle;99|;Total locaux;300"])
+def test_a_total_that_its_figures_do_not_prove_is_not_taken_for_a_supplier(app: Application, table: str) -> None:
+    with pytest.raises(Refusal, match="Total locaux"):
+        expenses(app, table)
+
+
+def test_the_sum_of_some_participants_is_nobody(app: Application) -> None:
+    lines = ("Nom;Payé", "Luc Roy;90", "Total Énergies;90", "Total chèques;180")
+    assert [step.money for step in planned(app, of_file(workshop(app), *lines)).steps] == [90, 90]

@@ -12,6 +12,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, check_amount
 from secretariat.base.text import bare, is_same_name, squeeze, words
+from secretariat.base.totals import is_likely_total
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules.lists.columns import Held, header_key
 from secretariat.events.rules.lists.lines import ListLine, Order, companion_name, is_sum, sorted_email, tidy_name
@@ -101,7 +102,8 @@ class _Reader:
         cells = (self.cell(row, each) for each in (Held.NAME, Held.FIRST_NAME, Held.LAST_NAME))
         name = " ".join(cell for cell in cells if any(map(str.isalpha, cell)))
         said = " ".join(row.cells)
-        return "@" not in said and is_sum(name or said)
+        has_amount = any(self.cell(row, each) for each in (Held.AMOUNT, Held.PAID))
+        return "@" not in said and (is_sum(name or said) or (has_amount and is_likely_total(name)))
 
     def places(self, row: Row) -> Iterator[ListLine]:
         """The line of a row, and one more for each further place that it takes."""
