@@ -5,6 +5,7 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -18,6 +19,9 @@ from secretariat.interchange.time_stamps import read_stamp
 _DOCUMENT_S = 30
 _MOST_LETTERS = 1_000_000  # of one document: a book
 _MOST_UNPACKED = 200_000_000
+_MOST_PACKED = 10_000  # files within one
+_CELL = re.compile(rb"</(?:a:p|si|c|comment|(?:dc|cp|meta):[\w-]+)>")  # ends the words of a slide, a cell, a property
+_MESSAGE = re.compile(rb"[\w-]+:")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,6 +78,49 @@ def open_documents(contents: Iterable[bytes], progress: Progress | None = None) 
     finally:
         if process is not None:
             process.close()
+
+
+def all_words(content: bytes) -> str:
+    """Whatever can be read in a file and in those that it packs or encloses, in no order; read apart."""
+    said: list[str] = []
+    with suppress(Perished, Refusal):
+        said.extend(ask(f"{__name__}:unpacked", content, seconds=_DOCUMENT_S))
+    return "\n".join(said)
+
+
+def unpacked(data: bytes) -> Iterator[str]:
+    """In the process apart: the names and texts of all that a file holds. One that is damaged hides no other."""
+    waiting, room = [("", data)], _MOST_UNPACKED
+    for _count in range(_MOST_PACKED):
+        if not waiting:
+            return
+        name, content = waiting.pop()
+        texts = [name]
+        with suppress(Exception):
+            texts.extend(_marked_up(_CELL.sub(b"\n", content)) if name.endswith(".xml") else _document(content))
+        with suppress(Exception):
+            for each in _packed(content, room):
+                waiting.append(each)
+                room -= len(each[1])
+        yield from (text.encode("utf-8", "replace").decode() for text in texts)
+
+
+def _packed(data: bytes, room: int) -> Iterator[tuple[str, bytes]]:
+    """The parts of an archive, as the files of an office are too, or of a saved e-mail."""
+    import io
+    import zipfile
+    from email import message_from_bytes, policy
+
+    if data.startswith(b"PK"):
+        archive = zipfile.ZipFile(io.BytesIO(data))
+        for each in archive.infolist():
+            room -= each.file_size
+            is_locked = each.flag_bits & 1
+            yield each.filename, b"" if room < 0 or is_locked else archive.read(each)
+    elif _MESSAGE.match(data):
+        for part in message_from_bytes(data, policy=policy.default).walk():
+            content = part.get_payload(decode=True)
+            yield "\n".join(part.values()), content if isinstance(content, bytes) else b""
 
 
 def document(data: bytes) -> Iterator[str]:

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from sqlalchemy import delete, select, update
 
 from secretariat.bank.records import BankStatement
+from secretariat.books.records import Handover
 from secretariat.dues.records import Invoice
 from secretariat.mailing.records import Message, MessageFile
 from secretariat.privacy.changes.tables import Eraser
@@ -28,7 +29,7 @@ def remove_rows_and_files(eraser: Eraser, papers: Papers, *, with_documents: boo
     _rewrite_texts(eraser, papers)
     for holding, row in (*papers.letters, *(papers.documents if with_documents else ())):
         digests.add(_detach(eraser, holding, row))
-    for holding, row in vouchers(found):
+    for holding, row in (*vouchers(found), *papers.outdated):
         if not found.is_kept(holding, row):
             outdated.add(_detach(eraser, holding, row))
     invoices = set(_copies_of_invoices(eraser))
@@ -52,7 +53,7 @@ def _detach(eraser: Eraser, holding: Holding, row: Values) -> str:
     name = holding.file.key
     if holding.table.c[name].nullable:
         eraser.write(holding, rows_of(eraser.unit.session, holding.table, [row["id"]])[row["id"]], {name: None})
-    elif holding.dated is None:
+    elif holding.kind is not Handover:
         eraser.remove(holding, [row["id"]])
     return str(row[name])
 

@@ -10,16 +10,18 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.bank.records import BankStatement
 from secretariat.base.errors import NotFound
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
+from secretariat.books.records import Handover
 from secretariat.mailing.reads import PAGE, TEXT
 from secretariat.mailing.records import Mailing, Message, MessageFile
 from secretariat.privacy.reads.declared import HOLDINGS
 from secretariat.privacy.reads.dossier import called
 from secretariat.privacy.reads.finding import Finding, tells
 from secretariat.privacy.reads.gone import CHUNK, Values
-from secretariat.privacy.reads.holdings import Holding, Law
+from secretariat.privacy.reads.holdings import Holding
 from secretariat.store.attachments import attachment, content_of
 from secretariat.store.base import Base
 from secretariat.store.pieces import joined
@@ -32,7 +34,7 @@ _IS_WHOLE = attachment.c.file_name != ""  # not a piece of what was sent
 @dataclass(slots=True, kw_only=True)
 class Papers:
     """``letters`` are saved e-mails, which go; ``documents`` go when that is asked, with the parts of sent messages in
-    ``enclosures``, by title; ``kept`` are rows that the law keeps.
+    ``enclosures``, by title; ``kept`` are rows that the law keeps, ``outdated`` the accountant's that it kept.
 
     ``messages`` went to others: their words are changed.
     """
@@ -40,6 +42,7 @@ class Papers:
     letters: list[tuple[Holding, Values]] = field(default_factory=list)
     documents: list[tuple[Holding, Values]] = field(default_factory=list)
     kept: list[tuple[Holding, Values]] = field(default_factory=list)
+    outdated: list[tuple[Holding, Values]] = field(default_factory=list)
     enclosures: dict[str, list[int]] = field(default_factory=dict)
     messages: set[int] = field(default_factory=set)
     removed: set[str] = field(default_factory=set)  # attachments that only an undoing would ask for
@@ -54,7 +57,7 @@ class Papers:
 
 
 def papers_telling(found: Finding, read: Read, progress: Progress) -> Papers:
-    """Open every file that is not the people's own, nor the bank's or the accountant's."""
+    """Open every file that is not the people's own, nor the bank's, whose lines tell whom it names."""
     session, papers = found.session, Papers()
     names = dict(session.execute(select(attachment.c.digest, attachment.c.file_name).where(_IS_WHOLE)).all())
 
@@ -62,10 +65,11 @@ def papers_telling(found: Finding, read: Read, progress: Progress) -> Papers:
         progress.update(0, 0, _("Looking through the documents"))
         return digest in names and tells(found.traces, read(content_of(session, str(digest)), names[digest]))
 
-    for holding in (each for each in HOLDINGS if each.file is not None and each.law is not Law.VOUCHER):
+    for holding in (each for each in HOLDINGS if each.file is not None and each.kind is not BankStatement):
         for row in map(dict, session.execute(select(holding.table)).mappings().all()):
             if row["id"] not in found.owners[holding.name] and holding.file and is_telling(row[holding.file.key]):
                 among = papers.letters if is_message(_file_name(row)) else papers.documents
+                among = papers.outdated if holding.kind is Handover else among
                 (papers.kept if found.is_kept(holding, row) else among).append((holding, row))
     papers.removed = {digest for digest in names.keys() - digests_in_use(session) if is_telling(digest)}
     _sent_copies(found, papers, read, progress)

@@ -11,7 +11,7 @@ from secretariat.bank.records import BankAccount, BankLine, BankStatement
 from secretariat.base.formats import enumeration, short_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.books.records import Handover
-from secretariat.dues.records import Due, Invoice, Payment
+from secretariat.dues.records import Due, Payment
 from secretariat.mailing.records import Message
 from secretariat.mailing.rules import ON_THE_WAY
 from secretariat.meetings.records import Meeting
@@ -94,8 +94,7 @@ def _by_law(found: Finding, papers: Papers) -> Iterator[str]:
             "The minutes, the attendance sheets and the pouvoirs of {count} meetings that were held: {titles}.",
             len(meeting_ids), titles=_some(list(found.session.scalars(held))),
         )  # fmt: skip
-    for kind in (Invoice, BankStatement, Handover):
-        holding = holding_of(kind)
+    for holding in (each for each in HOLDINGS if each.law is Law.VOUCHER):
         days = {row["id"]: row[holding.dated.key] for each, row in kept if each is holding and holding.dated}
         if days:
             until = short_date(years_after(max(days.values()), VOUCHER_YEARS))

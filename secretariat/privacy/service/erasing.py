@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
-from secretariat.interchange.paper_texts import open_documents, open_paper
+from secretariat.interchange.paper_texts import all_words, open_paper
 from secretariat.interchange.shapes import UnreadableFile
 from secretariat.privacy.changes.files import remove_rows_and_files
 from secretariat.privacy.changes.history import rewrite_history
@@ -76,8 +76,8 @@ def _close_requests(eraser: Eraser, today: date) -> None:
 def _words(content: bytes, name: str) -> str:
     """Of a saved e-mail its head too, and what Outlook keeps in two bytes a letter."""
     if not is_message(name):
-        return "\n".join(page for pages in open_documents([content]) for page in pages)
-    said = [content.decode(each, "ignore") for each in ("utf-8", "utf-16-le")]
+        return all_words(content)
+    said = [all_words(content), *(content.decode(each, "ignore") for each in ("utf-8", "utf-16-le"))]
     with suppress(UnreadableFile):
         said += open_paper(content).pages
     return "\n".join(said)
