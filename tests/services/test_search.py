@@ -236,3 +236,8 @@ def test_words_beside_a_day_find_what_is_held_that_day(app: Application, caillou
         assert (lines(app, typed), app.search.find(typed).instead) == (["Atelier cyber"], "")
     minutes(app, date(2026, 1, 8), "La majorité des 2/3 est atteinte.")
     assert lines(app, "majorité 2/3") == ["La majorité des 2/3 est atteinte."]
+
+
+def test_a_day_beside_words_keeps_its_year(app: Application, caillou: int) -> None:
+    minutes(app, date(2026, 1, 8), "Le salon du 14 décembre 2025 a plu.")
+    assert [len(lines(app, f"salon 14/12/{year}")) for year in (25, 23)] == [1, 0]

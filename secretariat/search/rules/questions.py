@@ -143,7 +143,9 @@ def _day(folded: str) -> tuple[date, tuple[str, ...]] | None:
 def _days(folded: str) -> list[tuple[Phrase, tuple[Phrase, ...]]]:
     """The words of a text that may be a day, each with its other spellings; « 2/3 » may be a majority too."""
     found = ((written, _day(written)) for written in _DAY_AMONG_WORDS.findall(folded))
-    return [(tuple(tokens(each)), (day[1], tuple(tokens(full_day_month(day[0]))))) for each, day in found if day]
+    return [
+        (tuple(tokens(each)), (day[1], (*tokens(full_day_month(day[0])), *day[1][1:]))) for each, day in found if day
+    ]
 
 
 @cache
