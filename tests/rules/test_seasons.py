@@ -210,3 +210,9 @@ def test_a_theme_begins_after_the_colon(colon: str) -> None:
     visit = held(TODAY, f"Visite d’entreprise{colon}Écoconception", kind_name="Visite")
     habit = habits([visit])[visit.key]
     assert (habit.theme(visit.title), habit.title("")) == ("Écoconception", "Visite d’entreprise")
+
+
+def test_a_series_opens_on_the_season_whose_drafts_wait_for_their_theme() -> None:
+    drafts = [replace(each, title="Petit déjeuner", is_draft=True) for each in BREAKFASTS[6:]]
+    on = replace(ground(today=date(2027, 2, 20)), occasions=(*BREAKFASTS[:6], *drafts))
+    assert plans.season_of_series(on, BREAKFASTS[4], SECOND_THURSDAY) == NEXT.after(-1)

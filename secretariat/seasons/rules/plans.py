@@ -12,7 +12,7 @@ from datetime import date, time
 from secretariat.base.text import bare
 from secretariat.events.rules import EventGroup
 from secretariat.seasons.rules import WEEK, Calendar, Rank, Season
-from secretariat.seasons.rules.judging import Ground, Remark, Trouble, Wish, is_free
+from secretariat.seasons.rules.judging import Ground, Remark, Trouble, Wish, is_free, judge
 from secretariat.seasons.rules.occasions import SERIES, Habit, Occasion, habits
 
 _WEEKS_TRIED = 52
@@ -56,9 +56,13 @@ def season_to_plan(ground: Ground, day: date, only: Sequence[Occasion] = ()) -> 
 
 
 def season_of_series(ground: Ground, model: Occasion, rank: Rank) -> Season:
-    """The first season in which more than three months are left to plan, or any that had one a year before."""
+    """The first season in which more than three months are left to plan, or any that had one a year before,
+    or in which a draft waits for its theme."""
     season = ground.calendar.season(max(model.day, ground.calendar.today))
-    left = [wish for wish in series(ground, model, season, rank, model.starts.time()) if wish.known is None]
+    wishes = series(ground, model, season, rank, model.starts.time())
+    if any(line.unnamed and line.awaits_theme for line in judge(wishes, ground)):
+        return season
+    left = [wish for wish in wishes if wish.known is None]
     had = {each.day.month for each in _alike(held_in(ground, season.after(-1)), model, habit_of(ground, model))}
     return season if len(left) > SERIES or any(wish.asked.month in had for wish in left) else season.after(1)
 
