@@ -44,7 +44,7 @@ def test_the_same_ballot_by_each_base(
 def test_a_simple_majority_asks_for_more_for_than_against() -> None:
     outcome = decide(BALLOT, MajorityRule(fraction=None), ROOM)
     assert outcome.is_adopted
-    assert outcome.needed == 41
+    assert (outcome.needed, outcome.base_count) == (49, 97)
     assert not decide(Tally(for_count=40, against_count=41), MajorityRule(fraction=None), ROOM).is_adopted
 
 
@@ -145,3 +145,12 @@ def test_the_rules_of_votes_know_no_float() -> None:
             assert not (isinstance(node, ast.BinOp) and isinstance(node.op, ast.Div)), module
             is_division = isinstance(node, ast.AugAssign) and isinstance(node.op, ast.Div)
             assert not is_division or "colleges" in module.name, module  # of one fraction by another
+
+
+@given(st.integers(0, 200), st.integers(0, 200))
+def test_the_votes_that_are_said_to_be_needed_of_those_cast_suffice_and_one_less_does_not(yes: int, no: int) -> None:
+    rule, cast = MajorityRule(fraction=None), yes + no + 1
+    needed = decide(Tally(for_count=yes, against_count=no + 1), rule, ROOM).needed
+    for votes in (needed, needed - 1):
+        outcome = decide(Tally(for_count=votes, against_count=cast - votes), rule, ROOM)
+        assert outcome.is_adopted == (votes == needed) == (votes > cast - votes)

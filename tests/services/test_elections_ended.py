@@ -17,6 +17,7 @@ from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.service.base import MeetingEnded
 from secretariat.meetings.service.sealing import MeetingSealed
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut
+from secretariat.meetings.voting.phrases import round_explanation
 from secretariat.meetings.voting.records import Candidate, Election
 from secretariat.meetings.voting.service.base import WrongStep
 from secretariat.meetings.voting.service.ending import SeatRefused
@@ -378,3 +379,15 @@ def test_a_mandate_in_the_way_of_a_seat_is_told_from_the_candidacy_on(
     else:
         assert "mandat" not in warned
         assert app.voting.close_election(election)
+
+
+def test_no_other_round_is_called_for_once_a_seat_is_left_vacant(app: Application, clock: FixedClock) -> None:
+    room = board_in_session(app, clock)
+    election = add_election(room)
+    hugo, léa, noé = stand(room, election, "Hugo", "Léa", "Noé")
+    hold_round(room, clock, election, {hugo: 12, léa: 7, noé: 6})
+    app.voting.close_election(election, leaves_vacant=True)
+    row = app.voting.election(election)
+    for said in (told(room), " ".join(round_explanation(row.round_rows[-1], row))):
+        assert "1 sur 2." in said
+        assert "un autre tour" not in said

@@ -267,3 +267,11 @@ def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Applicati
     text = flat(app.writing.draft_minutes(meeting))
     assert text.index("- Abeille Data (Mme Claire Aubert) détient") < text.index("- Tramontane (M. Karim Khelifi) dét")
     assert [line[0] for line in app.writing.attendance_sheet(meeting).connections] == ["Abeille Data", "Tramontane"]
+
+
+def test_the_minutes_of_an_association_without_an_address_name_no_seat(app: Application) -> None:
+    meeting = prepare(app).meeting_id
+    app.association.update_association(
+        UpdateAssociation(version=1, territory=Territory.METROPOLE, name="Encrier", street="", postcode="", city="")
+    )
+    assert "l’association Encrier se sont réunis" in flat(app.writing.draft_minutes(meeting))

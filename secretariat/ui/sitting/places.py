@@ -11,7 +11,7 @@ from secretariat.base.i18n import _
 from secretariat.meetings.voting.rules.words import COUNTED_AS_LABELS, Choice, CountedAs
 from secretariat.ui.sitting.boxes import counted_in, word_of
 from secretariat.ui.sitting.digits import CountField
-from secretariat.ui.sitting.entry import Place, VoteEntry
+from secretariat.ui.sitting.entry import ALL_TOGETHER, Place, VoteEntry
 from secretariat.ui.widgets.basics import Picture, boxed, clear, label, line, row, spaced
 from secretariat.ui.widgets.panels import Card
 
@@ -66,8 +66,12 @@ class PlacesTable(Card):
             self._build(places, choices, is_locked)
             self._shape = shape
         early = {each.counted_as: each.tally for each in entry.advance}
+        voting = [place for place in places if place[1] not in early]
+        alone = {voting[0]: entry.counts.get(ALL_TOGETHER)} if len(voting) == 1 else {}  # what all gave came from there
         for (place, choice), cell in self._cells.items():
             tally = entry.counts.get(place) or early.get(place[1])
+            whole = alone.get(place)
+            cell.setPlaceholderText("" if whole is None else str(whole.of(choice)))
             cell.show_votes(None if tally is None else tally.of(choice))
             cell.setReadOnly(is_locked or place[1] in early)
         for place, said in self._votes.items():

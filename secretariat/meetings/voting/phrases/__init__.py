@@ -83,6 +83,7 @@ def round_explanation(row: RoundRow, election: ElectionRow) -> tuple[str, ...]:
         Computation,
         figures,
         filled=len(figures.elected),
+        needs_next=figures.needs_next and not (election.is_closed and row == election.round_rows[-1]),
         is_approved=election.kind is ElectionKind.APPROVAL,
         preferred=tuple(each.name for each in election.candidates if each.id in figures.by_tie_break),
         tie_break=tie_break_used(election.candidates, row.votes, figures.by_tie_break, election.tie_break),

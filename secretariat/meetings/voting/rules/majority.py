@@ -212,11 +212,10 @@ def decide(tally: Tally, rule: MajorityRule, bases: Bases, casting: Choice | Non
     """
     base = base_count(tally, rule.base, bases)
     if rule.fraction is None:
-        base, needed = tally.expressed, tally.against_count + 1
-        is_reached = tally.for_count > tally.against_count
+        base, needed = tally.expressed, needed_of(tally.expressed, HALF, True)
     else:
         needed = needed_of(base, rule.fraction, rule.is_strict)
-        is_reached = tally.for_count >= needed
+    is_reached = tally.for_count >= needed
     is_tie = 0 < tally.for_count == tally.against_count
     may_cast = is_tie and rule.has_casting_vote and tally.for_count >= needed_of(base, rule.fraction or HALF, False)
     verdict = Verdict.REACHED if is_reached and tally.for_count > tally.against_count else Verdict.NOT_REACHED

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from secretariat.base.formats import date_text, enumeration
 from secretariat.base.i18n import _, ngettext, pgettext
@@ -29,7 +30,8 @@ def election_blocks(fact: ElectionFact, level: str = "###") -> list[str]:
     else:
         blocks.append(_("Nobody stands."))
     for each in fact.rounds:
-        blocks += round_blocks(each, of_several=len(fact.rounds) > 1, is_secret=fact.is_secret)
+        held = replace(each, needs_next=False) if each is fact.rounds[-1] else each  # its seats stay vacant
+        blocks += round_blocks(held, of_several=len(fact.rounds) > 1, is_secret=fact.is_secret)
     if fact.rounds:
         blocks.append(elected_sentence(fact))
     elif fact.candidates:

@@ -51,7 +51,7 @@ def opening_blocks(facts: MeetingFacts) -> list[str]:
 def _formula(facts: MeetingFacts) -> str:
     name = _("the association {name}", name=facts.association)
     if facts.seat:
-        name = _("{association}, whose seat is {address}", association=name, address=facts.seat)
+        name = _("{association}, whose seat is {address},", association=name, address=facts.seat)
     who = said_once(_members_of(facts.kind, facts.body, name))
     values = {
         "year": year_in_letters(facts.held_on),
@@ -62,9 +62,9 @@ def _formula(facts: MeetingFacts) -> str:
     }
     if facts.kind in ASSEMBLIES:
         return _(
-            "{year}, {day}, at {hour}, {who}, met in {meeting}{convocation}.", meeting=kind_text(facts.kind), **values
+            "{year}, {day}, at {hour}, {who} met in {meeting}{convocation}.", meeting=kind_text(facts.kind), **values
         )
-    return _("{year}, {day}, at {hour}, {who}, met{convocation}.", **values)
+    return _("{year}, {day}, at {hour}, {who} met{convocation}.", **values)
 
 
 def _members_of(kind: MeetingKind, body: str, association: str) -> str:

@@ -55,7 +55,7 @@ def of(text: str) -> str:
 
 def to(text: str) -> str:
     """« au quart », « à la moitié », « aux deux tiers »: *à* with what follows; English says it bare."""
-    if language() != "fr":
+    if language() != "fr" or not text:
         return text
     lowered = text.casefold()
     for article, contracted in (("le ", "au "), ("les ", "aux ")):
