@@ -18,6 +18,7 @@ from secretariat.documents.tables import Align, Column, TableShape, shaded
 _HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}
 _INDENT = 6.0
 _MARKER_GAP = 5.2
+_SHORT_TABLE = 45.0  # millimetres: it stays on one page
 _HOUR_SIZE, _HOUR_GAP = 8.0, 2.5
 HOUR = re.compile(r"\[(\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]")
 """A paragraph that is only « [19 h 12] » stands in the margin of the next line; typed brackets are escaped."""
@@ -41,7 +42,7 @@ class _Writer:
         # How many elements around the next one are open, and those that begin with it.
         self._depth = 0
         self._pending: tuple[str, ...] = ()
-        self._level = 1
+        self._headings: list[str] = []  # that what comes next stands under
         self._hour = ""
 
     def _mark(self, *kinds: str) -> Mark:
@@ -65,8 +66,8 @@ class _Writer:
             size, pitch = _HEADINGS.get(node.tag, _HEADINGS["h3"])
             self._strips.append(gap(3.4))
             # The title of the paper is above all headings, and none is left out on the way down.
-            self._level = min(self._level + 1, int(node.tag[1]) + 1)
-            mark = self._mark(f"H{self._level}")
+            self._headings = [*(each for each in self._headings if each < node.tag), node.tag]
+            mark = self._mark(f"H{len(self._headings) + 1}")
             self._text(_pieces(node, is_bold=True), left, size, pitch, keeps_with_next=True, mark=mark)
         elif node.type == "paragraph" and node.level == 0 and (hour := HOUR.fullmatch(node.children[0].content)):
             self._hour = hour[1]
@@ -92,11 +93,13 @@ class _Writer:
         number = int(node.attrs.get("start", 1) or 1)
         begins = self._mark(LIST if node.type == "ordered_list" else BULLETS, ITEM, LABEL)
         around = self._depth
+        figures = len(str(number + len(node.children) - 1)) if node.type == "ordered_list" else 1
+        indent = _INDENT + (figures - 1) * width("0", Face.REGULAR, BODY_SIZE) / MM
         for rank, item in enumerate(node.children):
             self._depth, self._pending = around + 2, (BODY,)
             marker = f"{number + rank}." if node.type == "ordered_list" else "•"
             before = len(self._strips)
-            self.children(item, left + _INDENT)
+            self.children(item, left + indent)
             for at in range(before, len(self._strips)):
                 strip = self._strips[at]
                 if strip.texts:
@@ -129,6 +132,8 @@ class _Writer:
                 for cell, column in zip(row, columns, strict=True)
             ]
             strips += shape.row(cells)
+        if sum(each.height for each in strips) <= _SHORT_TABLE:
+            strips[:-1] = [each._replace(keeps_with_next=True) for each in strips[:-1]]
         self._strips.append(gap(2.4))
         self.close_block()
         header = shaded(shape.header(columns), left=left, wide=wide, fill=PANEL)

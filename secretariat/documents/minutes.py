@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
@@ -83,14 +84,20 @@ def write_minutes(
         names = _attendance(minutes.attendees)
         start, names = (start + names, []) if minutes.facts else (start, names)
         ending = signature_strips(paper, minutes.signatories, room=22.0)
-        body = markdown_blocks(minutes.body)
+        body, annexes = map(markdown_blocks, _signed_and_annexes(minutes.body))
         if ending and body:
             body[-1] = _kept_with_signatures(body[-1])
             ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
-        blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *([Block(tuple(names))] if names else ())]
+        blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *annexes, *([Block(tuple(names))] if names else ())]
         return write_stacked(
             paper, minutes.letterhead, minutes.title, blocks, progress=progress, mark=minutes.mark
         )
+
+
+def _signed_and_annexes(body: str) -> tuple[str, str]:
+    """Signatures follow the sentence that announces them; a list of annexes that ends the text comes after them."""
+    found = re.search(rf"\n#+ {re.escape(_('Annexes'))}(?:\n+- .*)+\n*\Z", body)
+    return (body[: found.start()], found[0]) if found else (body, "")
 
 
 def _kept_with_signatures(block: Block) -> Block:

@@ -13,6 +13,7 @@ import pytest
 from secretariat.documents.attendance_sheet import AttendanceRow, AttendanceSheet, write_attendance_sheet
 from secretariat.documents.labels import AddressLabel, write_labels
 from secretariat.documents.listing import Align, Column, Listing, write_listing
+from secretariat.documents.markdown import markdown_blocks
 from secretariat.documents.minutes import Attendee, Minutes, Mode, write_minutes
 from secretariat.documents.page import NothingToPrint
 from secretariat.documents.signatures import Signatory
@@ -217,3 +218,25 @@ def test_a_list_of_more_than_nine_thousand_cells_has_its_objects_where_it_says()
     for packet in packets:
         text, first = zlib.decompressobj().decompress(file.getvalue()[packet.end() :]), int(packet[1])
         assert {text[first + int(place) - 1] for place in text[:first].split()[1::2]} == {ord("\n")}
+
+
+def test_signatures_follow_the_closing_sentence_and_the_annexes_follow_them() -> None:
+    text = flat(" ".join(texts(_minutes(body="Il a été dressé.\n\n## Annexes\n\n- Statuts\n- Budget\n"))))
+    assert re.search(r"Il a été dressé\..*Hélène Fournier.*Annexes • Statuts • Budget", text)
+
+
+def test_a_short_table_is_never_cut_between_two_pages() -> None:
+    table = "| Version | Voix |\n|---|---|\n| Alpha | 1 |\n| Bravo | 2 |\n| Charlie | 3 |\n\n"
+    for lines in range(3):
+        pages = texts(_minutes(body="Texte.\n\n" * lines + table * 20 + "Fin."))
+        assert [page.count("Alpha") for page in pages] == [page.count("Charlie") for page in pages]
+
+
+def test_the_tenth_item_of_a_list_stands_apart_from_its_number() -> None:
+    assert "10. Pouvoirs" in flat(" ".join(texts(_minutes(body="9. Budget\n10. Pouvoirs"))))
+
+
+def test_headings_of_one_rank_are_read_aloud_at_one_level() -> None:
+    (block,) = markdown_blocks("## Un\n\n### Vote\n\n## Deux")
+    marks = [text.mark.begins for strip in block.strips for text in strip.texts if text.mark]
+    assert marks == [("H2",), ("H3",), ("H2",)]
