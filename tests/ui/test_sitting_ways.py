@@ -376,3 +376,28 @@ def test_the_result_stays_in_sight_in_a_low_window(held: Held, hands: Hands) -> 
     count_boxes(hands, 5, 5, 3, 2, "r", 4, 4, 4, 3, "r", 1, 1, 5, 5, "r")
     proclaim = held.page.vote.proclaim
     assert proclaim.visibleRegion().boundingRect() == proclaim.rect()
+
+
+def test_on_a_low_screen_the_bar_is_in_sight_below_a_text_of_two_lines(held: Held, hands: Hands) -> None:
+    sit(held, hands, VERSIONS, (911, 472))
+    count_keys(hands, "a5 b7 cr")
+    held.page.resize(911, 472)  # which it can once it is compact
+    hands.wait()
+    vote = held.page.vote
+    vote.card.text.setText("L’assemblée décide d’affecter le résultat\ncomme il lui est proposé.")
+    vote.card.text.show()
+    hands.wait()
+    assert vote.counts.bar.visibleRegion().boundingRect() == vote.counts.bar.rect()
+
+
+def test_a_count_that_is_shown_anew_keeps_the_zero_of_who_has_every_yes(held: Held, hands: Hands) -> None:
+    elect(held, hands, 2, "Basile", "Clémence")
+    choose_way(hands, 3)
+    hands.press("Return")
+    count_boxes(hands, "r", 0, 0, 17, 0, 9, 5)
+    hands.wait(2_000)
+    card = held.page.election.candidates
+    card._shape = ()  # as after a new start
+    held.page.refresh()
+    hands.wait()
+    assert [each.text() for each in card.boxes] == ["17", "0", "9", "5"]

@@ -38,7 +38,7 @@ from secretariat.ui.sitting.election_words import (
     vacant_text,
 )
 from secretariat.ui.sitting.reading import Preview
-from secretariat.ui.sitting.resolution import ballot_link, candidates_link, flowing, import_link, way_tag
+from secretariat.ui.sitting.resolution import ballot_link, candidates_link, flowing, import_link, tighten, way_tag
 from secretariat.ui.sitting.round_boxes import fill_boxes, with_online
 from secretariat.ui.sitting.seat import StripSeat
 from secretariat.ui.sitting.state import LiveSitting
@@ -76,8 +76,7 @@ class ElectionView(QWidget):
         self._following = ""
         self._preview: Preview | None = None
         self._before: RecordRound | None = None  # what is in the file, over which one types
-        self.card = Card(margins=(20, 14, 20, 14), spacing=8)
-        self.place, self.secret = Pill(), Pill()
+        self.card, self.place, self.secret = Card(margins=(20, 14, 20, 14), spacing=8), Pill(), Pill()
         self.way, self.ballot = way_tag(self.way_pressed.emit), ballot_link(self.print_asked.emit)
         self.stand = candidates_link(self.candidates_asked.emit)
         self.whole = button(_("A seat for each: vote the whole list at once"), "link", icon="people", compact=True,
@@ -203,6 +202,7 @@ class ElectionView(QWidget):
         """Take less room on a small window."""
         self.candidates.set_compact(is_compact)
         self.said.setVisible(not is_compact)
+        tighten(self.card, is_compact)
 
     @property
     def takes_rest(self) -> bool:

@@ -12,6 +12,7 @@ from secretariat.meetings.voting.phrases.proposals import way_text
 from secretariat.meetings.voting.rows import ElectionRow, VoteSheet
 from secretariat.meetings.voting.rules.words import METHOD_LABELS, ResolutionState, VoteMethod, Way
 from secretariat.ui.sitting import words
+from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basics import Pill, button, column, label, row
 from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.tags import FlowLayout
@@ -48,6 +49,12 @@ def import_link(on: Callable[[], object]) -> QPushButton:
     made = button(_("Import the result…"), "link", icon="upload", compact=True, on=on)
     made.setToolTip(_("The result file of votes cast in advance (I)"))
     return made
+
+
+def tighten(card: Card, is_compact: bool) -> None:
+    """On a small window the card of what is put to the vote leaves its room to the count."""
+    card.content.setContentsMargins(*((16, 5, 16, 5) if is_compact else (20, 14, 20, 14)))
+    card.content.setSpacing(0 if is_compact else 8)
 
 
 class ResolutionCard(Card):
@@ -151,6 +158,8 @@ class ResolutionCard(Card):
     def set_compact(self, is_compact: bool) -> None:
         """On a small window the versions, which stand below the fold, are read here too."""
         self.is_compact = is_compact
+        tighten(self, is_compact)
+        set_prop(self.text, role="muted" if is_compact else "lead")
         self._say_text()
 
     def _toggle(self) -> None:

@@ -38,6 +38,7 @@ def fill_boxes(fields: Mapping[Any, CountField], shown: RoundRow, typed: RecordR
     numbers = made_from(RecordRound, shown, round_id=shown.id).numbers()
     online = made_from(RecordRound, shown.online, round_id=shown.id).numbers() if is_open else {}
     before = typed.before.numbers() if typed.before is not None and is_open else now
+    valid = shown.ballot_count - shown.blank_count - shown.null_count
     for key, field in fields.items():
         own, is_name = numbers.get(key), isinstance(key, int) and key > 0
         room = max((own or 0) - online.get(key, 0), 0)
@@ -48,4 +49,5 @@ def fill_boxes(fields: Mapping[Any, CountField], shown: RoundRow, typed: RecordR
         elif not is_open:
             field.setText(str(own or 0) if isinstance(key, str) or -key in shown.votes else "")
         elif typed.before is None or field.number != room:  # a box that was given a zero keeps it
-            field.setText(str(room or ""))
+            has_every_yes = isinstance(key, int) and 0 < valid == shown.votes.get(-key)
+            field.setText(str(room) if room or has_every_yes else "")
