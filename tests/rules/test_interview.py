@@ -261,3 +261,22 @@ def test_days_are_not_called_clear_unless_the_statutes_do() -> None:
 def test_any_text_gives_marks_inside_its_passages(pages: list[str]) -> None:
     passage = passage_of(QUESTION_OF["voters"], sentences_of(pages))
     assert passage is None or all(0 <= start < end <= len(passage.text) for start, end in passage.marks)
+
+
+def test_the_majority_of_decisions_is_not_read_where_people_are_elected() -> None:
+    text = "Article 8\nChaque candidat est approuvé à la majorité simple.\nLe président est élu à la majorité."
+    assert passage_of(QUESTION_OF["majority"], sentences_of([text])) is None
+    for rule in ("Il faut plus de pour que de contre.", "Décisions et élections se font à la majorité simple."):
+        passage = passage_of(QUESTION_OF["majority"], sentences_of([text, f"Article 16\n{rule}"]))
+        assert passage is not None
+        assert (passage.article, passage.blanks) == ("16", {"share": (None, True)})
+
+
+def test_the_term_of_the_board_is_read_further_in_its_article_and_is_nobody_elses() -> None:
+    text = (
+        "Article 8\nLe conseil compte de 3 à 25 membres. Le conseil choisit un bureau, élu pour deux ans. "
+        "Les administrateurs sont adhérents depuis trois ans. Les administrateurs sont élus pour un an."
+    )
+    passage = passage_of(QUESTION_OF["board"], sentences_of([text]))
+    assert passage is not None
+    assert passage.blanks == {"board": (True,), "least": (3,), "most": (25,), "term": (12,)}

@@ -81,7 +81,8 @@ class Question:
 
     ``silence`` says what holds where the statutes do not speak of it; ``effect`` names the figure that it moves;
     ``cue`` finds its passage. ``links`` are the additions that stand in sight, each with the keys of its lines.
-    What ``is_scattered`` is read in several sentences of an article, its additions too.
+    What ``is_scattered`` is read in several sentences of an article, its additions too; ``sequel`` is the cue of
+    those that say nothing alone and go on with the passage in its article.
     """
 
     key: str
@@ -92,6 +93,7 @@ class Question:
     effect: str
     cue: str
     is_scattered: bool = False
+    sequel: str = ""
     links: Sequence[tuple[str, Sequence[str]]] = ()
 
     @property

@@ -163,9 +163,12 @@ def _majority_word(share: str | None, is_strict: bool) -> str:
     return _("a majority {of_share}", of_share=of(_the(share)))
 
 
+MORE_FOR = "plus de (?:voix |votes )?pour que de (?:voix |votes )?contre"
+
+
 def _majority_cue(share: str | None, is_strict: bool) -> str:
     if share is None:
-        return "majorite (?:simple|relative)"
+        return f"majorite (?:simple|relative)|{MORE_FOR}"
     if share == "1/1":
         return "unanimite"
     return "majorite(?: absolue)?" if is_strict else f"(?:majorite )?{_share_cue(share)}"

@@ -15,6 +15,7 @@ _HEADING = re.compile(r"\s*art(?:icle|\.)\s*(\d+(?:[.-]\d+)*(?: (?:bis|ter|quate
 _END = re.compile(r"(?<=[.;!?])(?<!art\.)\s+(?=[A-ZÀ-ÖØ-Ý«•–-])")
 _TITLE = 70  # what follows the number of an article is its title, unless it is longer
 _LONGEST = 600
+_DECIDING = "decision|decide|deliber|resolution|statu|preponderante"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,12 +99,23 @@ def passage_of(question: Question, sentences: Sequence[Sentence]) -> Passage | N
     if question.key == "secret":
         found = _on_request(found)
     best = max(found, key=lambda each: len(each.blanks), default=None)
-    if best is not None and question.is_scattered:
-        for each in found:
+    if best is not None:
+        for each in found if question.is_scattered else _sequels(question, best, sentences):
             is_more = each.blanks.keys() - best.blanks.keys() or each.added.keys() - best.added.keys()
             if is_more and each.article == best.article:
                 best = _joined(best, each)
     return best
+
+
+def _sequels(question: Question, passage: Passage, sentences: Sequence[Sentence]) -> Iterator[Passage]:
+    """« Ils sont élus pour… » goes on with a passage only as long as nobody else was spoken of."""
+    is_near = False
+    for each in sentences if question.sequel else ():
+        text = plain(each.text)
+        goes_on = bool(re.search(question.sequel, text) and (is_near or re.match("les? .*(?:admin|conseil)", text)))
+        if goes_on:
+            yield _read(question, each)
+        is_near = goes_on or each.text == passage.text
 
 
 def _on_request(found: Sequence[Passage]) -> list[Passage]:
@@ -139,6 +151,9 @@ def _is_about(question: Question, sentence: Sentence) -> bool:
     is_grave = _is_grave(sentence)
     is_second = bool(re.search("seconde|deuxieme|nouveau|cette fois|nouvelle assemblee|convoque une autre", text))
     if of_board or ("dissol" in heading and "modifi" not in heading):
+        return False
+    is_of_people = re.search(r"\b(?:candidat|elue?s?\b|elit\b|elire|election)", text)
+    if question.key in ("majority", "change", "tie") and is_of_people and not re.search(_DECIDING, text):
         return False
     if question.key.endswith(("quorum", "notice")) and is_second:
         return False

@@ -9,7 +9,7 @@ from secretariat.association.rules import MeetingKind, Statutes
 from secretariat.base.i18n import N_
 from secretariat.meetings.statutes.rules import Question
 from secretariat.meetings.statutes.rules import sentences as s
-from secretariat.meetings.statutes.rules.blanks import ASKING
+from secretariat.meetings.statutes.rules.blanks import ASKING, MORE_FOR
 from secretariat.meetings.statutes.rules.sentences import extraordinary
 
 _CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Who votes"), N_("Quorum"), N_("Proxies")
@@ -103,7 +103,7 @@ QUESTIONS: tuple[Question, ...] = (
         silence=N_("It is not counted."), lines=(s.BLANK_PROXY,),
     ),
     Question(
-        key="majority", chapter=_VOTES, title=N_("Majority"), effect="majority", cue="majorite",
+        key="majority", chapter=_VOTES, title=N_("Majority"), effect="majority", cue=f"majorite|{MORE_FOR}",
         silence=N_("It takes more for than against."), lines=(s.MAJORITY,),
     ),
     Question(
@@ -131,12 +131,14 @@ QUESTIONS: tuple[Question, ...] = (
     ),
     Question(
         key="change", chapter=_EXTRAORDINARY, title=N_("Majority to change the statutes"), effect="change",
-        cue="majorite|deux.tiers|trois.quarts", silence=N_("It is that of the other decisions."),
+        cue=f"majorite|{MORE_FOR}|deux.tiers|trois.quarts", silence=N_("It is that of the other decisions."),
         lines=(s.CHANGE, s.DISSOLUTION), links=((s.DISSOLUTION.offer, ("dissolution",)),),
     ),
     Question(
         key="board", chapter=_BOARD, title=N_("Members of the board"), effect="board",
         cue="conseil.*(?:compose|compte|comprend|de .* membres)",
+        sequel="^(?:ils?|(?:les|ses) (?:administrateurs|membres(?: du conseil)?)|le conseil)(?: d'administration)?"
+        " (?:sont|est) (?:(?:elu|nomme|designe)s? .*pour|renouvel)",
         silence=N_("The law asks for no board: describe it among the bodies if you have one."),
         lines=(s.BOARD, s.ELECTION, s.TIE_BREAK, s.STANDING, s.AGE, s.CANDIDACIES, s.CANDIDATES_DUES),
         links=((s.ELECTION.offer, ("election",)),),
