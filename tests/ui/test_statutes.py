@@ -17,6 +17,7 @@ from secretariat.association.rules import ASSEMBLIES, MeetingKind, resolve
 from secretariat.base.settings import Settings
 from secretariat.directory.places import YourStatutes
 from secretariat.meetings.rules import MeetingState
+from secretariat.ui import theme
 from secretariat.ui.home.page import Gathering
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.printing import PrintPreview
@@ -247,3 +248,15 @@ def test_an_answer_brings_no_notice_over_the_next_question_and_is_taken_back_by_
     assert not new.overlay.notice.isVisible()
     hands.press("Ctrl+Z")
     assert new.context.opened.statutes.interview().open_keys() == waiting
+
+
+def test_what_the_question_gives_is_lit_and_in_sight(new: MainWindow) -> None:
+    new.resize(1366, 600)
+    dialog = open_statutes(new)
+    for key in ("vacancy", "notice"):
+        dialog.choose(key)
+        settle(new)
+        parts = dialog.effects.findChildren(QWidget)
+        (lit,) = (each for each in parts if each.property("current") and each.isVisible())
+        assert lit.grab().toImage().pixelColor(4, lit.height() // 2) == theme.current().color("selected")
+        assert lit.visibleRegion().boundingRect() == lit.rect()

@@ -296,6 +296,7 @@ class StatutesDialog(StatutesFrame):
             self.effects.show_change(outcome, card.question, history)
         else:
             self.effects.show_effects(outcome, card.question.effect if card else "")
+            self.reveal_effect()
         if card is not None:
             effect = outcome.after[card.question.effect]
             said = ", ".join(filter(None, (effect.value, effect.detail)))

@@ -30,14 +30,16 @@ class EffectsPanel(Panel):
 
     def __init__(self) -> None:
         super().__init__("window", margins=(16, 14, 16, 14), spacing=12)
+        self.lit: QWidget | None = None
 
     def show_effects(self, outcome: Outcome, lit: str) -> None:
         """The usual figures and the one that is ``lit``, in the order of the questions."""
         card = _card(_("What it gives"), for_assembly(outcome))
         shown = [each for key, each in outcome.after.items() if each.is_shown_always or key == lit]
-        for at, effect in enumerate(shown):
-            card.add(*([line()] if at and lit not in (effect.key, shown[at - 1].key) else []), _effect(effect, lit))
-        self._show(card)
+        made = {effect.key: _effect(effect, lit) for effect in shown}
+        for at, (key, entry) in enumerate(made.items()):
+            card.add(*([line()] if at and lit not in (key, shown[at - 1].key) else []), entry)
+        self._show(card, lit=made.get(lit))
 
     def show_change(self, outcome: Outcome, question: Question, history: Sequence[Answer]) -> None:
         """Before and after one change, the assembly that it leaves alone, and the rule through time."""
@@ -70,7 +72,8 @@ class EffectsPanel(Panel):
         name = _("Remove the value of {day}", day=date_text(day))
         return icon_button("trash", name, on=partial(self.forget_asked.emit, day), compact=True)
 
-    def _show(self, *cards: Card) -> None:
+    def _show(self, *cards: Card, lit: QWidget | None = None) -> None:
+        self.lit = lit
         clear(self.content)
         self.add(*cards, None)
         show_added(self.content)

@@ -128,10 +128,16 @@ class StatutesFrame(SheetDialog):
 
     def reveal(self, card: QWidget) -> None:
         """Scroll so that a card stands whole, with the lines before it where there is room."""
-        for _pass in range(3):  # each layout measures the one inside it first
-            QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
+        _lay_out()
         room = self.scroller.viewport().height() - card.height()
         self.scroller.verticalScrollBar().setValue(card.mapTo(self.list, QPoint()).y() - max(4, room * 3 // 5))
+
+    def reveal_effect(self) -> None:
+        """Scroll no further than it takes to see the line that is lit."""
+        if (lit := self.effects.lit) is not None and self._side.isVisible():
+            _lay_out()
+            foot = lit.mapTo(self.effects, QPoint(0, lit.height())).y() + theme.current().px(24)
+            self._side.verticalScrollBar().setValue(foot - self._side.viewport().height())
 
     def show_standing(self, interview: Interview, waiting: int) -> None:
         """Say how far the answers are, and offer what goes with it."""
@@ -173,3 +179,9 @@ class StatutesFrame(SheetDialog):
         self._edge.setVisible(not is_narrow)
         self._side.setVisible(is_instead or not is_narrow)
         self._side.setFixedWidth(self.width() - 2 if is_instead else theme.current().px(_SIDE))
+        self.reveal_effect()
+
+
+def _lay_out() -> None:
+    for _pass in range(3):  # each layout measures the one inside it first
+        QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
