@@ -13,6 +13,7 @@ from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.interchange.foreign import open_votes
 from secretariat.interchange.shapes import UnreadableFile
+from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.online.columns import Role
 from secretariat.meetings.voting.rules.online.lines import SET_ASIDE, Standing
@@ -21,6 +22,7 @@ from secretariat.meetings.voting.rules.online.sending import Tool, invited, ques
 from secretariat.meetings.voting.rules.questions import Question
 from secretariat.meetings.voting.rules.words import ElectionKind, VoteMethod, Way
 from tests.services.online_sample import FILES, Online, counts, file_of, online, read, sample
+from tests.services.voting_sample import add_resolution
 
 RECORDS = "belenios-emargement.txt"
 # The files, the tool, what one choice is needed for, and the totals of the resolutions that they are about.
@@ -268,3 +270,42 @@ def test_the_voters_file_carries_the_pouvoirs_and_comes_back_recognised(held: On
     assert (first[:2], first[4], len({first[3], *(each[3] for each in others)})) == (["Inès", "Dortignac"], "2", 7)
     assert counts(held.examine(file_of("token;Rapport moral", f"{first[3]};Pour"))) == [(2, 0, 0)]
     assert voters_text(Tool.FORM, rows).count("@") == len(voters_text(Tool.BALOTILO, rows).splitlines()) - 1 == 7
+
+
+@pytest.mark.parametrize("lines", [
+    ('{"result": [[3, 1, 1], [1, 2, 2]]}',),
+    ("Numéro,Q1,Q2", "1,AO01,AO02"),
+    ("Numéro,1. Êtes-vous d’accord ?,Point 2", "1,Pour,Contre"),
+    ("Numéro,Question,Réponse", "1,1,Pour", "1,2,Contre"),
+    ("Question,Pour,Contre", "1,3,2", "2,1,4"),
+])  # fmt: skip
+def test_the_rank_of_a_question_in_a_tool_names_no_resolution(held: Online, lines: tuple[str, ...]) -> None:
+    add_resolution(held.app, held.meeting)
+    reading = held.examine(sample(RECORDS), file_of(*lines))
+    assert ([ask.proposal for ask in reading.asks], counts(reading)) == ([None, None], [])
+    assert {dict(ask.options)[f"r{held.second}"][-12:] for ask in reading.asks} == {"Comptes 2025"}
+
+
+def test_unnamed_totals_go_where_the_user_says_and_the_next_ones_are_asked_again(held: Online) -> None:
+    third = add_resolution(held.app, held.meeting)
+    files = sample(RECORDS), sample("belenios-resultat.json")
+    said = dict(zip(proposed(held.examine(*files)), (f"r{third}", f"r{held.first}"), strict=True))
+    taken = held.take(*files, meanings=said | proposed(held.examine(*files, meanings=said)))
+    assert {box.poll.id: box.whole["for_count"] for box in taken.filled} == {third: 3, held.first: 1}
+    assert proposed(held.examine(sample(RECORDS), read(b'{"result": [[5, 0, 0]]}'))) == {"topic|Question 1": None}
+
+
+def test_as_many_unnamed_questions_as_votes_are_confirmed_at_once_by_their_titles(held: Online) -> None:
+    files = sample(RECORDS), sample("belenios-resultat.json")
+    first = held.examine(*files)
+    assert [ask.text.split(" · ")[-1] for ask in first.asks] == ["Rapport moral"] * 3 + ["Comptes 2025"] * 3
+    assert held.examine(*files, meanings=proposed(first)).hitch is None
+    assert list(proposed(held.examine(*files, forgets=True))) == ["topic|Question 1", "topic|Question 2"]
+
+
+@pytest.mark.parametrize(("text", "count"), [("", 2), ("L’assemblée élit Lucie Vannier.", 3)])
+def test_an_election_without_candidate_or_text_is_not_voted_for_or_against(held: Online, text: str, count: int) -> None:
+    item = SaveAgendaItem(meeting_id=held.meeting, title="Élection d’administrateurs", details=text)
+    held.app.meetings.save_agenda_item(item)
+    held.app.voting.make_resolutions(held.meeting)
+    assert len(held.examine(sample(RECORDS)).boxes) == count

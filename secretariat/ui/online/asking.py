@@ -114,7 +114,7 @@ class AskBar(Panel):
             self._grid.addWidget(ElidedLabel(each.text, "small"), at // _ACROSS * 2, at % _ACROSS)
             self._grid.addWidget(combo, at // _ACROSS * 2 + 1, at % _ACROSS)
         for at in range(_ACROSS):
-            self._grid.setColumnStretch(at, 1)
+            self._grid.setColumnStretch(at, int(at < max(2, len(shown))))
         show_added(self._grid)
         set_tab_order(self, (*self.combos.values(), self.yes))
 

@@ -83,7 +83,7 @@ class LinesTable(Card):
             self._make_heads(file)
         self._places = [at for at, meaning in enumerate(meanings) if meaning or at in unread]
         self._places.sort(key=lambda at: meanings[at] == Role.TIME)  # what scrolls out of a narrow window first
-        options = column_options(ground.polls)
+        options = column_options(ground.polls, is_short=True)
         for at, combo in enumerate(self.combos):
             combo.set_options(options)
             combo.set_value(meanings[at])

@@ -14,6 +14,7 @@ from secretariat.ui.sitting.entry import said
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.notices import ResultStrip
 
+_PAIRS = 6
 _DOUBTS = {
     Hitch.ELSEWHERE: N_("Is this file of another meeting?"),
     Hitch.ROUND: N_("Is this file of an earlier round?"),
@@ -65,7 +66,8 @@ class NoteStrip(ResultStrip):
         elif warnings:
             self._say("warn", warnings)
         elif reading.translated:
-            pairs = " · ".join(f"{word} = {meaning}" for word, meaning in list(reading.translated.items())[:6])
+            told = [f"{word} = {meaning}" for word, meaning in reading.translated.items()]
+            pairs = " · ".join(told[:_PAIRS] + ["…"] * (len(told) > _PAIRS))
             columns = {key: each for key, each in reading.meanings.items() if key.startswith("column")}
             self._say("neutral", pairs, "", _("Change"), forgets=True, meanings=columns)
         elif reading.takes_totals and reading.table is not None:

@@ -15,7 +15,15 @@ from secretariat.meetings.voting.rules.electorate import ADVANCE, ways_in_advanc
 from secretariat.meetings.voting.rules.online.columns import column_key
 from secretariat.meetings.voting.rules.online.lines import SET_ASIDE, WAITING, Line, Standing, lines_of_one
 from secretariat.meetings.voting.rules.online.polls import Ground
-from secretariat.meetings.voting.rules.online.reading import Answers, Hitch, Reading, examine, sort_of, tie_key
+from secretariat.meetings.voting.rules.online.reading import (
+    Answers,
+    Hitch,
+    Reading,
+    examine,
+    is_of_result,
+    sort_of,
+    tie_key,
+)
 from secretariat.meetings.voting.rules.words import CountedAs
 from secretariat.ui.online import words
 from secretariat.ui.online.asking import AskBar, LineBar
@@ -112,7 +120,10 @@ class TakingView(Sides):
             meanings = {key: said for key, said in self.answers.meanings.items() if not key.startswith("column")}
             self.answers = replace(self.answers, people={}, meanings=meanings, is_confirmed=False, replaces=False)
             self._shows_unread = False
-        self.say(totals={} if "totals" in sorts else self.answers.totals)
+        if "totals" in sorts:
+            meanings = {key: said for key, said in self.answers.meanings.items() if not is_of_result(key)}
+            self.answers = replace(self.answers, totals={}, meanings=meanings)
+        self.say()
 
     def say(self, **told: object) -> None:
         """Take what the user says, and show what comes of it."""
@@ -277,5 +288,7 @@ def _asking(reading: Reading, files: Sequence[VoteFile]) -> str:
     if first.startswith(tie_key(None)):
         return _("There is a tie: how is it broken?")
     if reading.result is not None and reading.result.results and not any(file.questions for file in files):
+        if first.startswith("topic"):
+            return _("Which vote is each question about? Check in the tool, or drop election.json too.")
         return _("The result does not name its answers: check them against the tool, or drop election.json too.")
     return _("What do these words mean?") if first.startswith("word") else _("Which vote is this about?")

@@ -165,4 +165,6 @@ def _state(box: Box, college: str, votes: int) -> tuple[str, str]:
         return ngettext("{count} vote too many", "{count} votes too many", -rest), "bad"
     if rest:
         return ngettext("{count} vote left", "{count} votes left", rest), "warn" if counts else ""
+    if not votes:
+        return "", ""
     return _("{at} of {count}", at=votes, count=votes), "warn" if disagreement(box.poll, counts, votes) else "ok"

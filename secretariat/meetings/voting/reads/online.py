@@ -17,6 +17,7 @@ from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.reads.electors import roll_sheet
 from secretariat.meetings.reads.recipients import recipients
 from secretariat.meetings.records import Meeting
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.voting import reads
@@ -27,7 +28,14 @@ from secretariat.meetings.voting.rules.electorate import electorate_of
 from secretariat.meetings.voting.rules.online.people import People
 from secretariat.meetings.voting.rules.online.polls import OVER, Ground, Poll, Reached, Seats, Taken, poll_key
 from secretariat.meetings.voting.rules.online.telling import ballots_sentence, late_sentence, online_sentence
-from secretariat.meetings.voting.rules.words import CountedAs, ElectionKind, ResolutionState, RoundState, VoteMethod
+from secretariat.meetings.voting.rules.words import (
+    CountedAs,
+    ElectionKind,
+    ResolutionState,
+    RoundState,
+    VoteMethod,
+    Way,
+)
 from secretariat.members.reads import contacts
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
@@ -153,6 +161,8 @@ def _token(sitting: SittingSheet, party_id: int) -> str:
 
 def _resolutions(session: Session, meeting: Meeting, sitting: SittingSheet) -> Iterator[Poll]:
     moment = sitting.moment()
+    agenda = meeting_reads.agenda_records(session, meeting.id)
+    to_elect = {item.id for item in agenda if item.subject is Subject.ELECTION}
     for row in reads.resolution_rows(session, meeting.id):
         is_barred = sitting.statutes.advance_for_elections_only and row.election_id is None
         bar = N_("the statutes let only elections be voted this way") if is_barred else ""
@@ -161,6 +171,9 @@ def _resolutions(session: Session, meeting: Meeting, sitting: SittingSheet) -> I
         marks = reads.ballot_marks(session, resolution_id=row.id)
         cast |= {party_id: each.counted_as for party_id, each in marks.items()}
         boxes = records_with(session, OnlineBox.resolution_id, row.id, OnlineBox.id) if cast else []
+        is_bare = row.stage.way is Way.FOR_AGAINST and not (row.election_id or row.text.strip() or cast)
+        if is_bare and row.agenda_item_id in to_elect and row.state is ResolutionState.PENDING:
+            bar = N_("enter its candidates first, or the text to be voted")
         yield Poll(
             id=row.id,
             title=row.title,

@@ -92,10 +92,10 @@ def column_key(at: int) -> str:
     return f"column|{at}"
 
 
-def column_options(polls: Sequence[Poll]) -> tuple[tuple[str, str], ...]:
+def column_options(polls: Sequence[Poll], *, is_short: bool = False) -> tuple[tuple[str, str], ...]:
     """All that a column may mean, in words; the subjects of votes come last."""
     roles = [(role.value, _(role.label)) for role in Role]
-    about = targets(polls)
+    about = targets(polls, is_short=is_short)
     return (*roles[: len(WHO)], *about[: len(polls)], *roles[len(WHO) :], *about[len(polls) :])
 
 
@@ -126,7 +126,7 @@ def find_columns(file: VoteFile, ground: Ground, meanings: Mapping[str, str], in
         if at not in found and not _OF_PROXIES.issuperset(set(folded_words(file.headers[at])) - {"par"} or "?"):
             target = target_of(file.headers[at], ground.polls)
             if _are_votes(cells[at], target.value if target else "", file.headers[at], ground, found):
-                doubts[at] = target.value if target else None
+                doubts[at] = target.value if target and not target.is_rank else None
                 if target and _may_be_sign_off(file.headers[at], cells[at], ground.by_key[target.value.split(":")[0]]):
                     sign_offs[at] = None
                 elif target and target.is_sure and not file.is_shifted:

@@ -16,7 +16,7 @@ from secretariat.meetings.voting.rules.elections import max_names
 from secretariat.meetings.voting.rules.online.columns import WHO, Columns, Role, tells_the_end
 from secretariat.meetings.voting.rules.online.hours import instants
 from secretariat.meetings.voting.rules.online.polls import BLANK, NULL, Ground, Poll
-from secretariat.meetings.voting.rules.online.words import Ask, Translator, target_of, targets
+from secretariat.meetings.voting.rules.online.words import Ask, Translator, target_of, targets, topic_of
 
 
 class Standing(enum.IntEnum):
@@ -67,24 +67,34 @@ class Line:
 
 
 class Topics:
-    """Which vote the title in a cell is about; ``asks`` gathers those that do not tell."""
+    """Which vote the title in a cell is about; ``asks`` gathers those that do not tell, ``used`` those told."""
 
     def __init__(self, ground: Ground, meanings: Mapping[str, str]) -> None:
-        self._ground, self._meanings = ground, meanings
-        self._options = (*targets(ground.polls), (Role.UNREAD.value, _(Role.UNREAD.label)))
+        self._ground, self._meanings = ground, dict(meanings)
+        self._options = dict(targets(ground.polls)) | {Role.UNREAD.value: _(Role.UNREAD.label)}
         self._known: dict[str, str | None] = {}
         self.asks: dict[str, Ask] = {}
+        self.used: dict[str, str] = {}
+
+    def suppose_order(self, texts: Sequence[str]) -> None:
+        """As many questions as there are votes are in their order, for who has each of their answers confirmed."""
+        polls = self._ground.open_polls
+        if len(texts) == len(polls):
+            for text, poll in zip(texts, polls, strict=True):
+                self._meanings.setdefault(f"topic|{text}", poll.key)
 
     def target(self, text: str) -> str | None:
         """Empty for what is no vote of the meeting, None as long as that is not known."""
         if text not in self._known:
             key, found = f"topic|{text}", target_of(text, self._ground.polls)
             said = self._meanings.get(key)
-            if said not in dict(self._options):
+            if said is not None and said in self._options:
+                self.used[text] = self._options[said]
+            else:
                 said = found.value if found and found.is_sure else None
             if said is None:
-                proposal = found.value if found else None
-                self.asks[key] = Ask(key=key, text=text or "—", options=self._options, proposal=proposal)
+                proposal = found.value if found and not found.is_rank else None
+                self.asks[key] = Ask(key=key, text=text or "—", options=tuple(self._options.items()), proposal=proposal)
             self._known[text] = said
         return self._known[text]
 
@@ -109,8 +119,9 @@ def read_lines(
         line.written_votes = next(iter(said[Role.WEIGHT]), "")
         about: dict[int, str | None] = dict(votes)
         if said[Role.TOPIC]:
-            about |= dict.fromkeys(places[Role.ANSWER], topic := topics.target(said[Role.TOPIC][0]))
-            line.topic = topic or said[Role.TOPIC][0]
+            title = topic_of(file.headers[places[Role.TOPIC][0]], said[Role.TOPIC][0])
+            about |= dict.fromkeys(places[Role.ANSWER], topic := topics.target(title))
+            line.topic = topic or title
         _tick(line, about, ground, words)
         _name(line, said, ground, people.get(line.id))
         took_part = [words.says_yes(cell) for cell in said[Role.VOTED]]

@@ -80,6 +80,11 @@ class Poll:
         return self.title if self.number is None else _("Resolution {number}", number=self.number)
 
     @property
+    def full_name(self) -> str:
+        """« Résolution 2 : Rapport moral »."""
+        return self.title if self.number is None else _("{name}: {title}", name=self.name, title=self.title)
+
+    @property
     def is_plain(self) -> bool:
         """Whether it is voted for or against."""
         return self.stage is not None and self.stage.way is Way.FOR_AGAINST

@@ -22,12 +22,12 @@ from secretariat.meetings.voting.rules.online.boxes import Box, fill, put
 from secretariat.meetings.voting.rules.online.columns import WHO, Columns, find_columns
 from secretariat.meetings.voting.rules.online.lines import WAITING, Line, Standing, Topics, givers_of, judge, read_lines
 from secretariat.meetings.voting.rules.online.polls import AGAINST, BALLOTS, FOR, Ground, Poll, Taken
-from secretariat.meetings.voting.rules.online.totals import counts_of, disagreement, result_totals, table_totals
+from secretariat.meetings.voting.rules.online.totals import Total, counts_of, disagreement, result_totals, table_totals
 from secretariat.meetings.voting.rules.online.words import Ask, Translator
 from secretariat.meetings.voting.rules.words import CountedAs
 
 _FAR_DAYS = 92  # votes are cast within some weeks of their meeting
-_NOT_PROVIDED = {
+NOT_PROVIDED = {
     CountedAs.ELECTRONIC: N_("The statutes do not provide for electronic voting: such votes cannot be taken."),
     CountedAs.POSTAL: N_("The statutes do not provide for voting by post: such votes cannot be taken."),
 }
@@ -153,11 +153,14 @@ def examine(ground: Ground, files: Sequence[VoteFile], answers: Answers) -> Read
     found = Reading(table=sorts.get("people"), result=sorts.get("totals"), replaces=answers.replaces)
     first = found.table or found.result
     found.layout = signature(first.headers) if first is not None and any(first.headers) else ""
+    # What was said of one result that names nothing is not true of the next.
+    is_unnamed = found.result is not None and bool(found.result.results) and "questions" not in sorts
     remembered = {} if answers.forgets else ground.remembered.get(found.layout, {})
+    remembered = {key: said for key, said in remembered.items() if not (is_unnamed and is_of_result(key))}
     found.meanings = {**remembered, **answers.meanings}
     words, topics = Translator(found.meanings), Topics(ground, found.meanings)
     if answers.counted_as not in ways_in_advance(ground.sitting.statutes):
-        found.stop(Hitch.STATUTES, _NOT_PROVIDED[answers.counted_as])
+        found.stop(Hitch.STATUTES, NOT_PROVIDED[answers.counted_as])
     if not ground.open_polls:
         found.stop(Hitch.FILE, N_("No vote of this meeting waits for votes."))
     if first is None:
@@ -167,9 +170,12 @@ def examine(ground: Ground, files: Sequence[VoteFile], answers: Answers) -> Read
         found.lines = read_lines(found.table, found.columns, ground, answers.people, words, topics)
         if not found.columns.of(*WHO):
             found.stop(Hitch.COLUMNS, N_("No column tells who votes. Choose it above the columns."))
-    given = _given(found, sorts.get("questions"), ground, words, topics) if found.takes_totals else {}
+    totals = _totals(found, sorts.get("questions"))
+    if not answers.forgets and all(each.shown for each in totals):
+        topics.suppose_order(list(dict.fromkeys(each.topic for each in totals)))
+    given = counts_of(totals, ground, words, topics)
     found.asks = (*found.columns.asks, *topics.asks.values(), *sorted(words.asks.values(), key=lambda ask: ask.key))
-    found.translated = words.used
+    found.translated = topics.used | words.used
     if found.asks:
         found.stop(Hitch.ASKS, N_("Say what “{text}” means."), text=found.asks[0].text)
     _fill(found, ground, answers, given)
@@ -190,6 +196,11 @@ def keeps_original(reading: Reading, ground: Ground) -> bool:
     if reading.table is None or not ground.has_secret:
         return True
     return reading.takes_totals and all(reading.columns.meanings)
+
+
+def is_of_result(key: str) -> bool:
+    """Whether what the user said under a key is about questions and answers, not about the list of voters."""
+    return key.startswith(("topic|", "word|")) and not key.startswith("word|tick|")
 
 
 def tie_key(poll: Poll | None) -> str:
@@ -218,15 +229,13 @@ def _ask_ties(found: Reading, ground: Ground) -> None:
             found.stop(Hitch.ASKS, N_("Say how the tie in “{name}” is broken."), name=poll.name)
 
 
-def _given(
-    found: Reading, asked: VoteFile | None, ground: Ground, words: Translator, topics: Topics
-) -> dict[str, Counter[str]]:
-    if found.result is None:
-        return {}
+def _totals(found: Reading, asked: VoteFile | None) -> list[Total]:
+    if found.result is None or not found.takes_totals:
+        return []
     totals = table_totals(found.result) or result_totals(found.result.results, asked.questions if asked else ())
     if totals is None:
         found.stop(Hitch.FILE, N_("The result does not answer these questions: the two files are of two votes."))
-    return counts_of(totals or (), ground, words, topics)
+    return totals or []
 
 
 def _fill(found: Reading, ground: Ground, answers: Answers, given: Mapping[str, Counter[str]]) -> None:

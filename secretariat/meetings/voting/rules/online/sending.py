@@ -117,7 +117,7 @@ def questions_text(polls: Sequence[Poll]) -> str:
     """Each question with its answers, in words by which its column is known when the file comes back."""
     blocks = []
     for poll in polls:
-        title = poll.title if poll.number is None else _("{name}: {title}", name=poll.name, title=poll.title)
+        title = poll.full_name
         names = {
             key: f"{key}. {name}" if poll.stage is not None and not poll.is_plain else name
             for key, name in poll.subjects.items()

@@ -17,7 +17,7 @@ from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.online.lines import Topics
 from secretariat.meetings.voting.rules.online.polls import BALLOTS, BLANK, NULL, Ground, Poll
-from secretariat.meetings.voting.rules.online.words import Translator, choice_of, folded
+from secretariat.meetings.voting.rules.online.words import Translator, choice_of, folded, topic_of
 
 _OF_TOPICS = folded_words("résolution, question, motion, scrutin, sujet, titre")
 _OF_ANSWERS = folded_words("réponse, answer, choix, candidat, option")
@@ -41,14 +41,14 @@ def table_totals(file: VoteFile) -> list[Total] | None:
         return None
     numbers = [at for at in range(len(headers)) if all(_is_count(row.cells[at] or "0") for row in file.rows)]
     choices = [at for at in numbers if choice_of(file.headers[at])]
+    lines = ((topic_of(file.headers[topic], row.cells[topic]), row.cells) for row in file.rows)
     if len(choices) > 1 and len({row.cells[topic] for row in file.rows}) == len(file.rows):
-        lines = (row.cells for row in file.rows)
-        return [Total(cells[topic], file.headers[at], int(cells[at] or 0)) for cells in lines for at in choices]
+        return [Total(title, file.headers[at], int(cells[at] or 0)) for title, cells in lines for at in choices]
     answer = next((at for at, each in enumerate(headers) if each in _OF_ANSWERS), None)
     total = next((at for at in numbers if headers[at] in _OF_TOTALS), None)
     if answer is None or total is None or len(headers) > 3:
         return None
-    return [Total(row.cells[topic], row.cells[answer], int(row.cells[total] or 0)) for row in file.rows]
+    return [Total(title, cells[answer], int(cells[total] or 0)) for title, cells in lines]
 
 
 def _is_count(cell: str) -> bool:

@@ -53,10 +53,14 @@ class Ask:
 
 
 class Target(NamedTuple):
-    """What a title names: a vote by its key, and « r12:A » where it is about one of its subjects."""
+    """What a title names: a vote by its key, and « r12:A » where it is about one of its subjects.
+
+    « Question 2 » ``is_rank``: it tells a place in the tool, which may have been given some of the votes only.
+    """
 
     value: str
     is_sure: bool = True
+    is_rank: bool = False
 
 
 def folded(text: str) -> str:
@@ -119,7 +123,12 @@ def target_of(text: str, polls: Sequence[Poll]) -> Target | None:
         if len(found) == 1:
             return Target(found[0], named is None or named.is_sure)
     is_one_of_several = named is not None and bool(parted and parted[2]) and not among[0].is_plain
-    return Target(named.value, False) if named and is_one_of_several else named
+    return named._replace(is_sure=False) if named and is_one_of_several else named
+
+
+def topic_of(header: str, cell: str) -> str:
+    """The title in a cell; a bare number is that of a resolution or of a question, as its header says."""
+    return f"{header} {cell}" if cell.isdecimal() else cell
 
 
 def names_number(text: str) -> bool:
@@ -137,7 +146,7 @@ def _poll_of(text: str, polls: Sequence[Poll]) -> Target | None:
     found = explicit or _RANKED.search(said)
     numbered = next((poll.key for poll in polls if found and poll.number == int(found[1])), None)
     if numbered and (not worded or numbered in worded):
-        return Target(numbered)
+        return Target(numbered) if explicit or worded else Target(numbered, is_sure=False, is_rank=True)
     if len(worded) != 1:
         return None
     return Target(worded[0], is_sure=not (numbered or explicit))
@@ -152,9 +161,9 @@ def _share(poll: Poll, there: set[str]) -> float:
     return common / len(telling) + years / 10 + common / 1000 if telling else 0.0
 
 
-def targets(polls: Sequence[Poll]) -> tuple[tuple[str, str], ...]:
+def targets(polls: Sequence[Poll], *, is_short: bool = False) -> tuple[tuple[str, str], ...]:
     """All that a column or a title may be about, in words."""
-    whole = [(poll.key, poll.name) for poll in polls]
+    whole = [(poll.key, poll.name if is_short else poll.full_name) for poll in polls]
     return (
         *whole,
         *(
@@ -205,7 +214,8 @@ class Translator:
         for piece in filter(None, map(str.strip, re.split(r"[;,|\n]", cell))) if is_several else (cell,):
             key = subject_of(poll, piece)
             scope = "" if poll.is_plain and not shown else poll.key
-            found.append(key if key in options else self._said(scope, piece, shown or piece, options))
+            about = poll.title if shown else ""
+            found.append(key if key in options else self._said(scope, piece, shown or piece, options, about))
         return None if None in found else tuple(dict.fromkeys(key for key in found if key and key != NOTHING))
 
     def _grade(self, poll: Poll, grades: Mapping[str, str], cell: str, shown: str) -> tuple[str, ...] | None:
@@ -223,7 +233,7 @@ class Translator:
             rank = int(said)
         return (keys[rank],)
 
-    def _said(self, scope: str, word: str, shown: str, options: Mapping[str, str]) -> str | None:
+    def _said(self, scope: str, word: str, shown: str, options: Mapping[str, str], about: str = "") -> str | None:
         key, options = f"word|{scope}|{word}", {**options, NOTHING: _("No answer")}
         said = self._meanings.get(key)
         if said in options:
@@ -231,5 +241,6 @@ class Translator:
             return said
         code = _CODE.fullmatch(word)
         proposal = list(options)[int(code[1]) - 1] if code and 0 < int(code[1]) < len(options) else None
-        self.asks[key] = Ask(key=key, text=shown, options=tuple(options.items()), proposal=proposal)
+        text = f"{shown} · {about}" if about else shown
+        self.asks[key] = Ask(key=key, text=text, options=tuple(options.items()), proposal=proposal)
         return None
