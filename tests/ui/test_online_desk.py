@@ -272,6 +272,7 @@ def test_the_voters_and_the_questions_leave_by_a_copy_or_a_file(held: Held, tmp_
     desk.parts.choose("prepare")
     held.settle()
     is_sound(desk)
+    assert desk.preparing.proxies.text().startswith("Aucun pouvoir")
     assert desk.preparing.copy_voters.text() == "Copier les 8 lignes"
     desk.preparing.copy_voters.click()
     assert QGuiApplication.clipboard().text().startswith("lucie.vannier@exemple.example,0001,1\n")
@@ -330,3 +331,18 @@ def test_nothing_is_called_adopted_without_the_quorum(held: Held) -> None:
     voted_online(held)
     desk = drop(held.page, held.settle, FILES / "google-forms.csv")
     assert {each.text for each in desk.taking.result.findChildren(Pill)} == {"Quorum non atteint"}
+
+
+def test_the_search_leads_to_the_desk_which_says_when_the_statutes_have_no_such_vote(opened: MainWindow) -> None:
+    opened.find_everywhere("vote en ligne")
+    settle(opened)
+    assert opened.search_sheet is not None
+    (place,) = (hit.place for hit in opened.search_sheet.lines.hits if hit.title.text == "Vote en ligne")
+    assert place is not None
+    opened.search_sheet.leave()
+    opened.go_to(place)
+    settle(opened)
+    desk = open_desk()
+    assert desk is not None
+    assert "ne prévoient pas le vote électronique" in desk.said.text()
+    desk.reject()

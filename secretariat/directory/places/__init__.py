@@ -265,6 +265,10 @@ class AttendanceSheet(Meetings):
     """The sheet to sign at the meeting that is shown."""
 
 
+class OnlineVoting(Meetings):
+    """The desk of online votes of the meeting that is shown, else of the next assembly."""
+
+
 class VotersTies(Meetings):
     """What ties the voters of the assembly that is shown, else of the next one."""
 

@@ -204,12 +204,14 @@ class MeetingActions:
         """The confidential page of the assembly shown; from another meeting, that of the next assembly."""
         from secretariat.ui.meetings.ties import TiesDialog
 
-        app, sheet = self._app, self._sheet
-        if sheet is not None and sheet.kind in ASSEMBLIES:
+        if (sheet := self._sheet) is not None and sheet.kind in ASSEMBLIES:
             TiesDialog(self._page, sheet.id).open()
         else:
-            act(self._context, lambda _progress: app.meetings.find(app.next_assembly_reference()), owner=self._page,
-                on_done=lambda meeting_id: TiesDialog(self._page, meeting_id).open())  # fmt: skip
+            self._on_next_assembly(lambda meeting_id: TiesDialog(self._page, meeting_id).open())
+
+    def _on_next_assembly(self, call: Callable[[int], object]) -> None:
+        app = self._app
+        act(self._context, lambda _p: app.meetings.find(app.next_assembly_reference()), owner=self._page, on_done=call)
 
     def menu(self) -> QMenu:
         """All that may be done about the meeting shown."""
@@ -257,6 +259,13 @@ class MeetingActions:
         sheet = self._sheet
         is_held = sheet is not None and sheet.state not in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
         return sheet is not None and is_held and bool(ways_in_advance(sheet.statutes))
+
+    def find_online(self) -> None:
+        """The desk of the meeting shown if it takes such votes, else that of the next assembly."""
+        if self.takes_online():
+            self.open_online()
+        else:
+            self._on_next_assembly(lambda meeting_id: open_desk(self._page, self._context, meeting_id, prepares=True))
 
     def open_online(self, files: Sequence[Path] = ()) -> None:
         """Open the desk of online votes: on the voters' file until the day of the meeting, then on the votes."""

@@ -21,6 +21,7 @@ from secretariat.directory.places import (
     NewMeeting,
     OneMailing,
     OneMeeting,
+    OnlineVoting,
     Place,
     Sitting,
     VotersTies,
@@ -130,6 +131,8 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
                 self.new_record()
             case AttendanceSheet():
                 self._with_meeting(self.actions_of.print_attendance)
+            case OnlineVoting():
+                self._with_meeting(self.actions_of.find_online)
             case VotersTies():
                 self._with_meeting(self.actions_of.show_ties)
             case CertifiedExtract():

@@ -20,8 +20,9 @@ from secretariat.interchange.foreign import open_votes
 from secretariat.interchange.shapes import VoteFile
 from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.voting.commands import TakeOnlineVotes
+from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.meetings.voting.rules.online.polls import OVER, Ground, Taken
-from secretariat.meetings.voting.rules.online.reading import keeps_original
+from secretariat.meetings.voting.rules.online.reading import NOT_PROVIDED, keeps_original
 from secretariat.meetings.voting.rules.online.sending import Tool
 from secretariat.ui import theme
 from secretariat.ui.act import act
@@ -166,8 +167,10 @@ class OnlineDesk(SheetDialog):
         self._sign.setVisible(bool(text))
         self.said.setText(text)
 
-    def _footnote(self, prepares: bool, *, is_narrow: bool) -> tuple[str, str]:
+    def _footnote(self, prepares: bool, *, is_narrow: bool) -> tuple[str, ...]:
         ground, reading = self._ground, self.taking.reading
+        if ground is not None and (prepares or reading is None) and not ways_in_advance(ground.sitting.statutes):
+            return "alert", _(NOT_PROVIDED[self.taking.answers.counted_as]), "warn"
         if prepares:
             return "lock", _("This file holds addresses: delete it after the vote.")
         if ground is None or reading is None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import partial
 from zoneinfo import ZoneInfo
 
@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QAbstractItemView, QButtonGroup, QPushButton, QSiz
 from secretariat.base.formats import date_and_time
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.meetings.phrases import votes_text
-from secretariat.meetings.voting.rules.online.polls import Ground
+from secretariat.meetings.voting.rules.online.polls import OVER, Ground
 from secretariat.meetings.voting.rules.online.sending import (
     Invited,
     Place,
@@ -26,7 +26,7 @@ from secretariat.meetings.voting.rules.online.sending import (
 )
 from secretariat.ui.icons import set_icon
 from secretariat.ui.online.sides import Sides
-from secretariat.ui.widgets.basics import Pill, boxed, button, column, label, row
+from secretariat.ui.widgets.basics import Picture, Pill, boxed, button, column, label, row
 from secretariat.ui.widgets.chips import ChipBar
 from secretariat.ui.widgets.columns import Column
 from secretariat.ui.widgets.elided import ElidedLabel
@@ -74,6 +74,7 @@ class _ToolCard(QPushButton):
     def __init__(self) -> None:
         super().__init__()
         self.setProperty("kind", "card")
+        self.setProperty("filled", True)
         self.setAutoDefault(False)
 
     def sizeHint(self) -> QSize:
@@ -127,9 +128,12 @@ class PreparingView(Sides):
         made.setCheckable(True)
         made.setAccessibleName(_(tool.label))
         texts = ElidedLabel(_(tool.label), "strong"), ElidedLabel(_(_TOOLS[tool][0]), "small")
-        for each in texts:
+        tick = Picture("check", "accent_text", parent=made)
+        tick.hide()
+        for each in (*texts, tick):
             each.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        made.setLayout(column(*texts, spacing=0, margins=(12, 8, 6, 8)))
+        made.setLayout(column(row((texts[0], 1), tick, 4, spacing=0), texts[1], spacing=0, margins=(12, 8, 6, 8)))
+        made.toggled.connect(tick.setVisible)
         made.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         made.toggled.connect(partial(self._choose, tool))
         self._group.addButton(made)
@@ -183,7 +187,8 @@ class PreparingView(Sides):
         asked = _("Keep their titles and their answers as they are: they are known by them when they come back.")
         if self.tool is Tool.FORM and any(poll.is_secret for poll in polls):
             asked += " " + _("A form shows its owner who voted what: it is no secret ballot.")
-        texts = _(giving), asked if polls else _("No vote of this meeting waits for votes."), _(back)
+        asked = asked if polls else _("No vote of this meeting waits for votes.")
+        texts = _(giving), " ".join((asked, *_left_out(self._ground))), _(back)
         for how, text in zip(self._hows, texts, strict=True):
             how.setText(text)
         count = len(voters_table(self.tool, self._rows)[1])
@@ -206,8 +211,18 @@ class PreparingView(Sides):
         set_icon(pressed, "check")
 
 
+def _left_out(ground: Ground | None) -> Iterator[str]:
+    """The votes to come that are not among the questions, by reason."""
+    polls = [poll for poll in ground.polls if poll.bar not in ("", OVER)] if ground is not None else []
+    for bar in dict.fromkeys(poll.bar for poll in polls):
+        titles = [poll.title for poll in polls if poll.bar == bar]
+        yield ngettext("“{title}” is not among them: {reason}.", "{count} votes are not among them: {reason}.",
+                       len(titles), title=titles[0], reason=_(bar))  # fmt: skip
+
+
 def _proxies_text(ground: Ground, count: int) -> str:
     said = ngettext("{count} proxy is in the weights.", "{count} proxies are in the weights.", count)
+    said = said if count else _("No proxy is in the weights.")
     due_at = ground.sitting.proxies_due_at
     if due_at is None:
         return said + " " + _("After one more, give the tool the voters again.")
