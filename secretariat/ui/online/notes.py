@@ -14,7 +14,7 @@ from secretariat.ui.sitting.entry import said
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.notices import ResultStrip
 
-_PAIRS = 6
+_PAIRS = 8
 _DOUBTS = {
     Hitch.ELSEWHERE: N_("Is this file of another meeting?"),
     Hitch.ROUND: N_("Is this file of an earlier round?"),
