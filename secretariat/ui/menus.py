@@ -80,7 +80,7 @@ MENUS: tuple[tuple[str, tuple[Declared | str, ...]], ...] = (
     (N_("&Association"), (
         Declared(name="show_association", text=N_("&Association…"),
                  sought=N_("name address seat logo IBAN delays")),
-        Declared(name="show_statutes", text=N_("&Statutes…"), sought=N_("rules quorum votes")),
+        Declared(name="show_statutes", text=N_("&Statutes…"), sought=N_("your our rules quorum votes")),
         Declared(name="show_personal_data", text=N_("&Personal data…"),
                  sought=N_("GDPR privacy erase forget anonymise consent request access keeping")),
         SEPARATOR,

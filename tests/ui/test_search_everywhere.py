@@ -33,7 +33,7 @@ ASKED = (
     "cartes", "étiquettes", "convocation", "pouvoir", "relance", "appel cotisation", "paiement", "émargement",
     "extrait", "statuts", "instances", "décisions", "registre", "heures", "sauvegarde", "export",
     "excel", "tableur", "fichier", "liste", "aide", "mode d’emploi", "logo", "clé", "usb", "copie",
-    "appel de cotisation", "imprimer les cartes", "importer un relevé", "rapprochement", "banque",
+    "appel de cotisation", "imprimer les cartes", "importer un relevé", "rapprochement", "banque", "vos statuts",
 )  # fmt: skip
 
 
