@@ -19,8 +19,10 @@ from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.i18n import set_language
 from secretariat.directory.places import MeetingStep
+from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.voting.commands import SaveResolution
+from secretariat.meetings.voting.reads.online import online_sentences
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.online.sending import Tool
 from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
@@ -346,3 +348,21 @@ def test_the_search_leads_to_the_desk_which_says_when_the_statutes_have_no_such_
     assert desk is not None
     assert "ne prévoient pas le vote électronique" in desk.said.text()
     desk.reject()
+
+
+def test_a_file_that_replaces_some_votes_only_says_which_and_so_do_the_minutes(held: Held) -> None:
+    assert record(drop(held.page, held.settle, FILES / "google-forms.csv"), held.settle)
+    desk = drop(held.page, held.settle, FILES / "microsoft-forms-en.csv")
+    desk.taking.note.action.click()
+    assert "le remplace, sauf pour : Résolution 2." in texts(desk.taking.note)
+    assert record(desk, held.settle)
+    with held.app.store.read() as unit:
+        said = online_sentences(unit.session, unit.get(Meeting, held.meeting), None)
+    assert [" ".join(each.split()).partition("Ce vote porte sur ")[2] for each in said] == [
+        "« Comptes 2025 ».", "« Rapport moral ».",
+    ]  # fmt: skip
+
+
+def test_a_line_is_not_said_to_change_a_result_that_is_not_known_yet(held: Held) -> None:
+    desk = drop(held.page, held.settle, FILES / "zoom-sondage.csv")
+    assert "D’autres peuvent encore voter : chaque ligne compte." in texts(desk.taking.bar)

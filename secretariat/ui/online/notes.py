@@ -10,6 +10,7 @@ from secretariat.base.formats import full_day_month
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.meetings.voting.rules.online.polls import Ground, Taken
 from secretariat.meetings.voting.rules.online.reading import Answers, Hitch, Reading
+from secretariat.ui.online.words import some_names
 from secretariat.ui.sitting.entry import said
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.notices import ResultStrip
@@ -28,6 +29,14 @@ def taken_text(taken: Taken, ground: Ground) -> str:
     what = ngettext("{count} vote cast online", "{count} votes cast online", taken.voter_count)
     what = what if taken.voter_count else _("totals without names")
     return _("Taken in on {day} already: {what}", day=day, what=what)
+
+
+def _replacing(reading: Reading, ground: Ground) -> str:
+    """The votes that a file says nothing of keep what they were brought."""
+    left = {key for each in reading.earlier for key in each.polls} - {box.poll.key for box in reading.replaced}
+    if kept := [poll for poll in ground.polls if poll.key in left]:
+        return _("This file takes its place, except for: {names}.", names=some_names(kept))
+    return _("This file takes its place.")
 
 
 class NoteStrip(ResultStrip):
@@ -56,7 +65,7 @@ class NoteStrip(ResultStrip):
         elif reading.hitch in (Hitch.STATUTES, Hitch.COLUMNS):
             self._say("warn", obstacle)
         elif reading.earlier and answers.replaces:
-            self._say("info", taken_text(reading.earlier[-1], ground), _("This file takes its place."),
+            self._say("info", taken_text(reading.earlier[-1], ground), _replacing(reading, ground),
                       _("Add to it instead"), replaces=False)  # fmt: skip
         elif reading.earlier and not reading.replaces and (reading.table is not None or not answers.is_confirmed):
             self._say("info", taken_text(reading.earlier[-1], ground),

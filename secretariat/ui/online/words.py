@@ -11,7 +11,7 @@ from secretariat.base.i18n import N_, _, ngettext
 from secretariat.interchange.shapes import VoteFile
 from secretariat.meetings.phrases import votes_text
 from secretariat.meetings.voting.rules.online.lines import WAITING, Line, Standing
-from secretariat.meetings.voting.rules.online.polls import AGAINST, FOR, Ground
+from secretariat.meetings.voting.rules.online.polls import AGAINST, FOR, Ground, Poll
 from secretariat.meetings.voting.rules.online.reading import Hitch, Reading
 from secretariat.meetings.voting.rules.online.telling import standing_text
 from secretariat.ui.sitting.entry import said
@@ -115,12 +115,19 @@ def question_of(line: Line, reading: Reading, ground: Ground) -> tuple[str, str,
     return name if line.party_id else who, _heading(line, reading), ""
 
 
+def some_names(polls: Sequence[Poll]) -> str:
+    """The first few votes, for one line."""
+    return enumeration([poll.name for poll in polls[:3]] + ["…"] * (len(polls) > 3))
+
+
 def sway_text(reading: Reading) -> str:
     """Whether the lines that wait matter."""
     count = len(reading.waiting)
     if not reading.swayed:
         return ngettext("This line changes no result.", "These {count} lines change no result.", count)
-    names = enumeration([poll.name for poll in reading.swayed[:3]] + ["…"] * (len(reading.swayed) > 3))
+    if not any(box.is_final for box in reading.boxes if box.poll in reading.swayed):
+        return _("Others may still vote: each line counts.")
+    names = some_names(reading.swayed)
     return ngettext("This line may change: {names}.", "These {count} lines may change: {names}.", count, names=names)
 
 

@@ -22,7 +22,7 @@ from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.reads import elections as election_reads
-from secretariat.meetings.voting.records import Election, ElectionRound, OnlineBox, OnlineVote
+from secretariat.meetings.voting.records import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
 from secretariat.meetings.voting.rules.elections import seats_left
 from secretariat.meetings.voting.rules.electorate import electorate_of
 from secretariat.meetings.voting.rules.online.people import People
@@ -52,11 +52,20 @@ def online_votes(session: Session, meeting_id: int) -> list[OnlineVote]:
 def online_sentences(session: Session, meeting: Meeting, closed_at: datetime | None) -> tuple[str, ...]:
     """What the minutes say of each file that named voters, for a sitting that was closed at that instant."""
     zone = ZoneInfo(meeting.time_zone)
+    files = [each for each in online_votes(session, meeting.id) if each.voter_count]
+    about = [tuple(_title(session, box) for box in boxes_of(session, each.id)) for each in files]
+    are_alike = len(set(about)) < 2
     return tuple(
-        online_sentence(made_from(Taken, each, polls=frozenset(), waiting={}), meeting.held_on, zone, closed_at)
-        for each in online_votes(session, meeting.id)
-        if each.voter_count
-    )
+        online_sentence(made_from(Taken, each, polls=frozenset(), waiting={}), meeting.held_on, zone, closed_at,
+                        () if are_alike else titles)
+        for each, titles in zip(files, about, strict=True)
+    )  # fmt: skip
+
+
+def _title(session: Session, box: OnlineBox) -> str:
+    if box.election_id is not None:
+        return session.get_one(Election, box.election_id).title
+    return session.get_one(Resolution, box.resolution_id).title
 
 
 def round_sentences(

@@ -93,10 +93,8 @@ class OnlineActions(VoteActions, RoundActions):
                 unit.label(N_("List of those who voted recorded: {count}"), count=reading.voter_count)
             if meeting_reads.roll_record(unit.session, meeting.id) is None:
                 keep_roll(unit, meeting, self._roll(unit, meeting))
-            for box in reading.boxes:
-                # Totals that come after their list take its place in every vote, also in those that they leave out.
-                if reading.replaces and (box in reading.filled or (reading.table is None and not box.poll.counted)):
-                    _take_back(unit, reading, box, way)
+            for box in reading.replaced:
+                _take_back(unit, reading, box, way)
             file = _keep_file(unit, reading, ground, way)
             for box in reading.filled:
                 _keep_box(unit, file, box, ground)

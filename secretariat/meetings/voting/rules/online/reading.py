@@ -116,6 +116,12 @@ class Reading:
         return [box for box in self.boxes if box.whole] or [box for box in self.boxes if box.voters]
 
     @property
+    def replaced(self) -> list[Box]:
+        """The boxes whose polls lose what came before; totals after their list take its place in every vote."""
+        boxes = self.boxes if self.replaces else ()
+        return [box for box in boxes if box in self.filled or (self.table is None and not box.poll.counted)]
+
+    @property
     def aside_count(self) -> int:
         """The answers that are not counted."""
         return sum(line.standing not in (Standing.COUNTED, Standing.ABSENT) for line in self.lines)

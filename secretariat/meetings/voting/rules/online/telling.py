@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, datetime, time, tzinfo
 
-from secretariat.base.formats import full_day_month, time_text
+from secretariat.base.formats import enumeration, full_day_month, time_text
 from secretariat.base.i18n import N_, _, ngettext
 from secretariat.meetings.phrases import reasons_text, votes_text
 from secretariat.meetings.voting.rules.online.lines import Line, Standing
@@ -34,10 +35,13 @@ def turnout_text(voter_count: int, votes: int) -> str:
     return _("{people}, {votes}", people=people, votes=votes_text(votes))
 
 
-def online_sentence(taken: Taken, held_on: date, zone: tzinfo, closed_at: datetime | None) -> str:
+def online_sentence(
+    taken: Taken, held_on: date, zone: tzinfo, closed_at: datetime | None, titles: Sequence[str] = ()
+) -> str:
     """« Vote en ligne de 18 h 40 à 19 h 05 : 69 votants, 78 voix. 5 réponses n’ont pas été comptées. »
 
     The hours are those of the first answer and of the last; days are told unless they are that of the meeting.
+    The ``titles`` of its votes tell it from files that count for others.
     """
     what = _("Vote by post") if taken.counted_as is CountedAs.POSTAL else _("Online vote")
     if taken.first_at is not None and taken.last_at is not None:
@@ -45,6 +49,9 @@ def online_sentence(taken: Taken, held_on: date, zone: tzinfo, closed_at: dateti
     said = [_("{vote}: {turnout}.", vote=what, turnout=turnout_text(taken.voter_count, taken.votes))]
     if taken.aside_count:
         said.append(ngettext("One answer was not counted.", "{count} answers were not counted.", taken.aside_count))
+    if titles:
+        quoted = enumeration([_("“{title}”", title=each) for each in titles])
+        said.append(_("This vote is about {titles}.", titles=quoted))
     if closed_at is not None and taken.taken_at >= closed_at:
         said.append(late_sentence(taken.taken_at, zone))
     return " ".join(said)
