@@ -30,6 +30,7 @@ from secretariat.meetings.voting.service.base import NotInStatutes
 from tests.helpers.statutes import usual
 from tests.services.board_sample import at, prepare_board
 from tests.services.meetings_sample import prepare
+from tests.services.online_sample import EVENING, online
 from tests.services.voting_sample import add_resolution, set_rule
 
 NOUMEA = ZoneInfo("Pacific/Noumea")
@@ -187,3 +188,10 @@ def test_absences_without_excuse_are_said_before_the_next_board(app: Application
     set_rule(app, "absences_limit", 2)
     assert app.meetings.watch(later) == ()
     assert app.meetings.absences(date(2027, 6, 17)) == ()
+
+
+def test_an_assembly_held_without_convocation_is_named_as_keeping_its_rules(
+    app: Application, clock: FixedClock
+) -> None:
+    online(app, clock).sit(1, 2)
+    assert app.statutes.outcome(EVENING.date(), None).kept_on == EVENING.date()

@@ -100,9 +100,9 @@ def outcome(session: Session, today: date, since: date, answer: AnswerQuestion |
     held_on = meeting.held_on if meeting else max(today, since) + _SUPPOSED
     cases = _Cases(session, today)
     before = cases.supposed(recorded, held_on, meeting)
-    convened = select(Meeting).where(Meeting.kind.in_(ASSEMBLIES), Meeting.convened_on.is_not(None))
-    convened = convened.where(Meeting.state != MeetingState.CANCELLED).order_by(Meeting.held_on.desc())
-    last = session.scalar(convened.limit(1))
+    assemblies = select(Meeting).where(Meeting.kind.in_(ASSEMBLIES), Meeting.state != MeetingState.CANCELLED)
+    latest = session.scalars(assemblies.order_by(Meeting.held_on.desc())).all()
+    last = next((each for each in latest if each.statutes is not None), None)
     return Outcome(
         title=meeting.title if meeting else "",
         held_on=held_on,
