@@ -19,8 +19,10 @@ from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
 from secretariat.base.i18n import set_language
 from secretariat.directory.places import MeetingStep
+from secretariat.meetings.records import Meeting
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.voting.commands import SaveResolution
+from secretariat.meetings.voting.reads.online import online_sentences
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.online.sending import Tool
 from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
@@ -272,6 +274,7 @@ def test_the_voters_and_the_questions_leave_by_a_copy_or_a_file(held: Held, tmp_
     desk.parts.choose("prepare")
     held.settle()
     is_sound(desk)
+    assert desk.preparing.proxies.text().startswith("Aucun pouvoir")
     assert desk.preparing.copy_voters.text() == "Copier les 8 lignes"
     desk.preparing.copy_voters.click()
     assert QGuiApplication.clipboard().text().startswith("lucie.vannier@exemple.example,0001,1\n")
@@ -330,3 +333,36 @@ def test_nothing_is_called_adopted_without_the_quorum(held: Held) -> None:
     voted_online(held)
     desk = drop(held.page, held.settle, FILES / "google-forms.csv")
     assert {each.text for each in desk.taking.result.findChildren(Pill)} == {"Quorum non atteint"}
+
+
+def test_the_search_leads_to_the_desk_which_says_when_the_statutes_have_no_such_vote(opened: MainWindow) -> None:
+    opened.find_everywhere("vote en ligne")
+    settle(opened)
+    assert opened.search_sheet is not None
+    (place,) = (hit.place for hit in opened.search_sheet.lines.hits if hit.title.text == "Vote en ligne")
+    assert place is not None
+    opened.search_sheet.leave()
+    opened.go_to(place)
+    settle(opened)
+    desk = open_desk()
+    assert desk is not None
+    assert "ne prévoient pas le vote électronique" in desk.said.text()
+    desk.reject()
+
+
+def test_a_file_that_replaces_some_votes_only_says_which_and_so_do_the_minutes(held: Held) -> None:
+    assert record(drop(held.page, held.settle, FILES / "google-forms.csv"), held.settle)
+    desk = drop(held.page, held.settle, FILES / "microsoft-forms-en.csv")
+    desk.taking.note.action.click()
+    assert "le remplace, sauf pour : Résolution 2." in texts(desk.taking.note)
+    assert record(desk, held.settle)
+    with held.app.store.read() as unit:
+        said = online_sentences(unit.session, unit.get(Meeting, held.meeting), None)
+    assert [" ".join(each.split()).partition("Ce vote porte sur ")[2] for each in said] == [
+        "« Comptes 2025 ».", "« Rapport moral ».",
+    ]  # fmt: skip
+
+
+def test_a_line_is_not_said_to_change_a_result_that_is_not_known_yet(held: Held) -> None:
+    desk = drop(held.page, held.settle, FILES / "zoom-sondage.csv")
+    assert "D’autres peuvent encore voter : chaque ligne compte." in texts(desk.taking.bar)

@@ -17,17 +17,25 @@ from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.reads.electors import roll_sheet
 from secretariat.meetings.reads.recipients import recipients
 from secretariat.meetings.records import Meeting
+from secretariat.meetings.rules.subjects import Subject
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.voting import reads
 from secretariat.meetings.voting.reads import elections as election_reads
-from secretariat.meetings.voting.records import Election, ElectionRound, OnlineBox, OnlineVote
+from secretariat.meetings.voting.records import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
 from secretariat.meetings.voting.rules.elections import seats_left
 from secretariat.meetings.voting.rules.electorate import electorate_of
 from secretariat.meetings.voting.rules.online.people import People
 from secretariat.meetings.voting.rules.online.polls import OVER, Ground, Poll, Reached, Seats, Taken, poll_key
 from secretariat.meetings.voting.rules.online.telling import ballots_sentence, late_sentence, online_sentence
-from secretariat.meetings.voting.rules.words import CountedAs, ElectionKind, ResolutionState, RoundState, VoteMethod
+from secretariat.meetings.voting.rules.words import (
+    CountedAs,
+    ElectionKind,
+    ResolutionState,
+    RoundState,
+    VoteMethod,
+    Way,
+)
 from secretariat.members.reads import contacts
 from secretariat.members.records import Party
 from secretariat.store.statements import records_with
@@ -44,11 +52,20 @@ def online_votes(session: Session, meeting_id: int) -> list[OnlineVote]:
 def online_sentences(session: Session, meeting: Meeting, closed_at: datetime | None) -> tuple[str, ...]:
     """What the minutes say of each file that named voters, for a sitting that was closed at that instant."""
     zone = ZoneInfo(meeting.time_zone)
+    files = [each for each in online_votes(session, meeting.id) if each.voter_count]
+    about = [tuple(_title(session, box) for box in boxes_of(session, each.id)) for each in files]
+    are_alike = len(set(about)) < 2
     return tuple(
-        online_sentence(made_from(Taken, each, polls=frozenset(), waiting={}), meeting.held_on, zone, closed_at)
-        for each in online_votes(session, meeting.id)
-        if each.voter_count
-    )
+        online_sentence(made_from(Taken, each, polls=frozenset(), waiting={}), meeting.held_on, zone, closed_at,
+                        () if are_alike else titles)
+        for each, titles in zip(files, about, strict=True)
+    )  # fmt: skip
+
+
+def _title(session: Session, box: OnlineBox) -> str:
+    if box.election_id is not None:
+        return session.get_one(Election, box.election_id).title
+    return session.get_one(Resolution, box.resolution_id).title
 
 
 def round_sentences(
@@ -153,6 +170,8 @@ def _token(sitting: SittingSheet, party_id: int) -> str:
 
 def _resolutions(session: Session, meeting: Meeting, sitting: SittingSheet) -> Iterator[Poll]:
     moment = sitting.moment()
+    agenda = meeting_reads.agenda_records(session, meeting.id)
+    to_elect = {item.id for item in agenda if item.subject is Subject.ELECTION}
     for row in reads.resolution_rows(session, meeting.id):
         is_barred = sitting.statutes.advance_for_elections_only and row.election_id is None
         bar = N_("the statutes let only elections be voted this way") if is_barred else ""
@@ -161,6 +180,9 @@ def _resolutions(session: Session, meeting: Meeting, sitting: SittingSheet) -> I
         marks = reads.ballot_marks(session, resolution_id=row.id)
         cast |= {party_id: each.counted_as for party_id, each in marks.items()}
         boxes = records_with(session, OnlineBox.resolution_id, row.id, OnlineBox.id) if cast else []
+        is_bare = row.stage.way is Way.FOR_AGAINST and not (row.election_id or row.text.strip() or cast)
+        if is_bare and row.agenda_item_id in to_elect and row.state is ResolutionState.PENDING:
+            bar = N_("enter its candidates first, or the text to be voted")
         yield Poll(
             id=row.id,
             title=row.title,
