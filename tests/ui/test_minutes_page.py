@@ -24,6 +24,7 @@ from secretariat.store.store import Store
 from secretariat.ui.context import UiContext
 from secretariat.ui.meetings.minutes import MinutesView
 from secretariat.ui.meetings.minutes_dialog import FactDialog
+from secretariat.ui.meetings.minutes_offers import OfferList
 from secretariat.ui.meetings.page import MeetingsPage
 from tests.helpers.seats import elsewhere
 from tests.services.test_decisions import board
@@ -366,3 +367,11 @@ def test_in_a_narrow_window_plan_and_list_open_from_two_buttons(
     assert_no_cut_text(view, allow_elided=True)
     hands.press("Esc")
     assert (view.isVisible(), view.missing.isVisible()) == (True, False)
+
+
+def test_a_stroke_typed_on_a_fact_offers_what_can_be_added(view: MinutesView, hands: Hands) -> None:
+    look_at(view, "Résolution 2")
+    hands.type("/")
+    assert view.text.findChild(OfferList).isVisible()
+    hands.press("Esc")
+    hands.wait(600)

@@ -116,7 +116,7 @@ def test_the_result_stands_there_at_once_unless_a_line_may_change_it(held: Held,
     voted_online(held)
     desk = drop(held.page, held.settle, FILES / "framadate.csv")
     assert "Cette ligne ne change aucun résultat" in texts(desk.taking.bar)
-    assert "4 pour, 1 contre, 0 abstention 2 requises" in texts(desk.taking.result)
+    assert "4 pour, 1 contre, 0 abstention 3 requises" in texts(desk.taking.result)
     drop(desk, held.settle, written(tmp_path, "Nom;Rapport moral", "Lucie Vannier;Pour", "Yann K.;Contre"))
     assert "peut changer : Résolution 1" in texts(desk.taking.bar)
     assert "pour" not in texts(desk.taking.result)

@@ -190,6 +190,8 @@ class TextOffers(QObject):
     def _answer(self, event: QKeyEvent) -> bool:
         key, shown = event.key(), self.list
         self._part_from_name(event.text())
+        if event.text() == "/":  # the paragraph that begins behind a fact is not yet what is typed
+            self._text.make_room()
         self._is_typing = key == Qt.Key.Key_Backspace or (bool(event.text()) and event.text().isprintable())
         if shown.isHidden():
             return False
