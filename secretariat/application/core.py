@@ -213,6 +213,7 @@ class Application:
             _later("books.entailed:refuse_locked"),
             _later("dues.entailed:refuse_called_twice"),
             _later("lives.entailed:refuse_absorbed"),
+            _later("meetings.voting.entailed.undoing:refuse_left_open"),
         )
         self.copies = Copies(
             store,

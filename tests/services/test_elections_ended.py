@@ -17,8 +17,11 @@ from secretariat.meetings.phrases import reasons_text
 from secretariat.meetings.service.base import MeetingEnded
 from secretariat.meetings.service.sealing import MeetingSealed
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut
+from secretariat.meetings.voting.commands import RecordCounts, SaveResolution
 from secretariat.meetings.voting.phrases import round_explanation
 from secretariat.meetings.voting.records import Candidate, Election
+from secretariat.meetings.voting.rules.figures import Counted
+from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.service.base import WrongStep
 from secretariat.meetings.voting.service.ending import SeatRefused
 from secretariat.meetings.writing.reads.votes import ballot_names
@@ -391,3 +394,18 @@ def test_no_other_round_is_called_for_once_a_seat_is_left_vacant(app: Applicatio
     for said in (told(room), " ".join(round_explanation(row.round_rows[-1], row))):
         assert "1 sur 2." in said
         assert "un autre tour" not in said
+
+
+def test_no_undoing_leaves_a_vote_open_in_a_sitting_that_is_closed(app: Application, clock: FixedClock) -> None:
+    room = board_in_session(app, clock)
+    vote = app.voting.save_resolution(SaveResolution(meeting_id=room.meeting, title="Motion", text="Merci."))
+    app.voting.open_vote(vote)
+    app.voting.record_counts(RecordCounts(resolution_id=vote, counts=(Counted(tally=Tally(for_count=17)),)))
+    app.voting.proclaim(vote)
+    proclaimed = app.history()[0].id
+    clock.instant += timedelta(minutes=5)
+    app.sitting.close_sitting(room.meeting)
+    with pytest.raises(Refusal, match="séance est levée"):
+        app.undo(proclaimed)
+    app.undo()
+    app.undo(proclaimed)

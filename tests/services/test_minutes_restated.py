@@ -87,3 +87,21 @@ def test_of_an_election_the_minutes_ask_the_quorum_and_lead_to_the_member_for_wh
     assert any("quorum à l’élection" in each.text for each in lacking)
     of_her = [(each.subject_id, "éligibilité" in each.text) for each in lacking if each.goal is Goal.PERSON]
     assert of_her == [(sample.members[1], True), (sample.members[1], False)], "she stood in her own name"
+
+
+def test_a_voice_that_a_forgotten_arrival_adds_is_missed_in_the_count(app: Application, clock: FixedClock) -> None:
+    sample = online(app, clock)
+    sample.sit(3, 4, 5)
+    clock.instant += 30 * MINUTE
+    app.voting.open_vote(sample.first)
+    app.voting.record_counts(RecordCounts(resolution_id=sample.first, counts=(Counted(tally=Tally(for_count=3)),)))
+    app.voting.proclaim(sample.first)
+    close(sample)
+
+    def told() -> tuple[list[bool], bool]:
+        missed = [each.is_required for each in app.writing.checks(sample.meeting) if "voix non comptées" in each.text]
+        return missed, "à l’unanimité des votants" in app.writing.draft_minutes(sample.meeting)
+
+    assert told() == ([], False)
+    forgotten(sample, 6, MovementKind.ARRIVED)
+    assert told() == ([False], True)

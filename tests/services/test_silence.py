@@ -11,7 +11,7 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
+from secretariat.association.commands import CreateAssociation, SetStatute
 from secretariat.association.records import StatuteParameter
 from secretariat.association.rules import MeetingKind
 from secretariat.base.clock import FixedClock
@@ -153,6 +153,9 @@ def test_minutes_call_the_statutes_silent_only_once_somebody_said_so(
     sit(app, clock, bare.meeting_id, bare.members["Brume"])
     assert "statuts" not in app.writing.draft_minutes(bare.meeting_id)
     app.statutes.answer(AnswerQuestion(question="quorum", effective_on=SINCE))
+    assert "Les statuts ne fixent pas de quorum" in app.writing.draft_minutes(bare.meeting_id)
+    voted = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/2", effective_on=app.today)
+    app.association.set_statute(voted)
     assert "Les statuts ne fixent pas de quorum" in app.writing.draft_minutes(bare.meeting_id)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from sqlalchemy.orm import Session
 
@@ -158,10 +158,15 @@ def _loose(votes: Votes) -> ItemFact | None:
 
 
 def _asks_no_quorum(session: Session, meeting: Meeting) -> bool:
-    """Whether somebody said so of the statutes: a question that was never answered is no silence of theirs."""
+    """Whether somebody said so of the statutes: a question that was never answered is no silence of theirs.
+
+    A quorum that begins on the day of a meeting which sat without any was voted there.
+    """
     recorded = association_reads.statute_rows(session)
-    is_answered = "quorum" in in_force(recorded, meeting.kind, meeting.held_on)
-    return is_answered and resolve(recorded, meeting.kind, meeting.held_on).quorum is None
+    return any(
+        "quorum" in in_force(recorded, meeting.kind, day) and resolve(recorded, meeting.kind, day).quorum is None
+        for day in (meeting.held_on, meeting.held_on - timedelta(days=1))
+    )
 
 
 def _quorum(sheet: SittingSheet, opening: Moment | None, attended: Iterable[Attendance]) -> QuorumFact | None:

@@ -14,7 +14,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.text import fold
 from secretariat.meetings.phrases import capitalised
 from secretariat.meetings.rules import Reason
-from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.meetings.writing.rules.entries import Entry, Told, key_of
 from secretariat.meetings.writing.rules.facts import ElectionFact, ItemFact, MeetingFacts, ResolutionFact
 from secretariat.meetings.writing.rules.minutes import follows_facts, plain_text
@@ -173,6 +173,10 @@ def _of_resolution(
     yield replace(asked, place=_place(item, _("not put to the vote? To be confirmed")))
     if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
         yield _without_quorum(asked, item, (N_("the quorum at the vote on resolution {number}"), values))
+    is_open = fact.state in _VOTED and fact.method is not VoteMethod.SECRET  # in a box, only those who came to it count
+    if is_open and fact.tally is not None and fact.tally.total < fact.vote_count and not fact.explanation:
+        reason = N_("the votes not counted on resolution {number}"), values
+        yield replace(asked, reason=reason, is_met=False, is_required=False)
 
 
 def _without_quorum(asked: Check, item: ItemFact, reason: Reason) -> Check:

@@ -268,6 +268,11 @@ def _adopted(fact: ResolutionFact, chair: Named | None) -> str:
             score=fact.score,
             counts=counts_text(tally, is_in_brackets=True),
         )
+    if tally.is_unanimous and tally.total < fact.vote_count:
+        return _(
+            "This resolution, put to the vote, is **adopted** by all who voted ({votes}).",
+            votes=votes_text(tally.for_count),
+        )
     if tally.is_unanimous:
         return _(
             "This resolution, put to the vote, is **adopted** unanimously ({votes}).",
