@@ -96,7 +96,8 @@ def write_minutes(
 
 def _signed_and_annexes(body: str) -> tuple[str, str]:
     """Signatures follow the sentence that announces them; a list of annexes that ends the text comes after them."""
-    found = re.search(rf"\n#+ {re.escape(_('Annexes'))}(?:\n+- .*)+\n*\Z", body)
+    title = re.escape(_("Annexes"))
+    found = re.search(rf"\n#+ {title}(?:\n+- .*)+\n*\Z", body)
     return (body[: found.start()], found[0]) if found else (body, "")
 
 
