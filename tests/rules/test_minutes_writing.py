@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, time
+from datetime import UTC, date, datetime, time
 from fractions import Fraction
 
 import pytest
@@ -561,3 +561,14 @@ def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_stric
 def test_one_alone_in_the_room_is_in_the_singular(by_votes: bool, with_proxies: bool, said: str) -> None:
     alone = replace(LOST, counted=1, counts_votes=by_votes, counts_represented=with_proxies)
     assert quorum_numbers(alone).startswith(f"1 {said} sur 178")
+
+
+@pytest.mark.parametrize(("voted", "told"), [("152", "15234"), ("153", "12534"), ("135", "12345"), ("42", "14235")])
+def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, told: str) -> None:
+    votes = {
+        point: (vote(Tally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, at, tzinfo=UTC)),)
+        for at, point in enumerate(voted)
+    }
+    items = (ItemFact(id=int(n), number=int(n), title=f"Point {n}", resolutions=votes.get(n, ())) for n in "12345")
+    text = minutes_text(meeting(items=tuple(items)))
+    assert "".join(sorted("12345", key=lambda n: text.index(f"## {n}. Point {n}"))) == told

@@ -143,12 +143,12 @@ class _Course:
             self._begin(rank)
 
     def pass_untimed(self, until: int) -> None:
-        """The items without an hour that stand just before one in the agenda."""
-        first = until
-        while first - 1 in self._untimed:
-            first -= 1
-        for rank in range(first, until):
-            self._untimed.remove(rank)
+        """The items without an hour that stand before one in the agenda, but behind none that is still to come."""
+        for rank in range(until):
+            if rank in self._begun:
+                continue
+            if rank not in self._untimed:
+                return
             self._begin(rank)
             self.finish(rank)
 
