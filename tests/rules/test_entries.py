@@ -60,7 +60,7 @@ def test_items_stand_as_they_were_dealt_with_and_one_taken_up_again_says_so() ->
         meeting(items=(item(1, 20), item(2), item(3, 10, 30, notes=(note,)), item(4)), pauses=(pause,))
     )
     assert [each.key for each in found][3:-2] == [
-        "item 2", "item 3", "note 1", "vote 10", "item 1", "pause 1", "vote 20", "item 3 2", "vote 30", "item 4",
+        "item 3", "note 1", "vote 10", "item 1", "pause 1", "vote 20", "item 2", "item 3 2", "vote 30", "item 4",
     ]  # fmt: skip
     again, vote = found[-5:-3]
     assert (again.blocks, vote.at) == (("## 3. Point (suite)",), time(19, 30))
