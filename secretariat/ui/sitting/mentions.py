@@ -133,13 +133,13 @@ class MentionsPanel(QWidget):
         self._rows = column(spacing=0)
         self.counted = label("", "small")
         self._aside = {each: _Cell(ALL_TOGETHER, each, _(CHOICE_LABELS[each])) for each in _ASIDE}
-        foot = row(self.college, self.counted, None, margins=(20, 6, 12, 6))
+        foot = row(self.college, self.counted, None, margins=(20, 3, 12, 3))
         for choice, cell in self._aside.items():
             cell.setFixedWidth(_CELL + 4)
             foot.addWidget(label(_(CHOICE_LABELS[choice]), "small"))
             foot.addWidget(self._connected(cell))
         card = Card(margins=(1,), spacing=0)
-        card.add(row((self.legend, 1), self.half, margins=(20, 8, 16, 8)), self._rows, line(), foot)
+        card.add(row((self.legend, 1), self.half, margins=(20, 3, 16, 3)), self._rows, line(), foot)
         self.steps = Card(margins=(20, 10, 20, 12), spacing=6)
         self.said = [label("", wrap=True) for _step in range(3)]
         self._steps = [

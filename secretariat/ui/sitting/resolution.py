@@ -91,15 +91,16 @@ class ResolutionCard(Card):
         self.bring = import_link(self.import_asked.emit)
         self.whole = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle)
         pills = flowing(self.place, self.rule, self.way, self.method, self.late)
-        head = row((pills, 1), column(self.stand, self.part, spacing=0), spacing=4)
+        self._corner = column(self.stand, self.part, spacing=0)
+        head = row((pills, 1), self._corner, spacing=4)
         self.links = (self.amend, self.bring, self.recuse, self.ballot)  # they stand below the result
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
         self.recused = label("", "small", wrap=True)
         self.why = label("", "small", wrap=True)
         self.ahead = label("", "small", tone="warn", wrap=True)
-        self.add(head, row((self.title, 1), (self.whole, Qt.AlignmentFlag.AlignTop)),
-                 self.text, self.why, self.recused, self.ahead)
+        self._titled = row((self.title, 1), (self.whole, Qt.AlignmentFlag.AlignTop))
+        self.add(head, self._titled, self.text, self.why, self.recused, self.ahead)
 
     def show_resolution(self, sheet: VoteSheet, count: int, whole: ElectionRow | None, *, takes_files: bool) -> None:
         """Show a resolution, the shortened text first; ``takes_files`` of votes that the statutes let cast early."""
@@ -159,6 +160,7 @@ class ResolutionCard(Card):
         """On a small window the versions, which stand below the fold, are read here too."""
         self.is_compact = is_compact
         tighten(self, is_compact)
+        (self._titled if is_compact else self._corner).addWidget(self.part)  # the pills keep to one line
         set_prop(self.text, role="muted" if is_compact else "lead")
         self._say_text()
 
