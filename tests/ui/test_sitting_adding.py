@@ -79,6 +79,7 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
         unit.load(Meeting, assembly.meeting).convened_on = None
     minutes = assembly.app.writing.draft_minutes(assembly.meeting)
     assert "ne figurait pas à l’ordre du jour. Incident de seance." in minutes
+    assert minutes.count("Incident de seance") == 1
 
 
 def test_an_assembly_asks_why_it_votes_what_was_not_announced(assembly: Held) -> None:  # noqa: F811

@@ -212,7 +212,7 @@ class Votes:
             advance_count=sum(way.votes for name, way in figures.ways.items() if name in ADVANCE),
             recused=tuple((self._names.of(each.party_id), each.reason) for each in figures.recused),
             not_voting=self._not_voting(record, at),
-            explanation=figures.explanation or record.explanation,
+            explanation=figures.explanation or fact.explanation,
         )
 
     def _called(self, record: Resolution) -> tuple[tuple[int, Named, Choice], ...]:
