@@ -401,3 +401,10 @@ def test_a_count_that_is_shown_anew_keeps_the_zero_of_who_has_every_yes(held: He
     held.page.refresh()
     hands.wait()
     assert [each.text() for each in card.boxes] == ["17", "0", "9", "5"]
+
+
+def test_where_all_are_in_the_room_its_line_shows_what_was_counted(held: Held, hands: Hands) -> None:
+    sit(held, hands)
+    count_keys(hands, "p12 cr")
+    cells = held.page.vote.table._cells.values()
+    assert [(each.text(), each.placeholderText()) for each in cells] == [("", "12"), ("", "5"), ("", "0")]
