@@ -409,3 +409,17 @@ def test_no_undoing_leaves_a_vote_open_in_a_sitting_that_is_closed(app: Applicat
         app.undo(proclaimed)
     app.undo()
     app.undo(proclaimed)
+
+
+@pytest.mark.parametrize("votes", [12, 3], ids=["elected", "nobody elected"])
+def test_no_undoing_leaves_a_round_open_in_a_closed_sitting(app: Application, clock: FixedClock, votes: int) -> None:
+    room = board_in_session(app, clock)
+    election = add_election(room)
+    hugo, léa = stand(room, election, "Hugo", "Léa")
+    hold_round(room, clock, election, {hugo: votes, léa: votes})
+    counted = app.history()[0].id
+    app.sitting.close_sitting(room.meeting)
+    with pytest.raises(Refusal):
+        app.undo(counted)
+    app.undo()
+    app.undo(counted)
