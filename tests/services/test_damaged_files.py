@@ -11,13 +11,14 @@ import re
 import time
 import zipfile
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import date
-from email.message import Message
+from email.message import EmailMessage, Message
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
+from unittest.mock import patch
 from urllib.response import addinfourl
 
 import pypdfium2
@@ -25,20 +26,27 @@ import pytest
 from PIL import Image
 from sqlalchemy import func, select
 
+import secretariat
 from secretariat.application import Application
+from secretariat.base.apart import Apart
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import SecretariatError
 from secretariat.documents.merging import put_behind
 from secretariat.interchange import announcements
+from secretariat.interchange.foreign import open_votes
+from secretariat.interchange.paper_texts import all_words, open_documents
+from secretariat.interchange.time_stamps import ask_stamp, read_stamp
 from secretariat.interchange.writers import write_table
 from secretariat.meetings.voting.rules.online.reading import Answers, examine
 from secretariat.members.records import Membership
 from secretariat.newsletter.service.letters import UnknownReader
 from tests.helpers import reports
 from tests.helpers.proofs import rounds
+from tests.helpers.statutes_pdf import statutes_pdf
 from tests.interchange.shapes import HTML, SPREADSHEETML, XLS
 from tests.interchange.statement_samples import CFONB, HELLOASSO, OFX, camt
 from tests.interchange.statement_samples import LISTS as LISTS_OF_BANKS
+from tests.services.dues_sample import prepare
 from tests.services.import_files import found
 from tests.services.online_sample import FILES, online, sample
 from tests.services.online_sample import read as read_votes
@@ -141,6 +149,36 @@ def tried(kind: str, valid: bytes, read: Callable[[bytes], object]) -> None:
     print(f"{kind}: {dict(told)}, the slowest in {slowest:.1f} s")
 
 
+READERS: dict[Callable[..., None], set[str]] = {}
+
+
+def reads(*works: str) -> Callable[[Callable[..., None]], Callable[..., None]]:
+    """Say which works of the process apart a test feeds, each as « module:function »."""
+
+    def noted(test: Callable[..., None]) -> Callable[..., None]:
+        READERS[test] = set(works)
+        return test
+
+    return noted
+
+
+@pytest.fixture(autouse=True)
+def _readers_reached(request: pytest.FixtureRequest) -> Iterator[None]:
+    with patch.object(Apart, "ask", autospec=True, side_effect=Apart.ask) as asked:
+        yield
+    assert {call.args[1].rpartition(".")[2] for call in asked.mock_calls} >= READERS.get(request.function, set())
+
+
+def test_every_reader_is_given_damaged_files() -> None:
+    works = {
+        f"{module or file.stem}:{function}"
+        for file in Path(secretariat.__file__).parent.rglob("*.py")
+        if "base.apart import" in (source := file.read_text("utf-8"))
+        for module, function in re.findall(r'"(?:\{__name__\}|secretariat[\w.]*\.(\w+)):(\w+)"', source)
+    }
+    assert works - {"seal:digest_apart"} == set().union(*READERS.values())  # that one sums up our own file
+
+
 @pytest.fixture
 def target(tmp_path: Path, empty_file: Path) -> str:
     """A file: servers read nothing else."""
@@ -150,6 +188,7 @@ def target(tmp_path: Path, empty_file: Path) -> str:
 
 
 @pytest.mark.parametrize("kind", LISTS)
+@reads("tables:parts")
 def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
     """IMPORT-05: no crash, no hang, nothing unforeseen."""
     found(app)
@@ -183,6 +222,7 @@ STATEMENTS = {
 
 
 @pytest.mark.parametrize("kind", STATEMENTS)
+@reads("reading:parts")
 def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: str) -> None:
     found(app)
     times = itertools.count()
@@ -199,6 +239,7 @@ def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: s
 
 
 @pytest.mark.parametrize("name", ["limesurvey.csv", "zoom-sondage.csv", "loomio.csv", "belenios-resultat.json"])
+@reads("votes:parts")
 def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
     held = online(app, clock)
     ground, times = app.voting.online_ground(held.meeting), itertools.count()
@@ -210,10 +251,12 @@ def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: 
             held.take(*files)
             app.undo()
 
-    tried("votes", valid, read)
+    assert open_votes(valid).rows == read_votes(valid).rows  # read in this process, nothing unforeseen is a refusal
+    tried(name, valid, read)
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
+@reads("pictures:drawn")
 def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> None:
     found(app)
     made = io.BytesIO()
@@ -221,6 +264,7 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
     tried(kind, made.getvalue(), app.association.set_logo)
 
 
+@reads("merging:rewritten")
 def test_a_damaged_pdf_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
     with pypdfium2.PdfDocument.new() as document:
         for _page in range(3):
@@ -244,6 +288,7 @@ MESSAGES = {
 
 
 @pytest.mark.parametrize("kind", MESSAGES)
+@reads("reports:heads", "reports:failure")
 def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) -> None:
     found(app)
 
@@ -255,9 +300,95 @@ def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) ->
     tried(kind, MESSAGES[kind], read)
 
 
+@reads("announcements:read")
 def test_a_damaged_page_gives_words_or_none(monkeypatch: pytest.MonkeyPatch) -> None:
     def read(data: bytes) -> None:
         monkeypatch.setattr(announcements, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
         "".join(announcements.page_behind("marches.example")).encode()
 
     tried("page", HTML.encode(), read)
+
+
+def _word() -> bytes:
+    made = io.BytesIO()
+    with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED) as archive:
+        archive.writestr("word/document.xml", '<w:p><w:t>Bail d&#8217;été</w:t></w:p><w:br w:type="page"/>Fin')
+    return made.getvalue()
+
+
+def _paper() -> bytes:
+    return statutes_pdf((FINGERPRINT,))
+
+
+def _saved_email() -> bytes:
+    message = EmailMessage()
+    message["From"], message["Subject"] = "Léa Roux <lea@x.example>", "Procès-verbal"
+    message["Date"] = "Fri, 28 May 2027 09:40:00 +0200"
+    message.set_content(f"<p>Voilà&#160;: {FINGERPRINT}</p>", subtype="html", charset="iso-8859-1")
+    message.add_attachment(_word(), "application", "octet-stream", filename="bail d’été.docx")
+    message.set_boundary("partie")
+    return message.as_bytes()
+
+
+FINGERPRINT = f"SHA-256 {'0123456789abcdef' * 4}"
+STAMP = Path(__file__).parents[1] / "interchange" / "stamp.tsr"  # by « openssl ts », with a key that was thrown away
+PAPERS = {"pdf": _paper, "eml": _saved_email, "tsr": STAMP.read_bytes}
+DOCUMENTS = {"pdf": _paper, "docx": _word, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
+
+
+@reads("merging:texts")
+def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
+    found(app)
+    tried("statutes", statutes_pdf(), lambda data: app.statutes.attach(data, "statuts.pdf", date(2026, 1, 1)))
+
+
+@reads("emails:parts")
+def test_a_damaged_email_is_kept_with_its_record_or_refused(app: Application, tmp_path: Path) -> None:
+    member, file = prepare(app)["Caillou"], tmp_path / "message.eml"
+
+    def read(data: bytes) -> None:
+        file.write_bytes(data)
+        (kept,) = app.notes.keep_files(member, [file])
+        assert app.notes.file_content(kept) == data
+        app.undo()
+
+    tried("saved e-mail", _saved_email(), read)
+
+
+@pytest.mark.parametrize("kind", PAPERS)
+@reads("paper_texts:parts")
+def test_a_damaged_paper_is_compared_with_the_register_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
+    found(app)
+    file = tmp_path / f"papier.{kind}"
+
+    def read(data: bytes) -> None:
+        file.write_bytes(data)
+        assert app.register.compare([file]).testimonies
+
+    tried(f"witness {kind}", PAPERS[kind](), read)
+
+
+@pytest.mark.parametrize("kind", DOCUMENTS)
+@reads("paper_texts:document", "paper_texts:unpacked")
+def test_a_damaged_document_gives_words_or_none(kind: str) -> None:
+    waiting: list[bytes] = []
+    pages = open_documents(iter(waiting.pop, None))  # one after the other, as the search reads them
+
+    def read(data: bytes) -> None:
+        waiting.append(data)
+        "".join((*next(pages), all_words(data))).encode()
+
+    tried(f"document {kind}", DOCUMENTS[kind](), read)
+
+
+@reads("time_stamps:told")
+def test_a_damaged_time_stamp_gives_its_instant_or_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    stamp = read_stamp(STAMP.read_bytes())
+    assert stamp is not None
+    monkeypatch.setattr("secrets.randbits", lambda _count: stamp.nonce)
+
+    def read(data: bytes) -> None:
+        monkeypatch.setattr("urllib.request.urlopen", lambda *_, **__: io.BytesIO(data))
+        ask_stamp("https://heure.example", stamp.digest)
+
+    tried("time stamp", STAMP.read_bytes(), read)
