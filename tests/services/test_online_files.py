@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shutil
+from datetime import UTC, date
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,7 @@ from secretariat.interchange.shapes import UnreadableFile
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.online.columns import Role
+from secretariat.meetings.voting.rules.online.hours import instants
 from secretariat.meetings.voting.rules.online.lines import SET_ASIDE, Standing
 from secretariat.meetings.voting.rules.online.reading import Hitch, Reading
 from secretariat.meetings.voting.rules.online.sending import Tool, invited, questions_text, voters_text
@@ -204,6 +206,34 @@ def test_the_list_of_another_assembly_is_taken_on_the_users_word_only(held: Onli
     file = file_of("2025-05-12T10:03:10 0001", "2025-05-12T11:03:10 0002")
     assert held.examine(file).hitch is Hitch.ELSEWHERE
     assert held.examine(file, is_confirmed=True).hitch is None
+
+
+@pytest.mark.parametrize(
+    ("cell", "held_on", "today", "meant"),
+    [
+        ("12/05/2026 10:00", date(2026, 12, 10), date(2026, 12, 9), date(2026, 5, 12)),  # last spring's file
+        ("5/12/26 10:00", date(2026, 12, 10), date(2026, 12, 1), date(2026, 5, 12)),  # nobody voted next week
+        ("05/12/2026 10:00", date(2026, 5, 20), date(2026, 5, 20), date(2026, 5, 12)),
+        ("12/05/2026 10:00", date(2026, 12, 5), date(2026, 12, 5), date(2026, 12, 5)),  # a poll in the sitting
+        ("12/05/2026 10:00 AM", date(2026, 12, 10), date(2026, 12, 9), date(2026, 12, 5)),
+        ("12/5/26 10:00", date(2026, 12, 10), date(2026, 12, 9), date(2026, 12, 5)),
+    ],
+)
+def test_day_and_month_of_a_vote_change_places_only_on_a_sign(
+    cell: str, held_on: date, today: date, meant: date
+) -> None:
+    assert [each and each.date() for each in instants((cell,), held_on, today, UTC)] == [meant]
+
+
+def test_a_list_of_members_passes_for_those_who_voted_on_the_users_word_only(held: Online) -> None:
+    members = sample("membres.csv")
+    assert (held.examine(members).hitch, held.examine(members, is_confirmed=True).hitch) == (Hitch.ROLL, None)
+
+
+@pytest.mark.parametrize("tool", Tool)
+def test_the_list_that_was_given_to_a_tool_does_not_come_back_as_those_who_voted(held: Online, tool: Tool) -> None:
+    given = voters_text(tool, invited(held.app.voting.online_ground(held.meeting)))
+    assert held.examine(read(given.encode())).hitch is not None
 
 
 def test_a_result_without_its_questions_is_not_guessed(held: Online) -> None:

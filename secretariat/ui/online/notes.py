@@ -20,6 +20,7 @@ _DOUBTS = {
     Hitch.ELSEWHERE: N_("Is this file of another meeting?"),
     Hitch.ROUND: N_("Is this file of an earlier round?"),
     Hitch.ROOM: N_("Is this file the vote of those who are present?"),
+    Hitch.ROLL: N_("Is this file only a list of members?"),
 }
 
 

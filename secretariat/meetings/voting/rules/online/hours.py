@@ -14,6 +14,7 @@ _HOUR = re.compile(
     r"\D{0,4}(\d{1,2}) ?[:h] ?(\d\d)(?::(\d\d))?[.\d]*\s?([AP]M)?\s?(Z|UTC|GMT)?(?:([-+])(\d{1,2}):?(\d\d)?)?",
     re.IGNORECASE,
 )
+_NOT_FRENCH = re.compile(r"^(\d\d/)?\d/|[AP]M", re.IGNORECASE)  # no zero before a figure, or twelve hours
 
 
 def is_day(cell: str) -> bool:
@@ -22,15 +23,19 @@ def is_day(cell: str) -> bool:
 
 
 @lru_cache(maxsize=2)
-def instants(cells: tuple[str, ...], near: date, zone: tzinfo) -> Sequence[datetime | None]:
+def instants(cells: tuple[str, ...], held_on: date, today: date, zone: tzinfo) -> Sequence[datetime | None]:
     """The instants of a column in ``zone``; None for a cell that tells none.
 
     Whether « 5/12/26 » is in May is one question for all cells: the reading wins that understands most of them, then
-    the one nearest to the day of the meeting.
+    the one without votes still to come, then the one nearest to the meeting. What is written as in France is turned
+    round for the very day of the meeting only: the file of another season must not pass for this one's.
     """
+    may_be_american = any(map(_NOT_FRENCH.search, cells))
 
-    def misfit(found: Sequence[datetime | None]) -> tuple[int, int]:
-        return found.count(None), sum(abs((each.date() - near).days) for each in found if each)
+    def misfit(found: Sequence[datetime | None]) -> tuple[int, bool, int]:
+        days = [each.date() for each in found if each]
+        away = sum(abs((day - held_on).days) for day in days) if may_be_american else held_on not in days
+        return found.count(None), any(day > today for day in days), away
 
     return min(([_instant(cell, is_american, zone) for cell in cells] for is_american in (False, True)), key=misfit)
 

@@ -106,7 +106,9 @@ def read_lines(
     meeting = ground.sitting.meeting
     hour = next(iter(columns.of(Role.TIME)), None)
     cells = tuple(row.cells[hour] for row in file.rows) if hour is not None else ()
-    hours = instants(cells, meeting.held_on, ZoneInfo(meeting.time_zone)) or [None] * len(file.rows)
+    zone = ZoneInfo(meeting.time_zone)
+    today = ground.sitting.now.astimezone(zone).date()
+    hours = instants(cells, meeting.held_on, today, zone) or [None] * len(file.rows)
     needs_hour = hour is not None and (not columns.has_choices or tells_the_end(file.headers[hour]))
     places = {role: columns.of(role) for role in Role}
     nothing: dict[Role, list[str]] = {role: [] for role in Role}

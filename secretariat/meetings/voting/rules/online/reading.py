@@ -7,7 +7,7 @@ import hashlib
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, time
 
 from secretariat.base.errors import Refusal
 from secretariat.base.formats import enumeration, long_date
@@ -19,7 +19,7 @@ from secretariat.meetings.sitting.rules import QuorumNow
 from secretariat.meetings.voting.rules.elections import RoundOutcome
 from secretariat.meetings.voting.rules.electorate import ADVANCE, ways_in_advance
 from secretariat.meetings.voting.rules.online.boxes import Box, fill, put
-from secretariat.meetings.voting.rules.online.columns import WHO, Columns, find_columns
+from secretariat.meetings.voting.rules.online.columns import WHO, Columns, Role, find_columns
 from secretariat.meetings.voting.rules.online.lines import WAITING, Line, Standing, Topics, givers_of, judge, read_lines
 from secretariat.meetings.voting.rules.online.polls import AGAINST, BALLOTS, FOR, Ground, Poll, Taken
 from secretariat.meetings.voting.rules.online.totals import Total, counts_of, disagreement, result_totals, table_totals
@@ -67,6 +67,7 @@ class Hitch(enum.Enum):
     ELSEWHERE = enum.auto()
     ROUND = enum.auto()
     ROOM = enum.auto()
+    ROLL = enum.auto()
     LINES = enum.auto()
     TOTALS = enum.auto()
 
@@ -305,6 +306,8 @@ def _doubt(found: Reading, ground: Ground, answers: Answers) -> None:
     if last is not None and abs((last.date() - ground.sitting.meeting.held_on).days) > _FAR_DAYS:
         said = N_("The last of these votes is of {date}, far from the day of this meeting.")
         found.stop(Hitch.ELSEWHERE, said, date=long_date(last.date()))
+    if _may_be_roll(found, ground):
+        found.stop(Hitch.ROLL, N_("Nothing in it says that they voted. They would be counted as having voted."))
     for box in found.filled:
         poll = box.poll
         is_of_room = found.table is None and not box.voters and ground.is_sitting and poll.seats is None
@@ -314,6 +317,14 @@ def _doubt(found: Reading, ground: Ground, answers: Answers) -> None:
         if poll.round > 1:
             said = N_("These votes would be counted in round {number} of “{name}”.")
             found.stop(Hitch.ROUND, said, number=poll.round, name=poll.name)
+
+
+def _may_be_roll(found: Reading, ground: Ground) -> bool:
+    """Whether a list names most of the electors, without a choice, a tick, an hour or totals to bear it out."""
+    has_hours = any(line.at and line.at.time() != time.min for line in found.lines)
+    is_bare = found.takes_totals and not (has_hours or found.columns.of(Role.VOTED) or found.result)
+    named = {line.party_id for line in found.lines if line.party_id and line.standing is not Standing.ABSENT}
+    return is_bare and 2 * len(named) > len(ground.moment.electors)
 
 
 def _weigh_waiting(found: Reading, ground: Ground) -> None:
