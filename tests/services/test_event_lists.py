@@ -343,3 +343,22 @@ def test_a_promo_code_is_taken_off_once(app: Application) -> None:
 def test_a_negative_line_takes_back_its_options_too(app: Application) -> None:
     lines = (ticket(1, "Luc Roy", "", f"{sign}45,00", lunch=f"{sign}18,00") for sign in ("", "-"))
     assert not planned(app, of_file(workshop(app), HELLOASSO, *lines)).ticked
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("comes", ["with its sale", "in a later whole file", "alone"])
+@pytest.mark.parametrize(
+    ("sold", "back", "left"), [("45,00", "-15,00", 30), ("45,00", "-30,00", 15), ("90,00", "-45,00", 45)]
+)
+def test_a_part_that_is_given_back_is_noted_once_and_costs_nobody_the_place(
+    app: Application, comes: str, sold: str, back: str, left: int
+) -> None:
+    event_id = workshop(app)
+    sale, refund = (ticket(1, "Sophie Évrard", "sophie@caillou.example", amount) for amount in (sold, back))
+    whole, alone = of_file(event_id, HELLOASSO, sale, refund), of_file(event_id, HELLOASSO, refund)
+    if comes != "with its sale":
+        app.tickets.take_list(of_file(event_id, HELLOASSO, sale))
+    take_twice(app, alone if comes == "alone" else whole)
+    row = people(app, event_id)["Sophie Évrard"]
+    assert (row.state, row.price, row.paid) == (RegistrationState.REGISTERED, left, left)
+    assert planned(app, whole).ticked == planned(app, alone).ticked == ()

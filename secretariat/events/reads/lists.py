@@ -129,4 +129,5 @@ def _seat(row: RegistrationRow) -> Seat:
         at_bank=row.paid - paid_of([each for each in row.moneys if not (each.is_at_bank and each.is_online)]),
         by_ticket=by_ticket, ticket=row.ticket, tariff=row.tariff, options=dict(row.options), note=row.note,
         channel=row.channel, registered_on=row.registered_at.date(),
+        refunds=tuple(-each.amount for each in row.moneys if each.amount < ZERO),
     )  # fmt: skip

@@ -44,8 +44,8 @@ class ListLine:
 
     ``email`` may be that of who ordered for several (``is_payers_email``). ``amount`` is what the place was sold for,
     ``extras`` what its options were, by name, before the ``discount``; without an amount a list may say that the price
-    ``is_settled``. An amount that ``is_given_back`` was written with a minus. ``came`` is None where a list does not
-    tell who was there.
+    ``is_settled``. An amount that ``is_given_back`` was written with a minus; where its sale is in the same list,
+    ``kept`` is what stays paid of that. ``came`` is None where a list does not tell who was there.
     """
 
     id: str
@@ -71,16 +71,21 @@ class ListLine:
     is_paid: bool = False
     is_settled: bool = False
     is_given_back: bool = False
+    kept: Decimal = ZERO
     method: PaymentMethod = PaymentMethod.UNKNOWN
     is_online: bool = False
     options: Mapping[str, str] = field(default_factory=dict)
     came: bool | None = None
 
     @property
+    def with_options(self) -> Decimal:
+        """Its amount and those of its options."""
+        return sum(self.extras.values(), self.amount or ZERO)
+
+    @property
     def paid(self) -> Decimal:
         """The money that it says came."""
-        sold = (self.amount or ZERO) + sum(self.extras.values(), ZERO)
-        return max(ZERO, sold - self.discount) if self.is_paid else ZERO
+        return max(ZERO, self.with_options - self.discount) if self.is_paid else ZERO
 
     @property
     def own_email(self) -> str:

@@ -46,7 +46,8 @@ class _Planner:
     def __post_init__(self) -> None:
         for seat in self.ground.seats:
             self._keep(seat)
-        self._ended = {each.line.ticket for each in self.ground.lines if each.line.order is not Order.STANDS}
+        lines = (each.line for each in self.ground.lines)
+        self._ended = {line.ticket for line in lines if line.order is not Order.STANDS and not line.kept}
 
     def standing(self, found: Recognised) -> Step:
         """The step of a line whose order stands."""
@@ -82,6 +83,8 @@ class _Planner:
             return step
         back = seat.by_ticket.get(line.ticket, ZERO) if line.ticket and line.order is Order.REFUNDED else ZERO
         back = max(ZERO, min(back, seat.paid))
+        if line.is_given_back and back and (part := _part_given_back(line, seat, back)) < back:
+            return self._done(_reduced(step, seat, part))
         after = replace(seat, paid=seat.paid - back, by_ticket={**seat.by_ticket, line.ticket: ZERO})
         step = replace(step, seat=seat)
         may_leave = seat.state in _COMING if line.order is Order.DECLINED else seat.state is not _GONE
@@ -207,6 +210,23 @@ def _paying(step: Step, seat: Seat) -> Step:
     seen = min(money, seat.at_bank) if line.is_online else ZERO
     paid = replace(seat, paid=seat.paid + money - seen, at_bank=seat.at_bank - seen, by_ticket=by_ticket)
     return replace(step, seat=paid, money=money)
+
+
+def _part_given_back(line: ListLine, seat: Seat, held: Decimal) -> Decimal:
+    """What a negative line takes of the money ``held`` for its ticket; nothing once that is noted."""
+    if line.kept:
+        return max(ZERO, min(line.with_options, held - line.kept))
+    return ZERO if line.with_options in seat.refunds else line.with_options
+
+
+def _reduced(step: Step, seat: Seat, back: Decimal) -> Step:
+    """The place stays; what is given back comes off its price, unless it was paid too much."""
+    ticket, too_much = step.line.ticket, max(ZERO, seat.paid - seat.price)
+    after = replace(
+        seat, paid=seat.paid - back, price=seat.price - max(ZERO, back - too_much),
+        by_ticket={**seat.by_ticket, ticket: seat.by_ticket[ticket] - back},
+    )  # fmt: skip
+    return replace(step, deed=Deed.UPDATE if back else Deed.ALREADY, seat=after, before=seat, money=-back)
 
 
 def _placed(ground: Ground, steps: Sequence[Step]) -> Plan:

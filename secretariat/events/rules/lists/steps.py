@@ -46,7 +46,7 @@ class Seat:
     """Somebody on the list of an event: a registration (``id``), or one to be. ``key`` tells it from all others.
 
     ``by_ticket`` is the money that was noted for each ticket, ``at_bank`` what of ``paid`` only lines of a ticket site
-    have told so far.
+    have told so far. ``refunds`` are the sums that were given back before this list.
     """
 
     key: object
@@ -59,6 +59,7 @@ class Seat:
     paid: Decimal = ZERO
     at_bank: Decimal = ZERO
     by_ticket: Mapping[str, Decimal] = field(default_factory=dict)
+    refunds: tuple[Decimal, ...] = ()
     ticket: str = ""
     tariff: str = ""
     options: Mapping[str, str] = field(default_factory=dict)

@@ -219,17 +219,21 @@ def _denies(cell: str, beginnings: tuple[str, ...]) -> bool:
 def _netted(lines: Sequence[ListLine]) -> list[ListLine]:
     """A negative line takes back the place that another line sold, or a part of its price."""
     sold: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
-    found = dict(enumerate(lines))
+    found, kept = dict(enumerate(lines)), dict[int, Decimal]()
     for at, line in found.items():
         if line.order is Order.STANDS and line.paid:
             sold[line.ticket, bare(line.name)].append(at)
     for at, back in enumerate(lines):
         if back.is_given_back and back.order is Order.REFUNDED and (same := sold[back.ticket, bare(back.name)]):
-            line, amount = found[same[-1]], sum(found.pop(at).extras.values(), back.amount or ZERO)
-            if amount < line.paid:
-                found[same[-1]] = replace(line, discount=line.discount + amount)
-            else:
+            sale, amount = same[-1], found.pop(at).with_options
+            line = found[sale]
+            kept[sale] = kept.get(sale, line.paid) - amount
+            if kept[sale] <= ZERO:
                 found[same.pop()] = replace(line, order=Order.REFUNDED)
+            elif line.ticket:
+                found[at] = replace(back, kept=kept[sale])
+            else:  # without a ticket, a list only tells what was paid in all
+                found[sale] = replace(line, discount=line.discount + amount)
     return list(found.values())
 
 
@@ -261,7 +265,7 @@ def _told_apart(lines: Sequence[ListLine]) -> list[ListLine]:
         ticket, is_numbered = line.ticket, not line.ticket.endswith("/")
         if ticket and (not is_numbered or len(names_on[ticket]) > 1):
             ticket = f"{ticket.removesuffix('/')}/{bare(line.name)}"
-        seen[ticket] += 1
+        seen[ticket] += not line.kept
         if not is_numbered and seen[ticket] > 1:  # one order, the same name on two places
             ticket += f"+{seen[ticket] - 1}"
         is_shared = len(names_at[line.email.lower()]) > 1 and not _bears(line)
