@@ -63,12 +63,6 @@ def test_check_speaks_to_people_too(run: Run, demo: Path) -> None:
     assert "9\u202f891" in ran.out
 
 
-def test_the_demonstration_is_the_same_for_the_same_day(run: Run, demo: Path, tmp_path: Path) -> None:
-    assert run("demo", tmp_path / "again.secretariat", "--no-window").code == 0
-    lists = [run("--db", file, "members", "list", "--json").out for file in (demo, tmp_path / "again.secretariat")]
-    assert lists[0] == lists[1]
-
-
 def test_a_demonstration_replaces_a_demonstration_and_nothing_else(run: Run, tmp_path: Path) -> None:
     real = tmp_path / "real.secretariat"
     assert run("new", real, "--name", "Vraie association").code == 0
@@ -102,11 +96,15 @@ def test_a_demonstration_that_is_there_is_kept_when_asked(run: Run, demo: Path, 
     assert {"cartes.pdf", "convocations.pdf"} <= {path.name for path in tmp_path.iterdir()}
 
 
-def test_what_an_interrupted_start_left_of_a_demonstration_is_made_anew(run: Run, tmp_path: Path) -> None:
+def test_what_an_interrupted_start_left_is_made_anew_the_same_for_the_same_day(
+    run: Run, demo: Path, tmp_path: Path
+) -> None:
     file = tmp_path / "half.secretariat"
     new_file(file)
     assert run("demo", file, "--keep", "--no-window").code == 0
     assert json.loads(run("--db", file, "check", "--json").out)["members"] == 184
+    lists = [run("--db", each, "members", "list", "--json").out for each in (demo, file)]
+    assert lists[0] == lists[1]
 
 
 def test_the_caledonian_profile_counts_in_francs(run: Run, tmp_path: Path) -> None:

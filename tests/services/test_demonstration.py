@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import io
+import shutil
 from collections import Counter
 from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 from pathlib import Path
-from zoneinfo import ZoneInfo
 
 import pypdf
 import pytest
@@ -32,7 +32,25 @@ from secretariat.seasons.rules.plans import season_to_plan, whole_season
 from secretariat.store.plain import raw_connection
 from secretariat.store.store import Store
 from tests.helpers.reading import pages_of
+from tests.helpers.remembered import made_once
 from tests.services.conftest import NOON
+
+
+def _opened(folders: pytest.TempPathFactory, now: datetime, profile: str = "metropole") -> Iterator[Application]:
+    """A copy of the demonstration of an instant, which is built once whichever processes ask for it."""
+
+    def build(file: Path) -> None:
+        made = Application(Store.create(file, clock=FixedClock(now), actor="A", seat="s"))
+        made.build_demonstration(profile=profile)
+        made.close()
+
+    former = language()
+    set_language("fr")
+    file = shutil.copy(made_once(folders, f"{profile}-{now:%m%d}", build), folders.mktemp(profile))
+    app = Application(Store.open(file, clock=FixedClock(now), actor="A", seat="s"))
+    yield app
+    app.let_go()
+    set_language(former)
 
 
 @pytest.mark.parametrize("profile", ["shown", "caledonian"])
@@ -52,11 +70,7 @@ def test_nobody_holds_more_proxies_than_the_statutes_allow(request: pytest.Fixtu
 
 @pytest.fixture(scope="module")
 def caledonian(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
-    file = tmp_path_factory.mktemp("caledonian") / "demo.secretariat"
-    app = Application(Store.create(file, clock=FixedClock(NOON), actor="A", seat="s"))
-    app.build_demonstration(profile="caledonie")
-    yield app
-    app.close()
+    yield from _opened(tmp_path_factory, NOON, "caledonie")
 
 
 def test_the_caledonian_report_has_its_domains_its_provinces_and_its_francs(caledonian: Application) -> None:
@@ -87,12 +101,7 @@ def test_the_programme_of_any_year_is_whole_and_on_working_days(profile: Profile
 @pytest.fixture(scope="module", params=[(1, 1), (6, 20), (12, 31)], ids=str)
 def any_day(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
     month, day = request.param
-    early = FixedClock(datetime(2027, month, day, 6, tzinfo=ZoneInfo("Europe/Paris")))
-    file = tmp_path_factory.mktemp("day") / "demo.secretariat"
-    app = Application(Store.create(file, clock=early, actor="A", seat="s"))
-    app.build_demonstration()
-    yield app
-    app.close()
+    yield from _opened(tmp_path_factory, NOON.replace(month=month, day=day, hour=6))
 
 
 def test_the_report_in_hand_is_that_of_a_full_year_beside_another(any_day: Application) -> None:
@@ -129,15 +138,7 @@ def test_a_board_sits_and_events_are_to_come_on_any_day(any_day: Application) ->
 @pytest.fixture(scope="module")
 def shown(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
     """The demonstration of 1 June 2027."""
-    today = FixedClock(datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris")))
-    former = language()
-    set_language("fr")
-    file = tmp_path_factory.mktemp("shown") / "demo.secretariat"
-    app = Application(Store.create(file, clock=today, actor="A", seat="s"))
-    app.build_demonstration()
-    yield app
-    app.store.close()
-    set_language(former)
+    yield from _opened(tmp_path_factory, NOON)
 
 
 def test_the_board_has_its_officers_its_thirds_and_its_history(shown: Application) -> None:

@@ -61,7 +61,7 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
         BulkChange(party_ids=tuple(members[name] for name in ("Doyenne", "Perdue")), college_id=second)
     )
     for name, value in (("votes_by_college", True), ("blank_proxies", "to_president")):
-        set_statute(app, MeetingKind.ORDINARY, name, value, date(2020, 1, 1))
+        app.association.set_statute(rule(MeetingKind.ORDINARY, name, value, date(2020, 1, 1)))
     board = app.bodies.save_body(SaveBody(name="Conseil d’administration", kind=BodyKind.BOARD, seats=9))
     choices = {choice.organisation_id: choice for choice in app.bodies.person_choices()}
     app.bodies.save_mandate(
@@ -113,10 +113,8 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
     return meeting, members
 
 
-def set_statute(app: Application, kind: MeetingKind, name: str, value: Any, since: date) -> None:
-    app.association.set_statute(
-        SetStatute(meeting_kind=kind, name=name, value=value, article="art. 99", effective_on=since)
-    )
+def rule(kind: MeetingKind, name: str, value: Any, since: date) -> SetStatute:
+    return SetStatute(meeting_kind=kind, name=name, value=value, article="art. 99", effective_on=since)
 
 
 def picture(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict[str, Any]:
@@ -149,9 +147,11 @@ def picture(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict
 
 def change_statutes(app: Application, _members: dict[str, int]) -> None:
     """Every rule that can be set, set otherwise, as if it had always been so."""
+    held = {kind: app.association.statutes(kind, date(2027, 6, 17)) for kind in MeetingKind}
+    rules = []
     for parameter in PARAMETERS:
         for kind in parameter.kinds:
-            now = getattr(app.association.statutes(kind, date(2027, 6, 17)), parameter.name)
+            now = getattr(held[kind], parameter.name)
             values: dict[ParameterType, Any] = {
                 ParameterType.TEXT: "Une autre clause.",
                 ParameterType.COUNT: (now or 0) + 3 if parameter.type is ParameterType.COUNT else None,
@@ -160,8 +160,9 @@ def change_statutes(app: Application, _members: dict[str, int]) -> None:
                 ParameterType.FRACTION: Fraction(9, 10),
                 ParameterType.WORD: next((word for word in parameter.words if word != now), now),
             }
-            set_statute(app, kind, parameter.name, values[parameter.type], LONG_AGO)
-            set_statute(app, kind, parameter.name, values[parameter.type], date(2021, 1, 1))
+            for since in (LONG_AGO, date(2021, 1, 1)):
+                rules.append(rule(kind, parameter.name, values[parameter.type], since))
+    app.association.set_statute(*rules)
 
 
 def change_dues(app: Application, members: dict[str, int]) -> None:
