@@ -41,8 +41,10 @@ def opinions_entailed(unit: WriteUnit) -> Iterator[str]:
     """A label that is voted down is no refusal yet: the committee votes one in this sitting, or in another."""
     votes = (unit.session.get(Resolution, each) for each in unit.changed(Resolution, "state"))
     rejected = {vote.id: vote.meeting_id for vote in votes if vote and vote.state is ResolutionState.REJECTED}
+    if not rejected:
+        return
     examined = select(Examination.resolution_id).where(Examination.resolution_id.in_(rejected))
-    if not rejected or (vote_id := unit.session.scalar(examined.limit(1))) is None:
+    if (vote_id := unit.session.scalar(examined.limit(1))) is None:
         return
     if unit.get(Meeting, rejected[vote_id]).state in ENDINGS:
         yield _("The project has no opinion now: put it to another sitting in “Labelled projects”.")
