@@ -53,6 +53,7 @@ class Live(QObject):
         self._is_old = read is not None
         # What an action has shown already, faster than by asking: such a change asks nothing.
         self.is_known: Callable[[Changes], bool] = lambda _changes: False
+        self._is_ahead = False  # after such a change, the answer may come from tables that were not read for it
         # A smaller question that brings what is shown up to date after a change, where there is one.
         self.shorter: Callable[[Changes], Callable[[Application], Any] | None] = lambda _changes: None
         self.is_shown: Callable[[], bool] = view.isVisible
@@ -98,7 +99,7 @@ class Live(QObject):
         if app is None or read is None:
             return
         self._drop()
-        self._is_old = False
+        self._is_old = self._is_ahead = False
         asked, tables = self._asked, set(self._tables if shorter else ())
 
         def work(progress: Progress) -> Any:
@@ -140,16 +141,21 @@ class Live(QObject):
             job.cancel()
 
     def _hear(self, changes: Changes) -> None:
-        if self._read is None or self.is_known(changes):
+        if self._read is None:
             return
-        if self._job is not None:
+        if self.is_known(changes):
+            self._is_ahead = True
+        elif self._job is not None:
             self._meanwhile.append(changes)
-        elif changes.outdates(self._tables):
-            self._become_old(None if self._is_old else self.shorter(changes))
+        elif self._is_outdated_by(changes):
+            self._become_old(None if self._is_old or self._is_ahead else self.shorter(changes))
+
+    def _is_outdated_by(self, changes: Changes) -> bool:
+        return self._is_ahead or changes.outdates(self._tables)
 
     def _catch_up(self) -> None:
         meanwhile, self._meanwhile = self._meanwhile, []
-        if any(changes.outdates(self._tables) for changes in meanwhile):
+        if any(map(self._is_outdated_by, meanwhile)):
             self._become_old()
 
     def _become_old(self, shorter: Callable[[Application], Any] | None = None) -> None:

@@ -216,3 +216,17 @@ def test_what_comes_last_is_answered_after_the_list(app: Application, context: U
     _add(app, "Nouvelle")
     settle()
     assert answered == ["list", "count"]
+
+
+def test_what_a_view_has_shown_by_itself_may_lead_to_other_tables(
+    app: Application, context: UiContext, settle: Settle
+) -> None:
+    view = View(context)
+    view.show()
+    view.live.ask(lambda app: _names(app) and [each.name for each in app.members.colleges()], view.answers.append)
+    view.live.is_known = lambda changes: "category" in changes.tables
+    settle()
+    _add(app, "Écoles")
+    app.members.save_college(SaveCollege(name="Territoires"))
+    settle()
+    assert view.answers[-1][-1:] == ["Territoires"]
