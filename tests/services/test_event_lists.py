@@ -362,3 +362,15 @@ def test_a_part_that_is_given_back_is_noted_once_and_costs_nobody_the_place(
     row = people(app, event_id)["Sophie Évrard"]
     assert (row.state, row.price, row.paid) == (RegistrationState.REGISTERED, left, left)
     assert planned(app, whole).ticked == planned(app, alone).ticked == ()
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("way", ["register", "add_walk_in"])
+def test_who_withdrew_and_comes_after_all_has_paid_once(app: Application, way: str) -> None:
+    event_id = workshop(app)
+    app.tickets.take_list(of_file(event_id, HELLOASSO, ticket(1, "Zoé Lenoir", "", "90,00", lunch="18,00")))
+    before = people(app, event_id)["Zoé Lenoir"]
+    app.events.cancel_registration(before.id)
+    assert_undoable(app, lambda: getattr(app.events, way)(Register(event_id=event_id, name="Zoé Lenoir")))
+    (row,) = app.events.sheet(event_id).registrations
+    assert (row.paid, row.left, row.options) == (108, 0, before.options)

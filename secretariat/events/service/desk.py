@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -62,8 +63,7 @@ class RegistrationDesk(Actions):
         with self._store.write(N_("{name} registered")) as unit:
             event = locked(unit, command.event_id)
             _refuse_closed(event)
-            row = _registration(unit, event, command)
-            _refuse_twice(unit, event, row)
+            row = _only_line(unit, event, _registration(unit, event, command))
             if _put_on_list(unit, event, row) is RegistrationState.WAITING:
                 unit.label(N_("{name} put on the waiting list of “{title}”"), name=row.name, title=event.title)
             else:
@@ -75,8 +75,7 @@ class RegistrationDesk(Actions):
         with self._store.write(N_("{name} added at the door")) as unit:
             event = locked(unit, command.event_id)
             _refuse_cancelled(event)
-            row = _registration(unit, event, command)
-            _refuse_twice(unit, event, row)
+            row = _only_line(unit, event, _registration(unit, event, command))
             half_day = signing(unit, event, at)
             row.is_walk_in = True
             row.state = RegistrationState.PRESENT
@@ -240,20 +239,34 @@ def _footing(unit: WriteUnit, event: Event, row: Registration) -> Footing:
 
 
 def _put_on_list(unit: WriteUnit, event: Event, row: Registration) -> RegistrationState:
-    if free_places(event.capacity, reads.states_of(unit.session, event.id)) == 0:
-        row.state = RegistrationState.WAITING
+    is_full = free_places(event.capacity, reads.states_of(unit.session, event.id)) == 0
+    row.state = RegistrationState.WAITING if is_full else RegistrationState.REGISTERED
     return unit.add(row).state
 
 
-def _refuse_twice(unit: WriteUnit, event: Event, row: Registration) -> None:
-    if twin(unit, event, row) is not None:
+def _only_line(unit: WriteUnit, event: Event, row: Registration) -> Registration:
+    """The new line, or the withdrawn one that still holds the person's money. Raises :class:`AlreadyRegistered`."""
+    same = list(_lines_of(unit, event, row))
+    if any(each.state is not RegistrationState.CANCELLED for each in same):
         raise AlreadyRegistered(N_("{name} is already on the list of “{title}”."), name=row.name, title=event.title)
+    former = next((unit.get(Registration, each.id) for each in same if each.paid), None)
+    if former is None:
+        return row
+    former.registered_at, former.is_walk_in = unit.now, False
+    for name in ("person_id", "organisation_id", "organisation_name", "email", "note"):
+        setattr(former, name, getattr(row, name) or getattr(former, name))
+    return former
 
 
 def twin(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:
-    """The same person of the directory, or a guest of the same name and organisation: they are on the list once."""
+    """Another line of the same person that was not withdrawn: people are on the list once."""
+    return next((each for each in _lines_of(unit, event, row) if each.state is not RegistrationState.CANCELLED), None)
+
+
+def _lines_of(unit: WriteUnit, event: Event, row: Registration) -> Iterator[RegistrationRow]:
+    """Of the same person of the directory, or of a guest of the same name and organisation."""
     for other in reads.registration_rows(unit.session, event.id):
-        if other.state is RegistrationState.CANCELLED or other.id == row.id:
+        if other.id == row.id:
             continue
         if row.person_id is not None and other.person_id is not None:
             is_same = other.person_id == row.person_id
@@ -261,8 +274,7 @@ def twin(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | 
             organisations = {bare(row.organisation_name), bare(other.organisation_name)}
             is_same = bare(other.name) == row.folded_name and (len(organisations) == 1 or "" in organisations)
         if is_same:
-            return other
-    return None
+            yield other
 
 
 def _placed(unit: WriteUnit, row: Registration, promoted: tuple[Promoted, ...]) -> Placed:
