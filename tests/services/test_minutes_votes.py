@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, datetime, timedelta
 
 from secretariat.application import Application
@@ -223,3 +224,26 @@ def test_the_vote_by_college_that_fails_says_with_which_score(app: Application, 
     app.voting.proclaim(resolution)
     text = written(app, app.voting.vote_sheet(resolution).resolution.meeting_id)
     assert "est **rejetée** : pondérées par collège, les voix pour font 1/2 (2 voix pour et 2 contre)." in text
+
+
+def test_what_a_lost_quorum_left_unvoted_is_told_after_the_votes_that_had_one(
+    app: Application, clock: FixedClock
+) -> None:
+    room = board_in_session(app, clock)
+    items = (app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=room.meeting, title=each)) for each in "AB")
+    _passed_over, voted = (add_resolution(app, room.meeting, f"Siège {each}", agenda_item_id=each) for each in items)
+    app.voting.open_vote(voted)
+    app.voting.unanimous(voted)
+    app.voting.proclaim(voted)
+    leave(room, clock, at(15, 40), *list(room.people)[5:14])
+    clock.instant = at(15, 50)
+    app.sitting.close_sitting(room.meeting)
+    text = written(app, room.meeting)
+    assert text.index("**adoptée**") < text.rindex("quitte la séance") < text.index("n’étant plus atteint")
+
+
+def test_a_member_without_a_vote_is_named_as_one_with_who_came_for_it(app: Application, clock: FixedClock) -> None:
+    sample = prepare(app)
+    in_session(app, clock, sample.meeting_id, *(sample.members[each] for each in ("Perdue", "Tramontane", "Brume")))
+    app.sitting.close_sitting(sample.meeting_id)
+    assert re.match(r"sans voix : [^,(]*Brume[^,(]* \([^,)]+\)\.", written(app, sample.meeting_id, "sans voix"))

@@ -215,14 +215,12 @@ def _attendance(
     def of(*presences: Presence) -> list[int]:
         return [row.party_id for row in rows if row.presence in presences and row.party_id in voters]
 
-    guests = tuple(
-        Named(text=", ".join(part for part in (row.name, row.title, row.organisation) if part))
-        for row in rows
-        if row.party_id not in voters and row.presence in (Presence.PRESENT, Presence.REMOTE)
-    )
-    if opening is not None:
-        typed = {row.party_id for row in rows if row.presence in (Presence.PRESENT, Presence.REMOTE)}
-        guests += names.all_of(opening.guests.keys() - typed)
+    others = [row for row in rows if row.party_id not in voters and row.presence in (Presence.PRESENT, Presence.REMOTE)]
+    came = {row.party_id for row in sheet.movements}
+    typed = [row for row in others if lists_names or row.party_id not in came]
+    guests = tuple(Named(text=", ".join(filter(None, (row.name, row.title, row.organisation)))) for row in typed)
+    at_door = came.intersection(row.party_id for row in others).union(opening.guests if opening else ())
+    guests += names.all_of(at_door.difference(row.party_id for row in typed))
     if opening is None:
         room, remote = of(Presence.PRESENT), of(Presence.REMOTE)
         represented, pouvoirs = of(Presence.REPRESENTED), _typed_pouvoirs(rows, names)

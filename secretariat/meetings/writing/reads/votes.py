@@ -177,6 +177,8 @@ class Votes:
             if not is_left or when is None:
                 return fact
             quorum, has_new_rule = self._quorums.at(record, when)
+            if quorum is not None and not quorum.is_reached:  # told after the departures that cost the quorum
+                fact = replace(fact, instant=self._in_sitting(when))
             return replace(fact, quorum=quorum, has_new_quorum_rule=has_new_rule)
         figures = Figures.from_json(record.figures)
         rule: MajorityRule = figures.rule
