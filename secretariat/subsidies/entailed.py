@@ -30,6 +30,10 @@ def follow_grants(unit: WriteUnit) -> None:
 
 
 def grants_entailed(unit: WriteUnit) -> Iterator[str]:
-    """Which subsidy received what."""
+    """Which subsidy received what, and what a last payment leaves unpaid."""
     for line, row in unit.session.info.get("grants", ()):
         yield _("{amount} received for “{title}”.", amount=money(line.amount, row.currency), title=row.title)
+    given_up, currency = unit.session.info.get("given_up", (0, ""))
+    if given_up > 0:
+        yield _("{amount} that were granted are no longer awaited. If they are to come, note this one as an advance.",
+                amount=money(given_up, currency))  # fmt: skip

@@ -684,6 +684,15 @@ def test_a_balance_without_its_advance_is_asked_about_and_lowers_nothing(app: Ap
     assert (cautions(app, id_), row(app, id_).funding) == ("", 3000 if is_cut else 9000)
 
 
+def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Application) -> None:
+    spend(app, id_ := granted(app, 9000), "Salles", 10_000)
+    told: list[str] = []
+    app.changes.subscribe(lambda changes: told.extend(changes.entailed))
+    pay(app, id_, 4000)
+    pay(app, id_, 3000, kind=StepKind.BALANCE)
+    assert [plain(each).partition(".")[0] for each in told] == ["2 000,00 € accordés ne sont plus attendus"]
+
+
 def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Application) -> None:
     id_ = granted(app, 12_000, year_from=2027)
     app.subsidies.record_convention(RecordConvention(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from fractions import Fraction
+
 import pytest
 from PySide6.QtCore import Qt
 
-from tests.ui.held_assembly import assembly  # noqa: F401  (fixture)
+from tests.ui.held_assembly import assembly, come, rule  # noqa: F401  (fixture)
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.test_sitting import Held
 
@@ -30,6 +32,7 @@ def test_somebody_without_a_vote_is_offered_a_correction_with_its_reason(assembl
     assembly.key(Qt.Key.Key_Return)
     assert vote_of(assembly, "Brume")
     assert "Cotisation payée à l’entrée" in door.said.detail.text()
+    assert "se saisit dans" in door.said.detail.text()
     assert "Cotisation payée à l’entrée" in assembly.app.history(limit=2)[1].label
     assert assembly.page.live is not None
     assert assembly.people["Brume"] in assembly.page.live.moment.present
@@ -57,6 +60,7 @@ def test_who_came_in_without_a_vote_may_still_pay(assembly: Held) -> None:  # no
     door.correction.record.click()
     assembly.settle()
     assert assembly.app.sitting.moment(assembly.meeting).votes == 2
+    assert assembly.page.live.moment.votes == 2, "the first arrival froze the roll, of which the page had read no line"
     assert not door.correction.isVisible()
 
 
@@ -72,3 +76,9 @@ def test_a_correction_is_given_up_by_escape(assembly: Held, size: tuple[int, int
     assert not door.correction.is_asking
     assert door.arrival.isVisible()
     assert assembly.page.focusWidget() is door.arrival.field
+
+
+def test_who_is_there_without_a_vote_is_said_not_to_count(assembly: Held) -> None:  # noqa: F811
+    rule(assembly, quorum=Fraction(1, 2), quorum_base="roll")
+    come(assembly, "Abeille", "Perdue", "Brume")
+    assert assembly.page.opening.strip.detail.text() == "2 sur 3 requis. 1 présent sans voix n’est pas compté."

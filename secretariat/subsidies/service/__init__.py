@@ -164,7 +164,9 @@ class SubsidiesService(DossierActions, ExpenseActions):
                              left=money(left, row.currency))  # fmt: skip
             unit.label(N_("“{title}”: payment of {amount} recorded"), title=row.title,
                        amount=money(amount, row.currency))  # fmt: skip
-            return unit.save(SubsidyStep, command.id, command, amount=amount, done_on=done_on).id
+            step = unit.save(SubsidyStep, command.id, command, amount=amount, done_on=done_on)
+            unit.session.info["given_up"] = row.funding - self._row(unit, subsidy.id).funding, row.currency
+            return step.id
 
     def remove_instalment(self, step_id: int) -> None:
         """Forget a payment; its line of the bank stays a grant."""

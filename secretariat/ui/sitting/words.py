@@ -210,6 +210,14 @@ def missing_text(quorum: QuorumNow) -> str:
     return _("{counted} of the {threshold} required.", counted=quorum.counted, threshold=quorum.threshold)
 
 
+def uncounted_text(moment: Moment) -> str:
+    """Why there are more people in the room than the quorum counts; empty when there are not."""
+    count = len(moment.guests)
+    said = ngettext("{count} present without a vote is not counted.", "{count} present without a vote are not counted.",
+                    count)  # fmt: skip
+    return said if count else ""
+
+
 def arrival_entails(before: Moment, now: Moment, party_id: int) -> str:
     """What an arrival does to pouvoirs, of which somebody is to be told; mostly nothing."""
     if (holder := now.electors.get(before.represented.get(party_id, 0))) is not None:
