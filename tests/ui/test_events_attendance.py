@@ -90,6 +90,24 @@ def test_the_door_listens_as_long_as_its_window_is_open(
     assert panel.door.phones.button.text() == "Ouvrir la porte"
 
 
+def test_a_place_that_a_telephone_frees_is_said_there_and_once_on_the_computer(
+    screen: Screen, app: Application
+) -> None:
+    event_id = app.events.create_event(draft(starts=time(22), ends=time(23), capacity=1))
+    wrong = app.events.add_walk_in(Register(event_id=event_id, name="Paul Erreur"))
+    app.events.register(Register(event_id=event_id, name="Zoé Attend", email="zoe@quai.example"))
+    window = PhonesWindow(screen.context, app.events.sheet(event_id).row, screen.page)
+    screen.settle()
+    made = gesture("out", person=wrong.registration_id, version=wrong.version)
+    told = exchange(window.door, made, made)["answers"][made["id"]]
+    window.look()
+    window.close()
+    assert (told["tone"], "Zoé Attend" in told["detail"], "@" in told["detail"]) == ("warn", True, False)
+    (notice,) = screen.notices
+    assert (notice.kind, notice.action) == ("warning", "Écrire")
+    assert notice.text.endswith("Zoé Attend · zoe@quai.example")
+
+
 def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
     screen: Screen, hands: Hands, networks: list[tuple[str, str]]
 ) -> None:

@@ -14,6 +14,7 @@ from secretariat.application.door.gestures import Exchange, Malformed, read_exch
 from secretariat.application.door.page import door_page, list_of
 from secretariat.base.errors import EnvironmentFault, NotFound, Refusal
 from secretariat.base.i18n import N_, _
+from secretariat.events.rows import Promoted
 from secretariat.events.rules import EventState
 from secretariat.interchange.web import Answer, WebServer
 from secretariat.store.changes import Changes
@@ -77,6 +78,11 @@ class OpenDoor:
     def phones(self) -> tuple[Phone, ...]:
         """The telephones that opened the link, in the order in which they came."""
         return tuple(self._phones.copy().values())
+
+    def take_promoted(self) -> tuple[Promoted, ...]:
+        """Who received a place through a telephone since this was last asked: they do not know it yet."""
+        waiting = self._desk.promoted  # another thread may add to it meanwhile
+        return tuple(waiting.pop(0) for _each in range(len(waiting)))
 
     def close(self) -> None:
         """Stop listening; the link is worth nothing from now on."""

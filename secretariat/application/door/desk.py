@@ -12,9 +12,9 @@ from secretariat.association.rules.codes import NOT_OURS, CodeRefused, is_code
 from secretariat.base.errors import EnvironmentFault, NotFound, Refusal, StaleRecord
 from secretariat.base.fields import made_from
 from secretariat.base.formats import money, time_text
-from secretariat.base.i18n import N_, _
+from secretariat.base.i18n import N_, _, ngettext
 from secretariat.events.commands import Register
-from secretariat.events.rows import CheckIn, EventSheet
+from secretariat.events.rows import CheckIn, EventSheet, Promoted
 from secretariat.events.service.desk import AlreadyPresent, NotPresent
 from secretariat.store.operations import Operation
 
@@ -49,12 +49,14 @@ class Told:
 class PhoneDesk:
     """Carries out the gestures made at the door of one event, by the services that the window calls.
 
-    ``sheet`` is the event as telephones were last told of it: they touch nobody who is not on it.
+    ``sheet`` is the event as telephones were last told of it: they touch nobody who is not on it. ``promoted`` are
+    those who received a place that a telephone freed, until the computer has said so.
     """
 
     def __init__(self, app: Application, sheet: EventSheet) -> None:
         self._app, self._event_id, self.sheet = app, sheet.row.id, sheet
         self._told: dict[str, Told] = {}
+        self.promoted: list[Promoted] = []
 
     def carry_out(self, gesture: Gesture, device: str, now: datetime) -> Told:
         """Do what a gesture asks unless it was done; the same answer each time. Raises ``EnvironmentFault``."""
@@ -104,7 +106,13 @@ class PhoneDesk:
             placed = self._app.events.undo_check_in(gesture.person, gesture.version)
         except StaleRecord:
             raise Refusal(N_("Somebody else changed this person meanwhile: look at the list.")) from None
-        return Told("ok", _("Check-in of {name} withdrawn", name=placed.name))
+        said = _("Check-in of {name} withdrawn", name=placed.name)
+        if not placed.promoted:
+            return Told("ok", said)
+        self.promoted.extend(placed.promoted)
+        names = ", ".join(each.name for each in placed.promoted)
+        moved = ngettext("The place goes to {names}", "The places go to {names}", len(placed.promoted), names=names)
+        return Told("warn", said, moved)
 
     def _scan(self, gesture: Gesture, at: datetime | None) -> Told:
         """Only a code is looked up: numbers, tried one after the other, would tell the names of all members."""

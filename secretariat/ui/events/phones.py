@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import partial
 
 from PySide6.QtCore import QRect, Qt, QTimer, Signal
 from PySide6.QtGui import QCloseEvent, QGuiApplication, QImage, QKeyEvent, QPainter, QPaintEvent, QShowEvent
@@ -12,14 +13,17 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application.door import OpenDoor
 from secretariat.base.errors import SecretariatError
 from secretariat.base.formats import enumeration, time_text
-from secretariat.base.i18n import _, ngettext
+from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.base.progress import Progress
+from secretariat.directory.places import WritingToGuests
 from secretariat.documents.qr import QUIET_MODULES, qr_code
-from secretariat.events.rows import EventRow
+from secretariat.events.phrases import REGISTRATION
+from secretariat.events.rows import EventRow, Promoted
 from secretariat.interchange.web import is_local
 from secretariat.ui import theme
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.events.said import moved_up
 from secretariat.ui.scans import TakesScans
 from secretariat.ui.widgets.basics import boxed, button, column, label, line, named, row
 from secretariat.ui.widgets.fields import ComboField
@@ -115,6 +119,7 @@ class PhonesWindow(QWidget, TakesScans):
         self.setWindowTitle(_("The door: {title}", title=event.title))
         self._context, self._event = context, event
         self._opening, self._fault = _Opening(), ""
+        self._promoted: list[Promoted] = []
         self._build()
         look = theme.current()
         self.resize(min(look.px(_WIDTH), over.width() - 24), min(look.px(_HEIGHT), over.height() - 24))
@@ -190,11 +195,25 @@ class PhonesWindow(QWidget, TakesScans):
         if found and not self._opening.host:
             self._open()
         self._show()
+        self._say_promoted()
+
+    def _say_promoted(self) -> None:
+        """In the main window, whatever page it shows; a notice replaces the last one, so it names them all."""
+        if self._opening.door is None or not (new := self._opening.door.take_promoted()):
+            return
+        self._promoted += new
+        told, ids = moved_up(self._promoted), tuple(each.registration_id for each in self._promoted if each.email)
+        self._context.notify(
+            f"{self._event.title} · {told.text} · {told.detail}", kind="warning",
+            action=pgettext("mail", "Write") if ids else "",
+            on_action=partial(self._context.go_to, WritingToGuests(self._event.id, REGISTRATION.name, ids)),
+        )  # fmt: skip
 
     def _open(self) -> None:
         """Listen on the network that is chosen, with a new link."""
         app, event_id = self._context.opened, self._event.id
         self._opening.give_up()
+        self._say_promoted()
         opening = self._opening = _Opening(self.network.value() or "")
 
         def work(_progress: Progress) -> str:
@@ -286,6 +305,7 @@ class PhonesWindow(QWidget, TakesScans):
     def closeEvent(self, event: QCloseEvent) -> None:
         self._clock.stop()
         self._opening.give_up()
+        self._say_promoted()
         self.closed.emit(self._event.id)
         self.left.emit()
         super().closeEvent(event)
