@@ -25,6 +25,8 @@ TODAY = date(2027, 6, 1)
     ("la semaine prochaine", "06-07"), ("jeudi de la semaine prochaine", "06-10"), ("en fin de semaine", "06-04"),
     ("fin juin", "06-30"), ("en septembre", "09-01"), ("mi-août", "08-16"), ("le mois prochain", "07-01"),
     ("sous 10 jours", "06-11"), ("début novembre", "11-02"), ("fin juillet", "07-30"), ("le 14 juillet", "07-14"),
+    ("16.12", "12-16"), ("le 3.07", "07-03"), ("le 16.12.2027", "12-16"), ("16-12-27", "12-16"), ("le 2/7", "07-02"),
+    ("15/6", "06-15"), ("vendredi 2/7", "07-02"), ("dès le 2/7", "07-02"),
 ])  # fmt: skip
 def test_a_day_is_read_as_people_say_it(said: str, day: str) -> None:
     assert without_day(f"Rappeler {said}", TODAY) == ("Rappeler", date.fromisoformat(f"2027-{day}"))
@@ -35,6 +37,25 @@ def test_a_day_is_read_as_people_say_it(said: str, day: str) -> None:
 ])  # fmt: skip
 def test_what_is_no_day_to_come_or_the_day_of_something_else_is_not_guessed(said: str) -> None:
     assert without_day(f"Réserver {said}", TODAY) == (f"Réserver {said}", None)
+
+
+@pytest.mark.parametrize("text", [
+    "Rappeler le 06 12 34 56 78", "Rappeler le 06.12.34.56.78", "Rappeler 06/12/34/56/78", "Rappeler le 26 12 34",
+    "Relancer la facture envoyée le 3/11", "Encaisser le chèque reçu jeudi", "Voir le devis daté le 3 novembre",
+    "Vérifier le quorum des 2/3", "Voir la règle des 9/10", "Prévoir 1/2 journée", "Inviter le 1/3 des membres",
+    "Passer voir le 12 rue du Port", "Voir le 3, avenue Foch", "Relire l’article 12.10", "Envoyer 12.10 €",
+    "Rappeler à 10.10", "Voir la facture 2026/12/11", "Voir la pièce n° 12/11", "Préparer le 1er trimestre",
+    "Envoyer le reçu",
+])  # fmt: skip
+def test_figures_that_are_not_the_day_of_a_task_stay_in_its_text(text: str) -> None:
+    assert without_day(text, TODAY) == (text, None)
+    for day in ("demain", "le 2", "avant le 2/6"):
+        assert without_day(f"{text} {day}", TODAY) == (text, date(2027, 6, 2))
+
+
+def test_an_hour_or_a_place_may_follow_a_day() -> None:
+    for said in ("le 2 14h", "le 2 14 h 30", "le 2/6 14:30", "le 2/6 de 9h à 10h", "le 2/6 12 rue Foch"):
+        assert without_day(f"Rappeler {said}", TODAY)[1] == date(2027, 6, 2), said
 
 
 @pytest.mark.parametrize(("note", "tasks"), [

@@ -25,7 +25,25 @@ _BEFORE = r"(?:(?:avant|pour|d'ici(?: a)?|des|vers|a partir d[eu]|au plus tard|o
 _AFTER = r"(?: (?:au plus tard|sans faute))?"
 # « le plan du salon du 25 juin »: that is the day of the fair.
 _OF_SOMETHING = re.compile(rf"\b(?:du|de|au|d'|depuis|of)\s*(?:l[ae] )?(?:{_WEEKDAY} )?$")
-_NO_DAY = r"(?![/.,-]\d| ?(?:h\b|h\d|m²|m2|%|€|euros?\b))"
+# « la facture envoyée le 3/11 »: that is when it left; but « le reçu » is a paper, and « demain » has not passed.
+_HAPPENED = re.compile(
+    r"(?<!\ble )(?<!\bles )(?<!\bun )(?<!\bson )(?<!\bla )(?<!\bdes )\b(?:envoye|recu|emis|remis|transmis|paye|verse"
+    r"|encaisse|depose|signe|date|echu|etabli|rencontre|venu|vu|paru|publie|adopte|decede)e?s? $"
+)
+_MAY_BE_PAST = re.compile(rf"(?:le )?\d|(?:le )?{_WEEKDAY}(?! prochain| de la)|en ")
+# Figures without « le » that go on with others, or are a share, an hour, an amount, the number of something.
+_COUNTED = re.compile(
+    r"(?:\w[/.,-]|\bn° ?|\b(?:a|vers|des|les|aux|une?|no|numero|article|art\.?|page|point|version|salle|note|lot"
+    r"|payer|rembourser|facturer) )$"
+)
+_NO_DAY = r"\b(?![/.,-]\d| ?(?:h\b|h\d|m²|m2|%|€|euros?\b))"
+# « le 06 12 34 56 78 », « le 12 rue du Port », « le 1er trimestre »; then « le 1/3 des membres ».
+_NO_NUMBER = (
+    r"(?!\d+ \d+\b(?! ?h|:)|\d+,? (?:bis|ter|rue|avenue|av|boulevard|bd|chemin|allee|impasse|route|quai|place)\b"
+    r"|1er (?:trimestre|semestre|etage|tour|versement|acompte|prix|adjoint)\b)"
+)
+_NO_SHARE = r"(?!(?:1/[234]|2/3|3/[45]|4/5) (?:des?|du|d'|journee|tarif)\b(?! \d))"
+_FIGURES = r"\d\d?(?:[/.-]\d\d?[/.-](?:20)?\d\d|/\d\d?|\.\d\d)"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,12 +64,22 @@ def day_in(plain: str, today: date) -> SaidDay | None:
     end = 0
     for said, read in sorted(found, key=lambda pair: (pair[0].start(), -pair[0].end())):
         is_part, end = said.start() < end, max(end, said.end())
-        if is_part or _OF_SOMETHING.search(plain[: said.start()]):
+        if is_part or _is_of_something(plain[: said.start()], said[0]):
             continue
         with suppress(WrongDate):
             if (day := read(said, today)) is not None and day >= today:
                 return SaidDay(day, *said.span())
     return None
+
+
+def _is_of_something(before: str, said: str) -> bool:
+    return bool(_OF_SOMETHING.search(before) or (_HAPPENED.search(before) and _MAY_BE_PAST.match(said)))
+
+
+def _figures(said: re.Match[str], today: date) -> date | None:
+    """Without « le » or a day of the week, « 1/2 » and « 3.10 » are numbers."""
+    is_number = re.fullmatch(r"\d/\d|\d\.\d\d|24/7", said[1]) or _COUNTED.search(said.string[: said.start(1)])
+    return None if is_number else _typed(said, today)
 
 
 def _typed(said: re.Match[str], today: date) -> date:
@@ -116,8 +144,9 @@ _READINGS: tuple[tuple[str, Callable[[re.Match[str], date], date | None]], ...] 
     (r"apres[- ]demain", lambda _said, today: today + timedelta(days=2)),
     (r"(?:ce matin|ce soir|cet apres[- ]midi|tout a l'heure)", lambda _said, today: today),
     (rf"(?:le )?((?:{_WEEKDAY} )?\d\d?(?:er)? {_MONTH}(?: 20\d\d)?)", _typed),
-    (rf"(?:le )?((?:{_WEEKDAY} )?\d\d?/\d\d?(?:/(?:20)?\d\d)?)", _typed),
-    (rf"(?:(?:le )?({_WEEKDAY})|le) (\d\d?)(?:er)?\b{_NO_DAY}", _of_month),
+    (rf"(?:le |(?={_WEEKDAY})){_NO_SHARE}((?:{_WEEKDAY} )?{_FIGURES}){_NO_DAY}", _typed),
+    (rf"({_FIGURES}){_NO_DAY}", _figures),
+    (rf"(?:(?:le )?({_WEEKDAY}) |le {_NO_NUMBER})(\d\d?)(?:er)?{_NO_DAY}", _of_month),
     (rf"(?:ce |next )?({_WEEKDAY})( prochain| dernier| passe| de la semaine prochaine)?", _weekday),
     (rf"(?:dans|ds|sous|d'ici|in) (\d\d?|{'|'.join(_COUNTS)}) ({_UNIT})", _later),
     (r"(?:(?:en )?debut de |la )?semaine prochaine|next week", _monday),
