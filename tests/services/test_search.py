@@ -232,10 +232,14 @@ def test_words_beside_a_day_find_what_is_held_that_day(app: Application, caillou
     for title, day in (("Atelier cyber", 14), ("Atelier export", 15), ("Visite du port", 14)):
         held = date(2026, 12, day)
         app.events.create_event(CreateEvent(title=title, starts_on=held, starts=time(9), ends_on=held, ends=time(11)))
-    for typed in ("atelier 14/12", "14/12/26 atelier", "atelier du 14 décembre"):
+    for typed in ("atelier 14/12", "14/12/26 atelier", "atelier du 14 décembre", "atelier 14.12"):
         assert (lines(app, typed), app.search.find(typed).instead) == (["Atelier cyber"], "")
+    for typed in ("15.12", "15.12.2026", "15-12-26"):
+        assert lines(app, typed) == ["Atelier export"]
     minutes(app, date(2026, 1, 8), "La majorité des 2/3 est atteinte.")
     assert lines(app, "majorité 2/3") == ["La majorité des 2/3 est atteinte."]
+    minutes(app, date(2026, 2, 8), "Appeler le 06 12 34 56 78.")
+    assert lines(app, "06.12") == ["Appeler le 06 12 34 56 78."]
 
 
 def test_a_day_beside_words_keeps_its_year(app: Application, caillou: int) -> None:

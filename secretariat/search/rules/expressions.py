@@ -57,9 +57,10 @@ class Expressions:
         if group is Group.PHONES:
             for each in (question.dialled, f"r{question.dialled[::-1]}") if question.dialled else ():
                 yield Fit.NAMED, f'dial: "{each}"*'
-        elif question.day:
-            if group is not Group.MINUTES:  # they would answer with every paragraph
-                yield Fit.IS, self._of_day()
+            return
+        if question.day and group is not Group.MINUTES:  # they would answer with every paragraph
+            yield Fit.IS, self._of_day()
+        if question.day and question.terms[0].is_phrase:  # else it may be a number too
             yield Fit.SAYS, self._all("{title text}", _Reach.WHOLE, is_name)
         else:
             yield from self._named(group) if group in self._held.named else ()

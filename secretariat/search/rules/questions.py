@@ -15,8 +15,8 @@ from secretariat.base.text import fold
 from secretariat.search.rules.words import figures, forms, plurals, tokens
 
 _NUMBER = re.compile(r"\+?[\d ().-]*\d[\d ().-]*(?P<amount>,\d{0,2} ?(?:€|f|euros?)?|€|f|euros?)?")
-_DAY = re.compile(r"(\d{1,2})(?:/(\d{1,2})(?:/(\d{4}|\d\d)?)?|(?:er)? ([a-z]{3,})\.?(?: (\d{4}))?)")
-_DAY_AMONG_WORDS = re.compile(r"\d+(?:/\d+)+|\d+(?:er)? [a-z]+")
+_DAY = re.compile(r"(\d{1,2})(?:[/.-](\d{1,2})(?:[/.-](\d{4}|\d\d)?)?|(?:er)? ([a-z]{3,})\.?(?: (\d{4}))?)")
+_DAY_AMONG_WORDS = re.compile(r"\d+(?:[/.-]\d+)+|\d+(?:er)? [a-z]+")
 _DIALLED_FROM = 4  # figures
 _MOST = 12  # words: a pasted page is searched by its beginning
 
@@ -106,11 +106,14 @@ def question_of(text: str) -> Question:
 @lru_cache(8)
 def _understood(text: str, _language: str) -> Question:
     folded = fold(text)
+    day = _day(folded)
     if number := _NUMBER.fullmatch(folded):
         word = Word(figures(folded), is_open=not number["amount"])
         dialled = word.text if word.is_open and len(word.text) >= _DIALLED_FROM else ""
-        return Question(text=text, terms=(Term((word,)),), typed=(word,), dialled=dialled, is_amount=not word.is_open)
-    if day := _day(folded):
+        term = Term((word,), synonyms=_spellings(*day) if day else ())  # « 06.12 » may be either
+        return Question(text=text, terms=(term,), typed=(word,), dialled=dialled, is_amount=not word.is_open,
+                        day=day[1] if day else ())  # fmt: skip
+    if day:
         said = tuple(Word(each, is_open=False) for each in tokens(full_day_month(day[0])))
         return Question(text=text, terms=(Term(said, is_phrase=True),), typed=said, day=day[1])
     parts = [tokens(part)[:_MOST] for part in folded.split('"')[:_MOST]]
@@ -143,9 +146,11 @@ def _day(folded: str) -> tuple[date, tuple[str, ...]] | None:
 def _days(folded: str) -> list[tuple[Phrase, tuple[Phrase, ...]]]:
     """The words of a text that may be a day, each with its other spellings; « 2/3 » may be a majority too."""
     found = ((written, _day(written)) for written in _DAY_AMONG_WORDS.findall(folded))
-    return [
-        (tuple(tokens(each)), (day[1], (*tokens(full_day_month(day[0])), *day[1][1:]))) for each, day in found if day
-    ]
+    return [(tuple(tokens(each)), _spellings(*day)) for each, day in found if day]
+
+
+def _spellings(day: date, sought: Phrase) -> tuple[Phrase, ...]:
+    return sought, (*tokens(full_day_month(day)), *sought[1:])
 
 
 @cache
