@@ -12,10 +12,10 @@ from secretariat.ui.projects.words import Ask
 from tests.ui.windows import settle
 
 
-def project(window: MainWindow, begins: str) -> ProjectsPage:
-    """The page on the project whose title begins so."""
+def project(window: MainWindow, words: str) -> ProjectsPage:
+    """The page on the project whose title has these words."""
     rows = window.context.opened.projects.projects()
-    window.go_to(OneProject(next(each.id for each in rows if each.title.startswith(begins))))
+    window.go_to(OneProject(next(each.id for each in rows if words in each.title)))
     settle(window)
     page = window.current_page()
     assert isinstance(page, ProjectsPage)

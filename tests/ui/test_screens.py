@@ -211,11 +211,13 @@ def projects_and_objectives(window: MainWindow) -> Iterator[None]:
     yield
 
 
-@pytest.mark.parametrize(
-    "part",
-    [tabs, pledges_and_press, projects_and_objectives, meeting, statutes, sitting, editors, settings, convocations,
-     papers, help_pages, personal_data, search],
-)
+WALKS = (
+    tabs, pledges_and_press, projects_and_objectives, meeting, statutes, sitting, editors, settings, convocations,
+    papers, help_pages, personal_data, search,
+)  # fmt: skip
+
+
+@pytest.mark.parametrize("part", WALKS)
 def test_every_screen_is_whole(
     looked: MainWindow, opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:

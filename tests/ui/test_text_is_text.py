@@ -23,37 +23,27 @@ from PySide6.QtWidgets import (
     QToolTip,
     QWidget,
 )
+from sqlalchemy import String, Text
 
 import secretariat.ui
+from secretariat import bootstrap
+from secretariat.base.settings import Settings
+from secretariat.store.base import Record
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.minutes_text import MinutesText
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.plain import PlainMenu
-from tests.ui import test_screens as screens
-from tests.ui.test_screens import put_away
+from tests.ui.screens import SCREENS, bring_statement
+from tests.ui.test_screens import WALKS, put_away
 from tests.ui.windows import settle
 
 MARKUP = '<img src="{picture}"> <b> & '
-# What people type, as far as it is shown.
-TYPED = {
-    "association": ("short_name", "tagline"),
-    "party": ("name", "first_name", "last_name", "street", "city", "notes", "profession"),
-    "contact": ("function",),
-    "category": ("name",),
-    "signatory": ("name", "title"),
-    "event": ("title", "place", "description", "host"),
-    "registration": ("name", "organisation_name", "note"),
-    "payment": ("bank", "reference", "note"),
-    "meeting": ("title", "room"),
-    "agenda_item": ("title", "details", "presenter"),
-    "resolution": ("title", "text"),
-    "decision": ("text", "responsible"),
-    "attendance": ("name", "organisation"),
-    "roll_line": ("name", "representative"),
-    "body": ("name",),
-    "mandate": ("title",),
-    "meeting_document": ("title",),
-}
+# Every text of every table is taken for typed, those to come too, but what the program reads back.
+READ_BACK = re.compile(
+    r"(journal_\w+|counter|statute_parameter|seal|signed_paper)\.\w+|meeting\.reference"
+    r"|\w+\.(\w*(digest|key|kind|_ids|_table)|time_zone|currency|country|territory|departements?|media_type|fraction"
+    r"|email|address|phone|iban|bic|siret|rna|ape|postcode|number|uid|seat|written_in|paper|layout)"
+)
 
 
 @pytest.fixture(scope="session")
@@ -71,11 +61,15 @@ def demonstration(demonstration: Path, picture: Path, tmp_path_factory: pytest.T
     """The demonstration with markup in everything that people typed."""
     file = tmp_path_factory.mktemp("markup") / "demo.secretariat"
     file.write_bytes(demonstration.read_bytes())
+    app = bootstrap.open_association(str(file), Settings(actor="Camille Morel"))
+    with closing(app.store):
+        bring_statement(app)
     with closing(sqlite3.connect(file)) as connection, connection:
-        for table, columns in TYPED.items():
-            for column in columns:
+        for column in (each for table in Record.metadata.tables.values() for each in table.columns):
+            if type(column.type) in (String, Text) and not READ_BACK.fullmatch(str(column)):
+                name = f'"{column.name}"'
                 connection.execute(
-                    f'UPDATE "{table}" SET "{column}" = ? || "{column}" WHERE "{column}" <> \'\'',
+                    f'UPDATE "{column.table.name}" SET {name} = ? || {name} WHERE {name} <> \'\'',
                     (MARKUP.format(picture=picture),),
                 )
     return file
@@ -104,14 +98,29 @@ def hovered(widget: QWidget, place: QPoint) -> Iterator[QLabel]:
     if QToolTip.isVisible():
         yield from (
             each  # type: ignore[misc]
-            for each in QApplication.allWidgets()
+            for each in QApplication.topLevelWidgets()
             if each.metaObject().className() == "QTipLabel" and each.isVisible()
         )
 
 
-@pytest.mark.parametrize("part", [
-    screens.tabs, screens.meeting, screens.editors, screens.settings, screens.convocations, screens.papers,
-])  # fmt: skip
+def shown_in(widget: QWidget) -> Iterator[QWidget]:
+    """Without a look into the pages that are hidden, nor at the last tooltip, which the next one deletes."""
+    if widget.isVisible() and not widget.inherits("QTipLabel"):
+        yield widget
+        for child in widget.children():
+            if isinstance(child, QWidget) and not child.isWindow():
+                yield from shown_in(child)
+
+
+def places(window: MainWindow) -> Iterator[None]:
+    for way in SCREENS.values():
+        way(window)
+        yield
+        put_away()
+
+
+@pytest.mark.leaves_home
+@pytest.mark.parametrize("part", [*WALKS, places])
 def test_markup_in_what_people_typed_is_shown_as_text(
     opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:
@@ -119,9 +128,7 @@ def test_markup_in_what_people_typed_is_shown_as_text(
     seen = 0
     for _shown in part(opened):
         settle(opened)
-        for widget in QApplication.allWidgets():
-            if not widget.isVisible():
-                continue
+        for widget in [each for window in QApplication.topLevelWidgets() for each in shown_in(window)]:
             if isinstance(widget, QLabel):
                 assert is_plain(widget), widget.text()
                 seen += "<img" in widget.text()
@@ -179,3 +186,11 @@ def test_every_menu_shows_names_as_they_are() -> None:
     sources = Path(secretariat.ui.__file__).parent.rglob("*.py")
     qt = re.compile(r"\bQMenu\(")
     assert {each.name for each in sources if qt.search(each.read_text(encoding="utf-8"))} == {"menus.py"}
+
+
+def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
+    """What is painted makes its own tooltips, where the pointer of a walk does not come."""
+    sources = Path(secretariat.ui.__file__).parent.rglob("*.py")
+    markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
+    found = [each.name for each in sources if markup.search(each.read_text(encoding="utf-8"))]
+    assert found == ["desk_letter.py"], "which reads its own marks of bold"

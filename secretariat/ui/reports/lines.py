@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from html import escape
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
@@ -173,7 +172,7 @@ class FigureLines(QWidget):
 
     def event(self, event: QEvent) -> bool:
         if isinstance(event, QHelpEvent) and (at := self.line_at(QPointF(event.pos()))) >= 0:
-            QToolTip.showText(event.globalPos(), f"<qt>{escape(self.lines[at].said)}</qt>", self)
+            QToolTip.showText(event.globalPos(), self.lines[at].said, self)
             return True
         return super().event(event)
 
