@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from functools import cache, lru_cache
-from typing import Any
+from itertools import accumulate, combinations
+from typing import Any, Generic, TypeVar
+
+T = TypeVar("T")
 
 # Letters that Unicode does not decompose, and signs that users type in several ways.
 _SAME_AS = {
@@ -25,6 +28,8 @@ _WITHIN_WORDS = re.compile(r"[ -~À-ÖØ-öø-ÿŒœ’]*")  # signs none of whi
 _TWICE = re.compile(r"\bassociation (?=association\b)", re.IGNORECASE)
 _GROUPED_FIGURES = re.compile(r"(?<=\d) (?=\d)")
 _TELEPHONE = re.compile(r"(?:\+|00)?(\d[\d ./()-]{6,}\d)", re.ASCII)
+_PART_OF_NAME = re.compile(r'[^ ,;()"_]+')
+_LONGEST_RUN = 4  # words that people write as one
 _DROPPED_CATEGORIES = frozenset({"Mn", "Me", "Cf"})
 
 _LEGAL_FORMS = frozenset((
@@ -111,10 +116,54 @@ def bare(text: str) -> str:
     return text.lower() if text.isascii() and text.isalnum() else bare_folded(fold(text))
 
 
+def name_turns(name: str) -> list[str]:
+    """The :func:`bare` name of a person as it is written, then with each of its other parts first."""
+    parts = [bare_folded(part) for part in _PART_OF_NAME.findall(fold(name))]
+    return list(dict.fromkeys("".join(parts[at:] + parts[:at]) for at in range(len(parts))))
+
+
 def is_same_name(typed: str, name: str) -> bool:
     """Whether both name the same person, whichever of the two names comes first: « guerin hugo » is « Hugo Guérin »."""
-    parts, sought = fold(typed).split(), bare(name)
-    return any(bare_folded(" ".join(parts[at:] + parts[:at])) == sought for at in range(len(parts)))
+    one, other = name_turns(typed), name_turns(name)
+    return bool(one and other) and (one[0] in other or other[0] in one)
+
+
+class Namesakes(Generic[T]):
+    """A list for each name of a person, however it is spelt; empty when it is first asked for.
+
+    No key would do: one that is the same for all turns of a name takes « Lise Martine » for « Élise Martin ».
+    """
+
+    def __init__(self) -> None:
+        self._lists: dict[str, list[T]] = {}
+
+    def __getitem__(self, name: str) -> list[T]:
+        turns = name_turns(name) or [""]
+        return next(filter(None, map(self._lists.get, turns)), None) or self._lists.setdefault(turns[0], [])
+
+    def __iter__(self) -> Iterator[list[T]]:
+        return filter(None, self._lists.values())
+
+
+def word_runs(told: Sequence[str]) -> list[str]:
+    """Each of some :func:`words`, alone and joined to the next ones: « le », « legoff », « goff »."""
+    return [run for at in range(len(told)) for run in accumulate(told[at : at + _LONGEST_RUN])]
+
+
+def is_named_in(name: str, text: str, but: Collection[str] = ()) -> bool:
+    """Whether a text holds all the words of a name ``but`` some, in any order, joined or apart."""
+    parts, there, found = words(name), set(word_runs(words(text))), set[str]()
+    for start, end in combinations(range(len(parts) + 1), 2):
+        if "".join(parts[start:end]) in there:
+            found.update(parts[start:end])
+    telling = {part for part in parts if part not in but}
+    return bool(telling) and telling <= found
+
+
+def begins_name(typed: str, name: str) -> bool:
+    """Whether a name goes on so from one of its words: « legof » and « gof » begin « Gaël Le Goff »."""
+    parts, sought = words(name), bare(typed)
+    return bool(sought) and any("".join(parts[at:]).startswith(sought) for at in range(len(parts)))
 
 
 def bare_folded(folded: str) -> str:

@@ -95,8 +95,8 @@ def _goes_to(word: str) -> ColumnElement[bool]:
     number of a registered letter."""
     person = alias(Party, "person")
     people = select(Contact.organisation_id).join(person, person.id == Contact.person_id)
-    by_name = Party.sort_key.contains(word, autoescape=True) | Message.name.icontains(word, autoescape=True)
-    by_person = Message.party_id.in_(people.where(person.sort_key.contains(word, autoescape=True)))
+    by_name = Party.folded_name.contains(word, autoescape=True) | Message.name.icontains(word, autoescape=True)
+    by_person = Message.party_id.in_(people.where(person.folded_name.contains(word, autoescape=True)))
     by_tracking = (Message.channel == Channel.REGISTERED) & Message.reply.icontains(word, autoescape=True)
     return by_name | by_person | by_tracking | Message.address.icontains(word, autoescape=True)
 

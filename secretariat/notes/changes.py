@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_, _
-from secretariat.base.text import words
+from secretariat.base.text import is_named_in
 from secretariat.members.reads import survivor
 from secretariat.members.records import Contact, Party
 from secretariat.notes.commands import SaveTask
@@ -40,11 +40,11 @@ def mark_tasks_of_dead(unit: WriteUnit, person_id: int) -> None:
 
     None is dropped: money may be owed to the heirs, and an answer to the firm.
     """
-    name, mark = set(words(unit.get(Party, person_id).name)), _("To reconsider after the death:")
+    name, mark = unit.get(Party, person_id).name, _("To reconsider after the death:")
     firms = select(Contact.organisation_id).filter_by(person_id=person_id)
     near = select(Task).where(Task.done_at.is_(None), (Task.party_id == person_id) | Task.party_id.in_(firms))
     for task in unit.session.scalars(near).all():
-        is_theirs = task.party_id == person_id or (name and name.issubset(words(task.text)))
+        is_theirs = task.party_id == person_id or is_named_in(name, task.text)
         if is_theirs and not task.text.startswith(mark) and task.id not in unit.changed(Task, "text"):
             task.text = f"{mark} {task.text}"
     unit.session.flush()

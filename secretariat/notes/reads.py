@@ -6,7 +6,7 @@ from sqlalchemy import ColumnElement, select, union
 from sqlalchemy.orm import Session
 
 from secretariat.base.fields import made_from
-from secretariat.base.text import fold
+from secretariat.base.text import Namesakes, fold
 from secretariat.members.records import Party
 from secretariat.notes.records import Note, PartyFile, Task
 from secretariat.notes.rows import FileRow, NoteRow, TaskRow
@@ -49,4 +49,7 @@ def colleagues(session: Session) -> tuple[str, ...]:
     """Who may be given a task, by name: those who worked in the file lately, and those who have one."""
     lately = select(journal_entry.c.actor).order_by(journal_entry.c.id.desc()).limit(_LATELY).subquery()
     names = session.scalars(union(select(lately.c.actor), select(Task.assignee).where(Task.done_at.is_(None))))
-    return tuple(name for _key, name in sorted({fold(name): name for name in sorted(names) if name}.items()))
+    spellings = Namesakes[str]()
+    for name in filter(None, names):
+        spellings[name].append(name)
+    return tuple(sorted(map(max, spellings), key=fold))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from secretariat.base.text import fold
+from secretariat.base.text import is_same_name
 from secretariat.notes.rules import NoteKind
 
 
@@ -43,7 +43,7 @@ class TaskRow:
 
     def is_for(self, name: str) -> bool:
         """Whether it is that person's, or everybody's."""
-        return fold(self.assignee) in ("", fold(name))
+        return not self.assignee.strip() or is_same_name(self.assignee, name)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date, timedelta
 from typing import Protocol, TypeVar
 
 from secretariat.base.i18n import N_, Labelled
-from secretariat.base.text import bare, sort_name, words
+from secretariat.base.text import Namesakes, bare, sort_name
 
 ASKING = "pledge_request"
 """The kind of the mailing that asks to sign."""
@@ -87,11 +86,11 @@ def lobbying_limit(on: date) -> int:
 
 def busiest(approaches: Iterable[tuple[str, date]], on: date) -> tuple[str, int]:
     """Who made the most approaches in the twelve months that end on a day, and how many; nobody and 0 without any."""
-    by_person = defaultdict(list)
+    by_person = Namesakes[str]()
     for name, day in approaches:
         if (on.year - 1, on.month, on.day) < (day.year, day.month, day.day) and day <= on:
-            by_person[tuple(sorted(words(name)))].append(name)
-    names = max(by_person.values(), key=len, default=[])
+            by_person[name].append(name)
+    names = max(by_person, key=len, default=[])
     return (names[0] if names else ""), len(names)
 
 

@@ -149,6 +149,14 @@ def test_helloasso_is_certain_by_e_mail_and_amount_and_a_ticket_only_once() -> N
     assert [found[id_][0].is_certain for id_ in (1, 2)] == [True, False]
 
 
+@pytest.mark.parametrize("name", ["Fatou N’Dour", "Fatou Ndour", "Awa N’Dour", "Awa Ndour"])
+def test_a_place_is_proposed_however_the_bank_spells_the_name_and_is_never_certain(name: str) -> None:
+    known, called = Known(tickets=[Ticket("", Decimal(15), "Gala", ((7, Decimal(15)),), (name,))]), name.split()[0]
+    for text, count in ((f"{called} NDOUR", 1), (f"N DOUR {called}", 1), (f"{called} NDOURA", 0), ("ALI NDOUR", 0)):
+        found = propose([line(f"VIR SEPA {text}", 15)], known)[1]
+        assert [each.is_certain for each in found if each.shares[0].registration_id] == [False] * count, text
+
+
 def test_what_helloasso_pays_out_is_certain_when_its_payments_add_up_to_it() -> None:
     online = [(MAY - timedelta(days=days), Decimal(amount)) for days, amount in ((50, 70), (9, 300), (3, 45))]
     right, wrong = (first(line("VIR HELLOASSO", amount), online=online) for amount in (345, 340))

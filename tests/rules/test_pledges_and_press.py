@@ -37,6 +37,7 @@ def test_approaches_are_counted_by_person_over_twelve_months() -> None:
     """NET-44"""
     made = [("Léa Ursin", date(2026, 6, 1)), ("Léa Ursin", date(2026, 6, 2)), ("URSIN Lea", DAY), ("Hugo Odin", DAY)]
     assert busiest(made, DAY) == ("Léa Ursin", 2)
+    assert busiest([("Yann Le Goff", DAY), ("Legoff Yann", DAY)], DAY) == ("Yann Le Goff", 2)
     assert busiest([], DAY) == ("", 0)
 
 

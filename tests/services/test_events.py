@@ -215,6 +215,8 @@ def test_a_guest_of_the_same_name_and_house_is_refused(app: Application) -> None
     app.events.register(Register(event_id=event_id, name="Élodie Martin", organisation_name="Ville"))
     with pytest.raises(AlreadyRegistered):
         app.events.register(Register(event_id=event_id, name="elodie  MARTIN", organisation_name="ville"))
+    with pytest.raises(AlreadyRegistered):
+        app.events.add_walk_in(Register(event_id=event_id, name="Martin Élodie"))
     app.events.register(Register(event_id=event_id, name="Élodie Martin", organisation_name="Région"))
     assert [row.price for row in app.events.registrations(event_id)] == [Decimal(20), Decimal(20)]
 

@@ -175,6 +175,7 @@ def test_printed_is_not_posted_and_posted_may_come_back(app: Application) -> Non
     assert [row.id for row in app.outbox.posted_letters("abeille")] == [posted.id]
     app.outbox.record_return(posted.id, ReturnReason.GONE)
     (row,) = app.outbox.mailings("ABEILLE")
+    assert app.outbox.mailings("a’beille") == (row,)
     assert row.letters == {MessageState.RETURNED: 1, MessageState.HANDED: 1}
     app.undo()
     assert states(app.outbox.messages(mailing))["Abeille"] == "posted"

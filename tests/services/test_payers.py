@@ -89,6 +89,8 @@ def test_two_strangers_who_pay_as_much_on_one_day_are_no_double(app: Application
     pay(app, "50", payer="Mme Dupont")
     with pytest.raises(SamePayment):
         pay(app, "50", payer="Mme Dupont")
+    with pytest.raises(SamePayment):
+        pay(app, "50", payer="UNTEL Sarl")
 
 
 def test_a_cheque_that_is_kept_pays_nothing_once_it_is_given_to_dues(app: Application, clock: FixedClock) -> None:

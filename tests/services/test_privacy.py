@@ -144,6 +144,9 @@ def test_guests_of_one_name_are_two_when_their_addresses_are(app: Application) -
     for day, email in enumerate(("a@example.org", "b@example.org", "A@example.org"), start=1):
         app.events.register(Register(event_id=an_event(app, date(2027, 3, day)), name=GUEST, email=email))
     assert sorted(len(each.registration_ids) for each in app.privacy.people()) == [1, 2]
+    for day, name in enumerate(("Maëlle Le Bihan", "Maelle Lebihan", "LEBIHAN, Maëlle"), start=4):
+        app.events.register(Register(event_id=an_event(app, date(2027, 3, day)), name=name, email="m@example.org"))
+    assert sorted(len(each.registration_ids) for each in app.privacy.people()) == [1, 2, 3]
 
 
 def test_a_request_is_due_in_one_month_or_in_three(app: Application) -> None:

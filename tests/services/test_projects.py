@@ -78,6 +78,9 @@ def test_nobody_reads_a_project_that_his_firm_is_in(app: Application, committee:
     with pytest.raises(Invalid, match="Alix Renard est rapporteur"):
         app.projects.save_project(committee.command(partners=("Alizé",), project_id=project))
     assert app.projects.project(project).partners == ("Cierzo",)
+    for outsider in ("Belle Rive", "Belle-Rive"):
+        app.projects.save_project(committee.command(partners=("Du-Na", outsider), project_id=project))
+        assert set(app.projects.project(project).partners) == {"Duna", outsider}
 
 
 def test_other_rules_hold_for_the_projects_without_marks(app: Application, committee: Committee) -> None:

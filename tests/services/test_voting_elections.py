@@ -215,6 +215,11 @@ def test_candidates_stand_once_and_no_longer_change_after_the_first_round(app: A
     hugo, léa = stand(room, election, "Hugo", "Léa")
     with pytest.raises(StandsAlready):
         stand(room, election, "Hugo")
+    awa = app.voting.save_candidate(SaveCandidate(election_id=election, name="Awa N’Diaye"))
+    for name in ("Awa N'Diaye", "NDIAYE Awa"):
+        with pytest.raises(StandsAlready):
+            app.voting.save_candidate(SaveCandidate(election_id=election, name=name))
+    app.voting.withdraw_candidate(awa)
     assert_undoable(app, lambda: app.voting.withdraw_candidate(hugo))
     with pytest.raises(WrongStep):
         app.voting.withdraw_candidate(hugo)

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from secretariat.bank.rules import COMMON
 from secretariat.bank.rules.kinds import Heading
 from secretariat.bank.rules.known import Member, Movement
-from secretariat.base.text import fold, sort_name, words
+from secretariat.base.text import fold, is_named_in, sort_name, words
 from secretariat.dues.rules import PaymentMethod
 
 WHOLE, CUT, PERSON, PARTLY = 86, 84, 82, 60
@@ -114,8 +114,7 @@ class Said:
 
     def names(self, payer: str) -> bool:
         """Whether all the words that tell who a payer is are in the line."""
-        telling = {word for word in words(sort_name(payer)) if word not in _IDLE}
-        return bool(telling) and telling.issubset(self.words)
+        return is_named_in(sort_name(payer), self.folded, _IDLE)
 
 
 class Naming(NamedTuple):

@@ -12,7 +12,7 @@ from secretariat.bank.rules.owing import NEAR
 from secretariat.bank.rules.proposals import PROBABLE, About, Clue, Proof, Proposal, Share, classed, named_clue
 from secretariat.bank.rules.texts import BOUNCED, TICKET, Said, mark, means_in
 from secretariat.base.i18n import N_
-from secretariat.base.text import sort_name, words
+from secretariat.base.text import is_same_name, sort_name, word_runs, words
 from secretariat.dues.rules import PaymentMethod
 
 _ORDERED, _POSSIBLE = 90, 50
@@ -37,7 +37,10 @@ class Tickets:
             if ticket.email:
                 self._ordered[mark(ticket.email), ticket.price].append(ticket)
             for name in ticket.names:
-                self._named[max(words(sort_name(name)), key=len, default=""), ticket.price].append((name, ticket))
+                parts = words(sort_name(name))
+                for run in word_runs(parts):
+                    if max(parts, key=len) in run:
+                        self._named[run, ticket.price].append((name, ticket))
 
     def take_sold(self, line: Movement) -> Proposal | None:
         """The place whose ticket a line names, or refunds; no later line is given it."""
@@ -60,19 +63,19 @@ class Tickets:
         line = said.line
         if line.is_online:
             for ticket in self._ordered.get((mark(line.email), line.amount), ()):
-                if ticket_of(line) and {*words(line.payer)} not in ({*words(name)} for name in ticket.names):
+                if ticket_of(line) and not any(is_same_name(line.payer, name) for name in ticket.names):
                     continue  # the address is that of who ordered, perhaps for somebody else
                 clue = Clue(About.PAYER, "for", N_("is registered, at this price"))
                 yield Proposal(_shares(ticket), _ORDERED, (clue,), Proof.TICKET)
             return
         if self._handed:
             yield from self._deposits(said)
-        for word in dict.fromkeys(said.words):
-            for name, ticket in self._named.get((word, line.amount), ()):
-                if said.names(name):
-                    owed = N_("what {name} has to pay for it") if line.amount > 0 else N_("what {name} is to get back")
-                    whose = Clue(About.AMOUNT, "for", owed, {"name": ticket.names[0]})
-                    yield Proposal(_shares(ticket), PROBABLE, (named_clue(name), whose))
+        runs = word_runs(said.words) if self._named else ()
+        for name, ticket in dict.fromkeys(each for run in runs for each in self._named.get((run, line.amount), ())):
+            if said.names(name):
+                owed = N_("what {name} has to pay for it") if line.amount > 0 else N_("what {name} is to get back")
+                whose = Clue(About.AMOUNT, "for", owed, {"name": ticket.names[0]})
+                yield Proposal(_shares(ticket), PROBABLE, (named_clue(name), whose))
 
     def _deposits(self, said: Said) -> Iterator[Proposal]:
         """What was handed over for places, alone or brought with a slip of dues; or a cheque that goes out."""

@@ -10,7 +10,7 @@ from secretariat.base.errors import Refusal
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
 from secretariat.base.money import Currency
-from secretariat.base.text import bare
+from secretariat.base.text import bare, is_same_name
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.reads.ledger import is_kept
 from secretariat.dues.reads.payments import kept_parts
@@ -32,7 +32,7 @@ def refuse_same(unit: WriteUnit, command: RecordPayment, currency: Currency, but
     """Raise :class:`SameCheque` or :class:`SamePayment`, for any payment that stands ``but`` the one of this id."""
     standing = select(Payment).where(Payment.cancelled_on.is_(None), Payment.id != but).order_by(Payment.id)
     same: ColumnElement[bool] = (Payment.paid_on == command.paid_on) & (Payment.amount == command.amount)
-    by_same = Payment.party_id == command.party_id if command.party_id else Payment.payer == command.payer
+    by_same = Payment.party_id == command.party_id if command.party_id else _by_stranger(unit, command.payer)
     if command.cheque_number:
         # Two cheques of one day are two payments; one cheque is one, whatever the day and the amount that were typed.
         is_numbered = Payment.cheque_number != ""
@@ -53,6 +53,11 @@ def refuse_same(unit: WriteUnit, command: RecordPayment, currency: Currency, but
             date=short_date(found.paid_on),
             number=found.number,
         )
+
+
+def _by_stranger(unit: WriteUnit, name: str) -> ColumnElement[bool]:
+    typed = unit.session.scalars(select(Payment.payer).distinct())
+    return Payment.payer.in_([name, *(each for each in typed if is_same_name(name, each))])
 
 
 def beside_kept(

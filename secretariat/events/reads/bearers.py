@@ -13,7 +13,7 @@ from secretariat.association.rules.codes import is_card_number, member_numbers
 from secretariat.base.errors import NotFound
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
-from secretariat.base.text import bare
+from secretariat.base.text import is_same_name
 from secretariat.events import reads
 from secretariat.events.rows import Bearer, EventRow, PersonChoice
 from secretariat.events.rules import RegistrationState
@@ -48,7 +48,7 @@ def bearer(session: Session, event: EventRow, text: str, today: date) -> Bearer 
     ]
     if holder is not None:
         people = (holder,)
-        rows = [row for row in rows if row.person_id == holder.person_id or bare(row.name) == bare(holder.name)]
+        rows = [row for row in rows if row.person_id == holder.person_id or is_same_name(row.name, holder.name)]
     return Bearer(
         name=party.name if holder is None else holder.name,
         organisation_name="" if holder is None else party.name,

@@ -12,7 +12,7 @@ from secretariat.base.errors import NotFound, Refusal
 from secretariat.base.fields import made_from
 from secretariat.base.formats import time_text
 from secretariat.base.i18n import N_
-from secretariat.base.text import as_name, bare, squeeze
+from secretariat.base.text import as_name, bare, is_same_name, squeeze
 from secretariat.events import reads
 from secretariat.events.commands import Register
 from secretariat.events.reads.tickets import footing_of, moneys, prices_of
@@ -272,7 +272,7 @@ def _lines_of(unit: WriteUnit, event: Event, row: Registration) -> Iterator[Regi
             is_same = other.person_id == row.person_id
         else:
             organisations = {bare(row.organisation_name), bare(other.organisation_name)}
-            is_same = bare(other.name) == row.folded_name and (len(organisations) == 1 or "" in organisations)
+            is_same = is_same_name(other.name, row.name) and (len(organisations) == 1 or "" in organisations)
         if is_same:
             yield other
 

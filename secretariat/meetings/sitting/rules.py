@@ -9,7 +9,7 @@ from datetime import datetime
 
 from secretariat.association.rules import QuorumBase, Statutes
 from secretariat.base.i18n import N_
-from secretariat.base.text import fold
+from secretariat.base.text import is_same_name
 from secretariat.meetings.proxies.rules import Desk, JudgedProxy, Pouvoir, Stay, judge
 from secretariat.meetings.rules import Presence, QuorumFigures, Reason
 
@@ -84,11 +84,11 @@ class Officers:
         if self.chair_id is not None and other.chair_id is not None:
             return self.chair_id != other.chair_id
         is_told = (self.chair_id is not None or self.chaired_by) and (other.chair_id is not None or other.chaired_by)
-        return bool(is_told) and fold(self.chaired_by) != fold(other.chaired_by)
+        return bool(is_told) and not is_same_name(self.chaired_by, other.chaired_by)
 
     def is_secretary_replaced_by(self, other: Officers) -> bool:
         """The same of who keeps the minutes."""
-        return bool(self.secretary and other.secretary) and fold(self.secretary) != fold(other.secretary)
+        return bool(self.secretary and other.secretary) and not is_same_name(self.secretary, other.secretary)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

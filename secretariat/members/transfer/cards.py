@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import chain
 
 from secretariat.base.i18n import _
-from secretariat.base.text import fold
+from secretariat.base.text import bare
 from secretariat.interchange.tables import Row, Table
 from secretariat.interchange.vcards import Reached, VCard
 from secretariat.members.transfer.fields import BY_KEY, CONTACTS, extra_header, header_of
@@ -26,7 +26,7 @@ def cards_table(cards: Sequence[VCard]) -> Table:
     groups: dict[object, list[VCard]] = {}
     first: dict[object, int] = {}
     for rank, card in enumerate(cards, start=1):
-        key: object = (fold(card.organization), dict(card.own).get("number")) if card.organization else rank
+        key: object = (bare(card.organization), dict(card.own).get("number")) if card.organization else rank
         groups.setdefault(key, []).append(card)
         first.setdefault(key, rank)
     lines = {key: cells_of(group) for key, group in groups.items()}

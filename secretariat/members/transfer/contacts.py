@@ -9,7 +9,7 @@ from typing import Any
 
 from secretariat.base import formats
 from secretariat.base.i18n import _
-from secretariat.base.text import fold, is_same_name, words
+from secretariat.base.text import bare, fold, is_named_in, is_same_name, words
 from secretariat.members.commands import NewContact
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import (
@@ -52,8 +52,8 @@ def compare_contact(change: Change, contact: NewContact, with_roles: bool) -> No
     row = _contact_row(contact, people) or _renamed(change, contact)
     is_called_anew = row is None and not change.was_said(contact.name) and not change.only_fills
     if is_called_anew and contact.email and contact.first_name:  # a family name that is put right, or a marriage
-        same = (contact.email.lower(), fold(contact.first_name))
-        row = next((each for each in people if (each.email.lower(), fold(each.first_name)) == same), None)
+        same = (contact.email.lower(), bare(contact.first_name))
+        row = next((each for each in people if (each.email.lower(), bare(each.first_name)) == same), None)
     if row is None and change.was_said(contact.name):
         told = _("{field}: “{after}” is not put back, somebody erased it.", field=_("Contact"), after=contact.name)
         change.warnings.append(told)
@@ -104,9 +104,13 @@ def _renamed(change: Change, contact: NewContact) -> ContactRow | None:
 
 def _called_shortly(name: str, people: Sequence[ContactRow]) -> ContactRow | None:
     """The only one who may be meant by « Guérin P. » or « M. Guérin », whose whole name somebody filled in since."""
-    short = set(words(name))
-    found = [row for row in people if short <= {*(whole := words(row.name)), *(word[0] for word in whole)}]
+    found = [row for row in people if _is_short_for(name, row.name)]
     return found[0] if len(found) == 1 else None
+
+
+def _is_short_for(short: str, name: str) -> bool:
+    initials = {word[0] for word in words(name)}
+    return initials.issuperset(words(short)) or is_named_in(short, name, initials)
 
 
 def _speaker(people: Sequence[ContactRow]) -> ContactRow | None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from secretariat.base.i18n import N_, Labelled
-from secretariat.base.text import fold, is_same_name
+from secretariat.base.text import bare, is_same_name
 
 LONGEST_NOTE, LONGEST_TASK = 20_000, 200  # letters
 
@@ -41,5 +41,5 @@ class SaidTask:
 def colleague_named(typed: str, colleagues: Sequence[str]) -> str:
     """The one colleague who has this name, or this first name; nothing where none has it, or several."""
     whole = [name for name in colleagues if typed and is_same_name(typed, name)]
-    found = whole or [name for name in colleagues if typed and fold(name).partition(" ")[0] == fold(typed)]
+    found = whole or [name for name in colleagues if typed and bare(name.partition(" ")[0]) == bare(typed)]
     return found[0] if len(found) == 1 else ""

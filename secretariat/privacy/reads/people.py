@@ -6,7 +6,6 @@ the same name is the same person where the e-mail address is the same, or where 
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date
@@ -18,7 +17,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.reads import time_zone
 from secretariat.base.i18n import N_, Reason
-from secretariat.base.text import fold, words
+from secretariat.base.text import Namesakes, fold
 from secretariat.bodies.records import Body, HoursGiven, Mandate
 from secretariat.bodies.rules import BodyKind, last_day
 from secretariat.dues.reads.debts import debts
@@ -99,7 +98,7 @@ class _People:
     def __init__(self, session: Session, today: date) -> None:
         self._session, self._today, self._zone = session, today, ZoneInfo(time_zone(session))
         self._by_party: dict[int, _Known] = {}
-        self._by_name: defaultdict[tuple[str, ...], list[_Known]] = defaultdict(list)
+        self._by_name = Namesakes[_Known]()
         self._firms: dict[int, str] = {}
         erased = session.execute(select(Erasure.party_id, func.max(Erasure.erased_on)).group_by(Erasure.party_id))
         self._erased = {party_id: on for party_id, on in erased if party_id}
@@ -113,7 +112,7 @@ class _People:
         self._deleted()
         self._dealings()
         self._reprieves()
-        known = [each for same in self._by_name.values() for each in same]
+        known = [each for same in self._by_name for each in same]
         undated = [each for each in known if not each.is_still and set(each.ties.values()) <= {date.min}]
         made = made_at(self._session, Party.__tablename__, [each.id for each in undated])
         for each in undated:  # nothing tells since when: it is not before the record was made
@@ -139,7 +138,7 @@ class _People:
                 known = _Known(id=row.id, name=row.name, sort_key=row.sort_key, party_ids={row.id})
                 known.emails += filter(None, [row.email.casefold()])
                 self._by_party[row.id] = known
-                self._by_name[_name_key(row.name)].append(known)
+                self._by_name[row.name].append(known)
         for absorbed_id, kept_id in kept.items():
             if kept_id in self._by_party:
                 self._by_party[absorbed_id] = self._by_party[kept_id]
@@ -261,7 +260,7 @@ class _People:
 
     def _reprieves(self) -> None:
         for row in self._session.scalars(select(Reprieve).order_by(Reprieve.until)):
-            same = self._by_name.get(_name_key(row.name), []) if row.party_id is None else []
+            same = self._by_name[row.name] if row.party_id is None else []
             known = self._by_party.get(row.party_id or 0) or _chosen(same, row.email)
             if known is not None:
                 known.reprieve = row
@@ -288,7 +287,7 @@ class _People:
 
     def _same(self, key: int, name: str, email: str) -> _Known:
         """Who bears this name and address, or a new person."""
-        same, email = self._by_name[_name_key(name)], email.casefold()
+        same, email = self._by_name[name], email.casefold()
         known = _chosen(same, email)
         if known is None:
             parts = split_full_name(name)
@@ -297,10 +296,6 @@ class _People:
         if email and email not in known.emails:
             known.emails.append(email)
         return known
-
-
-def _name_key(name: str) -> tuple[str, ...]:
-    return tuple(sorted(words(name)))
 
 
 def _chosen(same: list[_Known], email: str) -> _Known | None:

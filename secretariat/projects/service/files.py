@@ -12,7 +12,7 @@ from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.formats import date_text
 from secretariat.base.i18n import N_
 from secretariat.base.money import check_amount, currency
-from secretariat.base.text import bare, fold, squeeze
+from secretariat.base.text import bare, squeeze
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.members.reads import present_memberships
 from secretariat.members.records import Membership, Party
@@ -65,11 +65,10 @@ class FileActions(Actions):
             unit.get(Party, command.carrier_id)
             _refuse_amounts(unit, command, "budget", "asked")
             before = row_of(unit, command.project_id) if command.project_id else None
-            if before is not None:
-                _refuse_settled(before, command)
+            is_settled = before is not None and _refuse_settled(before, command)
             received_on = command.received_on or (before.received_on if before else self._today(unit))
             project = unit.save(Project, command.project_id, command, received_on=received_on)
-            _keep_partners(unit, project, command.partners)
+            _keep_partners(unit, project, command.partners, is_settled=is_settled)
             tied = tied_people(unit.session, project, self._today(unit))
             if before is not None:
                 _refuse_tied(before, tied)
@@ -200,25 +199,29 @@ class FileActions(Actions):
             unit.delete(project)
 
 
-def _refuse_settled(before: ProjectRow, command: SaveProject) -> None:
-    """The letter and the attestation name what the minutes name. Told of its adjournment, a project may be reworked."""
+def _refuse_settled(before: ProjectRow, command: SaveProject) -> bool:
+    """The letter and the attestation name what the minutes name. Told of its adjournment, a project may be reworked.
+
+    Tells whether it is settled.
+    """
     put = before.current
     if put is None or put.state not in (ResolutionState.OPEN, ResolutionState.ADOPTED):
-        return
+        return False
     changed = {key for key in Project.announced() if getattr(before, key) != getattr(command, key)}
-    if set(map(fold, before.partners)) != set(map(fold, command.partners)):
+    if set(map(bare, before.partners)) != set(map(bare, command.partners)):
         changed.add("partners")
     if put.is_label and put.number:
         said = Refusal(N_("Attestation {number} says this: it no longer changes. For another call, present the project"
                           " again."), number=put.number)  # fmt: skip
     elif put.opinion is Opinion.ADJOURNED and put.is_written:
-        return
+        return False
     else:
         said = Refusal(N_("The committee voted on this: to change it, present the project again."))
         amended = (key for key in ("title", "call_title") if bare(getattr(before, key)) not in bare(put.voted_text))
         changed -= {"closes_on", *amended}
     if changed:
         raise Invalid(dict.fromkeys(sorted(changed), said))
+    return True
 
 
 def _refuse_tied(before: ProjectRow, tied: dict[int, tuple[str, bool]]) -> None:
@@ -240,19 +243,21 @@ def _refuse_amounts(unit: WriteUnit, command: object, *names: str) -> None:
             raise Invalid({name: refusal}) from refusal
 
 
-def _keep_partners(unit: WriteUnit, project: Project, names: tuple[str, ...]) -> None:
-    """A name that one record alone bears is that record; those who stay are left as they are."""
-    typed = {fold(squeeze(name)): squeeze(name) for name in names if name.strip()}
+def _keep_partners(unit: WriteUnit, project: Project, names: tuple[str, ...], *, is_settled: bool) -> None:
+    """A name that one record alone bears is that record; others may be spelt anew until the project is settled."""
+    typed = {bare(name): squeeze(name) for name in names if name.strip()}
     is_changed = False
     for each in records_with(unit.session, ProjectPartner.project_id, project.id):
         name = unit.get(Party, each.party_id).name if each.party_id else each.name
-        if typed.pop(fold(name), None) is None or each.party_id == project.carrier_id:
+        if (spelt := typed.pop(bare(name), None)) is None or each.party_id == project.carrier_id:
             unit.delete(each)
             is_changed = True
+        elif spelt != name and not (each.party_id or is_settled):
+            each.name, is_changed = spelt, True
     bearers = defaultdict(list)
     query = select(Party.id, Party.name).where(Party.id.in_(present_memberships(Membership.party_id)))
     for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))) if typed else ():
-        bearers[fold(name)].append(party_id)
+        bearers[bare(name)].append(party_id)
     for key, name in typed.items():
         bearer = bearers[key][0] if len(bearers[key]) == 1 else None
         if bearer != project.carrier_id:

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.association.rules.codes import begins_code, is_code
 from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.base.text import fold, search_key, words
+from secretariat.base.text import begins_name, search_key
 from secretariat.meetings.commands import RecordPresence
 from secretariat.meetings.rows import AttendanceRow, MeetingSheet
 from secretariat.meetings.rules import PRESENCE_LABELS, Presence
@@ -184,7 +184,7 @@ class AttendanceView(MeetingPart, TakesScans):
 
     def _begins_name(self, text: str) -> bool:
         names = (f"{line.row.name} {line.row.organisation}" for line in self.model.rows)
-        return begins_code(text) or any(word.startswith(fold(text)) for name in names for word in words(name))
+        return begins_code(text) or any(begins_name(text, name) for name in names)
 
     def _look_for(self, text: str) -> None:
         self.search.take_focus()

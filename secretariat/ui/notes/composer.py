@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import accumulate, dropwhile
 from typing import Any
 
 from PySide6.QtCore import QRect, Qt, Signal
@@ -12,7 +13,7 @@ from PySide6.QtWidgets import QLabel, QPlainTextEdit, QWidget
 from secretariat.base import formats
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.base.i18n import _, pgettext
-from secretariat.base.text import fold, words
+from secretariat.base.text import bare, words
 from secretariat.directory.places import NotingCall
 from secretariat.members.rows import ContactRow
 from secretariat.notes.commands import AddNote, SaveTask
@@ -304,8 +305,10 @@ class Composer(Panel):
         """Who was chosen; else the one whose name begins the note; else, of a call, the only contact."""
         if self._chosen is not None:
             return next((each for each in self._contacts if each.person_id == self._chosen), None)
-        first = [word for word in words(text[:60]) if word not in ("m", "mme", "monsieur", "madame")][:1]
-        found = [each for each in self._contacts if first and first[0] in (fold(each.first_name), fold(each.last_name))]
+        told = words(text[:60])
+        called = dropwhile(("m", "mme", "monsieur", "madame").__contains__, told)
+        first = {*accumulate(told), *accumulate(called)}  # the « M » of « M’Bappé » is no civility
+        found = [each for each in self._contacts if first & {bare(each.first_name), bare(each.last_name)}]
         if not found and self.kinds.current() != NoteKind.NOTE:
             found = list(self._contacts)
         return found[0] if len(found) == 1 else None

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
 from secretariat.base.dates import Tense
 from secretariat.base.formats import NOTHING, phone
 from secretariat.base.i18n import _, labels
+from secretariat.base.text import bare
 from secretariat.press.commands import SaveCoverage, SavePressContact, SaveRelease
 from secretariat.press.rows import CoverageRow, PressContactRow, ReleaseRow, ReleaseStart
 from secretariat.press.rules import ContactKind
@@ -102,7 +103,7 @@ def contact_form(context: UiContext, row: PressContactRow | None, known: Sequenc
     form.set_values(values)
 
     def follow() -> None:
-        if same := next((each for each in known if each.medium == medium.text().strip()), None):
+        if same := next((each for each in known if bare(each.medium) == bare(medium.text())), None):
             area.setText(area.text() or same.area)
             rhythm.setText(rhythm.text() or same.rhythm)
 

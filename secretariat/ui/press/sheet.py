@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from secretariat.base.formats import date_text, phone, short_date
 from secretariat.base.i18n import _
+from secretariat.base.text import is_same_name
 from secretariat.press.phrases import coverage_words, embargo_words, unapproved_words
 from secretariat.press.rows import CoverageRow, PressContactRow, ReleaseRow
 from secretariat.ui.draw import PillSpec
@@ -46,7 +47,7 @@ def told_contact(contact: PressContactRow, coverage: Sequence[CoverageRow]) -> T
         (_("Contact details"), "\n".join(filter(None, (contact.email, contact.phone and phone(contact.phone))))),
         (_("Subjects followed"), contact.subjects), (_("Rhythm and closing"), contact.rhythm),
         (_("Last exchange"), f"{date_text(contact.last_on)}\n{stale}".strip()),
-        _articles([each for each in coverage if contact.name and each.author == contact.name]),
+        _articles([each for each in coverage if is_same_name(each.author, contact.name)]),
     ))  # fmt: skip
 
 

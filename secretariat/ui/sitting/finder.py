@@ -15,7 +15,7 @@ from secretariat.association.rules.codes import (
     is_card_number,
     member_numbers,
 )
-from secretariat.base.text import bare, bare_folded, fold, search_words, words
+from secretariat.base.text import bare, bare_folded, fold, is_named_in, search_words, words
 from secretariat.meetings.sitting.rules import Elector
 
 SHOWN = 9
@@ -142,7 +142,8 @@ class Finder:
         others = [each for other in found[1:] for each in (other.name, other.representative)]
         if bare(name) in map(bare, others):
             return True
-        return set(typed) <= set(words(name)) and any(set(typed) <= set(words(each)) for each in others)
+        sought = " ".join(typed)
+        return is_named_in(sought, name) and any(is_named_in(sought, each) for each in others)
 
     def _begun_numbers(self, typed: str) -> set[int]:
         found: set[int] = set()

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection
 
-from secretariat.base.text import bare, words
+from secretariat.base.text import bare, begins_name, is_same_name, words
 
 _BETWEEN = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")
 
@@ -18,8 +18,9 @@ def whole_name(typed: str, known: Collection[str]) -> str:
     """
     typed = typed.strip()
     meant = {name for name in known if bare(name) == bare(typed)}
+    meant = meant or {name for name in known if is_same_name(typed, name)}
     if not meant and len(typed.split()) == 1 and len(bare(typed)) >= 3:
-        meant = {name for name in known if any(word.startswith(bare(typed)) for word in words(name))}
+        meant = {name for name in known if begins_name(typed, name)}
     if not meant and typed.islower() and len(begun := words(typed)) > 1:
         whole = {name: words(name) for name in known if len(words(name)) == len(begun)}
         meant = {name for name, own in whole.items() if all(map(str.startswith, own, begun))}

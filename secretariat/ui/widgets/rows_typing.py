@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from secretariat.base.text import fold
+from secretariat.base.text import bare
 from secretariat.ui.pause import pause
 
 if TYPE_CHECKING:
@@ -36,6 +36,6 @@ class TypedName:
         count = model.rowCount()
         for line in ((start + offset) % count for offset in range(count)):
             row = model.row_at(line)
-            if row is not None and fold(main.text(row)).startswith(fold(self.text)):
+            if row is not None and bare(main.text(row)).startswith(bare(self.text) or self.text):
                 self._view.selectRow(line)
                 return

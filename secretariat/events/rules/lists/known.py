@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from secretariat.base.text import bare, bare_folded, fold, search_words, sort_name, words
+from secretariat.base.text import bare, name_turns, search_words, sort_name, words
 
 _NEAR = 88
 _SHORTEST = 4
@@ -37,12 +37,6 @@ class Firm(NamedTuple):
 def firm_key(name: str) -> str:
     """What an organisation is compared by: without accents, legal form, « & » and « et »."""
     return "".join(word for word in search_words(sort_name(name).replace("&", " ")))
-
-
-def name_key(name: str) -> str:
-    """What a person is compared by, whichever name comes first."""
-    parts = fold(name).split()
-    return min((bare_folded(" ".join(parts[at:] + parts[:at])) for at in range(len(parts))), default="")
 
 
 def may_be_one_firm(one: str, other: str) -> bool:
@@ -84,9 +78,7 @@ class Directory:
 
     def named(self, name: str) -> list[Person]:
         """Who bears a name, whichever of its parts comes first."""
-        parts = fold(name).split()
-        keys = dict.fromkeys(bare_folded(" ".join(parts[at:] + parts[:at])) for at in range(len(parts)))
-        return [person for key in keys for person in self._named.get(key, ())]
+        return [person for key in dict.fromkeys((bare(name), *name_turns(name))) for person in self._named.get(key, ())]
 
     def nearly_named(self, name: str) -> list[Person]:
         """Who bears a name that differs by a slip, one of its words being right."""

@@ -8,8 +8,9 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 
+from secretariat.base.text import Namesakes
 from secretariat.events.rules import EXPECTED, TAKES_A_PLACE, RegistrationState
-from secretariat.events.rules.lists.known import may_be_one_firm, name_key
+from secretariat.events.rules.lists.known import may_be_one_firm
 from secretariat.events.rules.lists.lines import ListLine, Order, companion_name
 from secretariat.events.rules.lists.recognising import By, Recognised, Sort, Who
 from secretariat.events.rules.lists.steps import ADDING, Answers, Deed, Ground, Plan, Seat, Step
@@ -38,7 +39,7 @@ class _Planner:
     seats: dict[object, Seat] = field(default_factory=dict)
     by_ticket: dict[str, object] = field(default_factory=dict)
     by_person: defaultdict[int | None, list[object]] = field(default_factory=lambda: defaultdict(list))
-    by_name: defaultdict[str, list[object]] = field(default_factory=lambda: defaultdict(list))
+    by_name: Namesakes[object] = field(default_factory=Namesakes)
     named: set[object] = field(default_factory=set)  # by a line that stands
     tickets: set[str] = field(default_factory=set)  # of those lines
     companions: Counter[str] = field(default_factory=Counter)
@@ -105,7 +106,7 @@ class _Planner:
         chosen = next((each for each in found.choices if each.key == self.answers.chosen.get(line.id)), None)
         who = chosen or (found.choices[0] if found.is_sure else None)
         if who is None or who.person_id is None:
-            seats = self._seats(self.by_name[name_key(line.name or found.choices[0].name)])
+            seats = self._seats(self.by_name[line.name or found.choices[0].name])
             same = [each for each in seats if line.email and each.email.lower() == line.email.lower()]
             if same and chosen is None:
                 return replace(step, by=By.EMAIL, who=same[0].who, choices=()), same[0]
@@ -113,7 +114,7 @@ class _Planner:
             return step, None
         step = replace(step, who=who, by=By.CHOSEN if chosen else found.by)
         namesakes = [
-            each for each in self._seats(self.by_name[name_key(who.name)])
+            each for each in self._seats(self.by_name[who.name])
             if may_be_one_firm(who.organisation_name, each.who.organisation_name)
             and (each.who.person_id is None or (who.person_id is None and chosen is None))
         ]  # fmt: skip
@@ -161,7 +162,7 @@ class _Planner:
         """A name that has its seat already: one place more, or a mistake. It is asked when money or an address tell."""
         line, name = step.line, seat.who.name
         rank = self.companions[name] + 1
-        while self.by_name[name_key(called := companion_name(name, rank))]:
+        while self.by_name[called := companion_name(name, rank)]:
             rank += 1
         other = Who(Sort.OTHER, called, None, seat.who.organisation_id, seat.who.organisation_name)
         if is_elsewhere and step.who is not None:
@@ -194,7 +195,7 @@ class _Planner:
     def _keep(self, seat: Seat) -> None:
         if seat.key not in self.seats:
             self.by_person[seat.who.person_id].append(seat.key)
-            self.by_name[name_key(seat.who.name)].append(seat.key)
+            self.by_name[seat.who.name].append(seat.key)
         self.seats[seat.key] = seat
         self.by_ticket.update(dict.fromkeys(filter(None, (seat.ticket, *seat.by_ticket)), seat.key))
 

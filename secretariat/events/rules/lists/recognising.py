@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from secretariat.base.i18n import N_, Labelled
-from secretariat.base.text import words
+from secretariat.base.text import word_runs, words
 from secretariat.events.rules.lists.known import Directory, Firm, Person, is_near, may_be_one_firm
 from secretariat.events.rules.lists.lines import ListLine, tidy_name
 from secretariat.members.rules.names import is_of_person
@@ -170,4 +170,4 @@ def _known(person: Person) -> Who:
 
 def _may_be(typed: str, name: str) -> bool:
     """Whether a name may be that of who holds its address: a slip, a half of it, or another family name."""
-    return is_near(typed, name) or not set(words(typed)).isdisjoint(words(name))
+    return is_near(typed, name) or not set(word_runs(words(typed))).isdisjoint(word_runs(words(name)))

@@ -11,7 +11,7 @@ from itertools import combinations, pairwise
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.base.money import Currency, check_amount
-from secretariat.base.text import bare, is_same_name, squeeze, words
+from secretariat.base.text import bare, is_named_in, is_same_name, squeeze, words
 from secretariat.base.totals import is_likely_total
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules.lists.columns import Held, header_key
@@ -275,4 +275,4 @@ def _told_apart(lines: Sequence[ListLine]) -> list[ListLine]:
 
 def _bears(line: ListLine) -> bool:
     """Whether an address spells the whole name of a line."""
-    return set(words(line.name)) <= set(words(line.email.partition("@")[0]))
+    return is_named_in(line.name, line.email.partition("@")[0])

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_, _
-from secretariat.base.text import squeeze
+from secretariat.base.text import is_same_name, squeeze
 from secretariat.bodies import reads as bodies_reads
 from secretariat.bodies.records import Body
 from secretariat.bodies.rules import BodyKind
@@ -195,10 +195,9 @@ def _refuse_twice(unit: WriteUnit, command: SaveCandidate, name: str) -> None:
     for other in unit.session.scalars(query):
         if other.id == command.candidate_id:
             continue
-        is_same_person = command.person_id is not None and other.person_id == command.person_id
-        is_same_name = command.person_id is None and (other.name, other.organisation_id) == (
-            name,
-            command.organisation_id,
-        )
-        if is_same_person or is_same_name:
+        if command.person_id is not None and other.person_id is not None:
+            is_same = other.person_id == command.person_id
+        else:
+            is_same = other.organisation_id == command.organisation_id and is_same_name(name, other.name)
+        if is_same:
             raise StandsAlready(N_("{name} stands already in this election."), name=name)

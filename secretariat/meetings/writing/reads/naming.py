@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.base.i18n import _
-from secretariat.base.text import bare, fold
+from secretariat.base.text import bare, fold, is_same_name
 from secretariat.bodies.reads import mandate_rows
 from secretariat.bodies.rows import MandateRow
 from secretariat.bodies.rules import FUNCTION_LABELS, BodyKind
@@ -69,7 +69,7 @@ class Names:
     def was_away(self, name: str) -> bool:
         """Whether arrivals were recorded, and not that of this person."""
         there = (self.person(each)[0] if each in self._electors else self._party(each)[0] for each in self._came)
-        return bool(self._came) and bare(name) not in map(bare, there)
+        return bool(self._came) and not any(is_same_name(name, each) for each in there)
 
     def called(self, name: str, *, in_full: bool = False) -> str:
         """« Mme Toumi »; the whole name where the civility is not known."""
