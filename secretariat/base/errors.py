@@ -38,6 +38,10 @@ class StaleRecord(Refusal):
         )
 
 
+class SamePayment(Refusal):
+    """What looks like this payment was recorded before: it is recorded too once it is said to be another."""
+
+
 class Invalid(Refusal):
     """Some fields of a request are wrong: ``errors`` maps the field's name to its refusal."""
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from secretariat.base.dates import Tense, parse_date
-from secretariat.base.errors import NotFound, Refusal
+from secretariat.base.errors import NotFound, Refusal, SamePayment
 from secretariat.base.fields import made_from
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_, _, ngettext
@@ -141,7 +141,6 @@ def call_dues(context: CommandContext, arguments: Any) -> None:
 
 def pay(context: CommandContext, arguments: Any) -> None:
     """``dues pay``."""
-    from secretariat.dues.service.doubles import SamePayment
     from secretariat.dues.service.payments import Overpaid
 
     app = context.app

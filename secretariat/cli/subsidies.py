@@ -7,7 +7,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.base.errors import Refusal
+from secretariat.base.errors import Refusal, SamePayment
 from secretariat.base.formats import short_date
 from secretariat.base.i18n import N_, _
 from secretariat.cli.console import say, say_json, say_table
@@ -43,6 +43,7 @@ def add_commands(commands: Any) -> None:
     stepping.add_argument("kind", choices=[*map(str, StepKind)])
     for name, what in (("on", "DATE"), ("due", "DATE"), ("amount", "AMOUNT"), ("refused", "TEXT"), ("ref", "TEXT")):
         stepping.add_argument(f"--{name}", default="", metavar=what)
+    stepping.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     stepping.add_argument("--cap", type=whole_number, metavar="PERCENT")
     spending.add_argument("label", metavar="TEXT")
     spending.add_argument("nature", choices=[*map(str, Nature)])
@@ -161,9 +162,13 @@ def step(context: CommandContext, arguments: Any) -> None:
     days: dict[str, Any] = {"subsidy_id": row.id, "due_on": day(arguments.due, Tense.COMING, was.due_on),
                             "done_on": day(arguments.on, Tense.PAST, was.done_on)}
     if kind in PAID:
-        service.save_instalment(SaveInstalment(
-            **days, id=was.id, version=was.version, kind=kind, amount=amount or was.amount, line_id=was.line_id
-        ))
+        try:
+            service.save_instalment(SaveInstalment(
+                **days, id=was.id, version=was.version, kind=kind, amount=amount or was.amount, line_id=was.line_id,
+                is_another=arguments.again,
+            ))
+        except SamePayment as refusal:
+            raise SamePayment(N_("{refusal} If this is another one: --again."), refusal=refusal) from refusal
     elif kind is StepKind.DECISION:
         told = (amount, arguments.refused) if amount or arguments.refused else (row.granted, row.refusal)
         service.record_decision(RecordDecision(**days, granted=told[0], refusal=told[1]))

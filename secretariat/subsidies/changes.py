@@ -9,7 +9,9 @@ from typing import TypeVar
 
 from sqlalchemy import select
 
-from secretariat.base.errors import Invalid, Refusal
+from secretariat.base.errors import Invalid, Refusal, SamePayment
+from secretariat.base.formats import money, short_date
+from secretariat.base.i18n import N_
 from secretariat.base.money import check_amount
 from secretariat.base.text import bare
 from secretariat.objectives.records import Action
@@ -57,6 +59,18 @@ def carry_key(unit: WriteUnit, subsidy: Subsidy, year_before: int) -> int:
                                   planned=each.planned))  # fmt: skip
         count += 1
     return count
+
+
+def refuse_same(row: SubsidyRow, new: StepRow) -> None:
+    """Raise ``SamePayment`` where as much came about that day; two lines of the bank are two payments."""
+    came = [(each, each.done_on) for each in row.instalments if each.done_on and each.amount == new.amount]
+    if not new.done_on or not new.amount or any(each.id == new.id for each, _on in came):
+        return
+    for each, on in came:
+        days = _DOUBT_DAYS if new.line_id else _SAME_DAYS
+        if not (each.line_id and new.line_id) and abs((on - new.done_on).days) <= days:
+            raise SamePayment(N_("{amount} from {name} are noted already, received on {date}."),
+                              amount=money(new.amount, row.currency), name=row.funder, date=short_date(on))  # fmt: skip
 
 
 def tie_grants(unit: WriteUnit, line_ids: Collection[int], today: date) -> list[tuple[GrantLine, SubsidyRow]]:

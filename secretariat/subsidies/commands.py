@@ -111,6 +111,7 @@ class SaveInstalment:
     due_on: date | None = None
     done_on: date | None = None
     line_id: int | None = None
+    is_another: bool = False  # than one that looks the same
 
     def __post_init__(self) -> None:
         check = _checking(self, "amount")

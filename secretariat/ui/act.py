@@ -7,9 +7,10 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
-from secretariat.base.errors import EnvironmentFault, OpenAgain, Refusal
+from secretariat.base.errors import EnvironmentFault, OpenAgain, Refusal, SamePayment
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
 from secretariat.directory.places import SameFile
@@ -125,6 +126,11 @@ def act(
     if is_quiet:
         context.notices.quiet.add(operation.number)
     return _Action(context, work, on_done, on_refused, lane, title, owner, operation).start()
+
+
+def is_another(context: UiContext, over: QWidget, same: SamePayment) -> bool:
+    """Ask whether money that looks recorded already is to be recorded too."""
+    return context.ask(over, _("Is this another payment?"), str(same), verb=_("Record it too"))
 
 
 def send(

@@ -10,12 +10,11 @@ from decimal import Decimal
 import pytest
 
 from secretariat.application import Application
-from secretariat.base.errors import Invalid, StaleRecord
+from secretariat.base.errors import Invalid, SamePayment, StaleRecord
 from secretariat.base.text import is_found
 from secretariat.dues import reads
 from secretariat.dues.commands import CancelPayment, RecordPayment
 from secretariat.dues.rules import Charge, PaymentMethod, Standing
-from secretariat.dues.service.doubles import SamePayment
 from secretariat.dues.service.payments import Overpaid, PaymentCancelled
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import State

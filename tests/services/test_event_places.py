@@ -10,7 +10,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.bank.rules.proposals import Proof
-from secretariat.base.errors import Invalid
+from secretariat.base.errors import Invalid, SamePayment
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.commands import Register
 from secretariat.events.commands.tickets import EditRegistration, NotePayment, Renaming, SetOffers, TakeList
@@ -177,3 +177,36 @@ def test_a_letter_names_whose_place_it_is_and_tells_the_whole_price(app: Applica
     assert "la personne nommée ci-dessous est sur la liste d’attente" in waiting
     assert "90,00 €, dont 45,00 € déjà reçus : il reste 45,00 €. Merci de régler" in confirmed
     assert "Pauline Quéré" in written(REMINDER.name)[0]
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_money_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Application) -> None:
+    _event_id, row = listed(app, "Pauline Quéré")
+    pay(app, row, 40)
+    with pytest.raises(SamePayment, match="01/06/2027"):
+        pay(app, row, 40, "cheque")
+    with pytest.raises(SamePayment, match="40"):
+        pay(app, row, 90, paid=row.paid)
+    assert pay(app, row, 40, paid_on=date(2027, 5, 2)).left == 10
+    with pytest.raises(SamePayment):
+        pay(app, row, 40, paid_on=date(2027, 5, 3))
+    assert pay(app, row, 40, is_another=True).left == -30
+    pay(app, row, 30, is_refund=True)
+    with pytest.raises(SamePayment):
+        pay(app, row, 30, is_refund=True, paid_on=date(2027, 5, 3))
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_a_payment_noted_by_hand_is_that_of_its_ticket(app: Application) -> None:
+    noted = {"Léa Durandal": (90, "card"), "Zoé Lenoir": (90, "cheque"), "Yves Moitié": (45, "card")}
+    event_id, _row = listed(app, "\n".join(noted))
+    text = "Référence commande\tStatut de la commande\tNom\tNuméro de billet\tMontant tarif\tMoyen de paiement"
+    for at, (name, (amount, method)) in enumerate(noted.items()):
+        pay(app, people(app, event_id)[name], amount, method)
+        text += f"\n12{at}\tValidé\t{name}\t45{at}\t{amount},00\tCarte bancaire"
+    command = TakeList(event_id=event_id, text=text)
+    steps = assert_undoable(app, lambda: app.tickets.take_list(command)).plan.steps
+    rows = [people(app, event_id)[name] for name in noted]
+    assert [each.left for each in rows] == [each.left for each in steps] == [0, -90, 0]
+    assert [(each.ticket, each.is_online) for each in rows[0].moneys] == [("450", True)]
+    assert not app.tickets.take_list(command).plan.ticked

@@ -12,9 +12,8 @@ from sqlalchemy import event
 from sqlalchemy.exc import OperationalError
 
 from secretariat.application import Application
-from secretariat.base.errors import EnvironmentFault, Refusal
+from secretariat.base.errors import EnvironmentFault, Refusal, SamePayment
 from secretariat.dues.commands import RecordPayment
-from secretariat.dues.service.doubles import SamePayment
 from secretariat.members.records import Party
 from secretariat.store.operations import Operation
 from secretariat.store.store import Store

@@ -11,7 +11,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
-from secretariat.base.errors import Invalid
+from secretariat.base.errors import Invalid, SamePayment
 from secretariat.dues.commands import (
     AddLines,
     AgreeInstalments,
@@ -23,7 +23,6 @@ from secretariat.dues.commands import (
 from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rules import LineKind, PaymentMethod, Standing
 from secretariat.dues.rules.instalments import Part
-from secretariat.dues.service.doubles import SamePayment
 from secretariat.dues.service.payments import NothingLeft
 from secretariat.dues.service.single import DuePaid
 from tests.helpers.tables import assert_undoable, tables_of

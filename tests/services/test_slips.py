@@ -17,9 +17,10 @@ from secretariat.application import Application
 from secretariat.bank.records import BankAccount, BankLine, BankMatch, BankStatement
 from secretariat.bank.rules.kinds import MatchKind
 from secretariat.base.clock import FixedClock
+from secretariat.base.errors import SamePayment
 from secretariat.dues.commands import CancelPayment, CorrectPayment, RecordPayment
 from secretariat.dues.rules import PaymentMethod
-from secretariat.dues.service.doubles import SameCheque, SamePayment
+from secretariat.dues.service.doubles import SameCheque
 from secretariat.dues.service.payments import NotAtHand, NothingLeft
 from secretariat.dues.service.slips import SlipStays
 from tests.documents.papers import texts

@@ -20,7 +20,7 @@ from secretariat.bank.commands import MatchLine
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.proposals import Share
 from secretariat.base.clock import FixedClock
-from secretariat.base.errors import Invalid, NotFound, Refusal, StaleRecord
+from secretariat.base.errors import Invalid, NotFound, Refusal, SamePayment, StaleRecord
 from secretariat.base.text import squeeze
 from secretariat.bodies.records import Body, Mandate
 from secretariat.bodies.rules import BodyKind, Function
@@ -706,3 +706,18 @@ def test_a_request_is_judged_by_the_budget_that_it_prints(app: Application) -> N
     spend(app, id_ := granted(app, 9000), "Salles", 8000, 10_000)
     steps = (StepKind.REQUEST, StepKind.REPORT)
     assert [len(printed_faults(app.subsidies.dossier(id_, step))) for step in steps] == [0, 1]
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+def test_a_payment_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Application) -> None:
+    id_ = granted(app)
+    pay(app, id_, 5000)
+    awaited = pay(app, id_, 5000, done_on=None)
+    same: dict[str, Any]
+    for same in ({}, {"id": awaited}, {"line_id": classed(app, 5000, "2026-05-20")}):
+        with pytest.raises(SamePayment, match="Région"):
+            pay(app, id_, 5000, **same)
+    pay(app, id_, 5000, id=awaited, is_another=True)
+    pay(app, id_, 5000, id=awaited, due_on=PAID_ON)  # it was said once
+    pay(app, id_, 5000, done_on=TODAY)
+    assert row(app, id_).received == 15_000

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from sqlalchemy import ColumnElement, func, select
 
-from secretariat.base.errors import Refusal
+from secretariat.base.errors import Refusal, SamePayment
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
 from secretariat.base.money import Currency
@@ -22,10 +22,6 @@ from secretariat.store.units import WriteUnit
 
 class SameCheque(Refusal):
     """A cheque of this bank and this number is recorded already; ``number`` among the values is its payment's."""
-
-
-class SamePayment(Refusal):
-    """What looks like this payment was recorded before: it is recorded too once it is said to be another."""
 
 
 def refuse_same(unit: WriteUnit, command: RecordPayment, currency: Currency, but: int = 0) -> None:

@@ -81,13 +81,18 @@ class EditRegistration:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NotePayment:
-    """Note money that came for a place, or that was given back (``is_refund``). Raises ``Invalid`` by field name."""
+    """Note money that came for a place, or that was given back (``is_refund``). Raises ``Invalid`` by field name.
+
+    ``paid`` is what the place had received when it was shown. What looks noted is refused unless it ``is_another``.
+    """
 
     registration_id: int
     amount: Decimal
     paid_on: date
     method: PaymentMethod
     is_refund: bool = False
+    paid: Decimal | None = None
+    is_another: bool = False
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)

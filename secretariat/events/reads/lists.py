@@ -28,7 +28,7 @@ from secretariat.events.rules.lists.recognising import By, Recognised, Sort, Who
 from secretariat.events.rules.lists.steps import Ground, Seat
 from secretariat.events.rules.lists.tables import lines_of_table
 from secretariat.events.rules.lists.texts import lines_of_text, table_of, with_ids
-from secretariat.events.rules.tickets import ZERO, Footing, Prices, paid_of
+from secretariat.events.rules.tickets import ZERO, Footing, Prices, by_hand, paid_of
 from secretariat.members.reads import former_names
 from secretariat.members.records import Contact, Party
 from secretariat.members.rules import Gender, PartyKind, gender_of
@@ -128,6 +128,6 @@ def _seat(row: RegistrationRow) -> Seat:
         key=row.id, id=row.id, who=who, email=row.email, state=row.state, price=row.price, paid=row.paid,
         at_bank=row.paid - paid_of([each for each in row.moneys if not (each.is_at_bank and each.is_online)]),
         by_ticket=by_ticket, ticket=row.ticket, tariff=row.tariff, options=dict(row.options), note=row.note,
-        channel=row.channel, registered_on=row.registered_at.date(),
+        channel=row.channel, registered_on=row.registered_at.date(), by_hand=by_hand(row.moneys),
         refunds=tuple(-each.amount for each in row.moneys if each.amount < ZERO),
     )  # fmt: skip

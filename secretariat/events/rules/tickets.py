@@ -127,6 +127,13 @@ def unbanked(moneys: Sequence[Money]) -> list[Money]:
     return [each._replace(amount=rest) for each, rest in left if rest and not each.is_at_bank]
 
 
+def by_hand(moneys: Sequence[Money]) -> tuple[Money, ...]:
+    """What was noted without a ticket; a card that was found in a deposit was not given to a ticket site."""
+    waiting = unbanked([each for each in moneys if not (each.is_at_bank and each.is_online)])
+    noted = (each for each in moneys if not each.is_at_bank and not each.ticket)
+    return tuple(each for each in noted if each in waiting or each.method is not PaymentMethod.CARD)
+
+
 def _rank(line: Money, noted: Money) -> int:
     """From 1 on, how well a line stands for what was noted; 0 if it cannot."""
     if noted.is_online:

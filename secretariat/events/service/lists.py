@@ -165,15 +165,21 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[Step], today: date) -> dict
 
 
 def _write_money(unit: WriteUnit, found: Ground, steps: Sequence[Step], ids: dict[object, int]) -> None:
-    rows = [
-        RegistrationPayment.told_by(step.line) | {
+    rows = []
+    for step in steps:
+        if step.seat is None or not step.money:
+            continue
+        told = RegistrationPayment.told_by(step.line) | {
             "registration_id": ids[step.seat.key], "amount": step.money,
             "paid_on": found.day(step.line) if step.money > 0 else found.today,
             "payer_email": step.line.payer_email if step.line.is_online else "",
-        }
-        for step in steps
-        if step.seat is not None and step.money
-    ]  # fmt: skip
+        }  # fmt: skip
+        if step.same is None:
+            rows.append(told)
+        else:
+            noted = unit.get(RegistrationPayment, step.same.id or 0)
+            for name in ("ticket", "reference", "is_online", "payer_email"):
+                setattr(noted, name, told[name])
     unit.insert_rows(RegistrationPayment, rows)
 
 

@@ -8,8 +8,8 @@ from sqlalchemy import select
 
 from secretariat.association.actions import reading
 from secretariat.association.records import Association
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.formats import money
+from secretariat.base.errors import Invalid, Refusal, SamePayment
+from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
 from secretariat.base.money import check_amount, currency
 from secretariat.base.text import as_name, bare, squeeze
@@ -22,6 +22,7 @@ from secretariat.events.records import Event, EventOption, Registration, Registr
 from secretariat.events.rows import RegistrationRow
 from secretariat.events.rules.lists.lines import ListLine
 from secretariat.events.rules.lists.recognising import Sort, recognise
+from secretariat.events.rules.tickets import ZERO, Money, paid_of
 from secretariat.events.service.desk import AlreadyRegistered, locked, twin
 from secretariat.events.service.lists import ListActions
 from secretariat.members.changes.names import call, renamed
@@ -68,7 +69,7 @@ class TicketsService(ListActions):
     def note_payment(self, command: NotePayment) -> None:
         """Note money that came for a place, or went back. It is no payment of dues, and in no account.
 
-        Raises ``Invalid`` for a day to come, and for more given back than was paid.
+        Raises ``Invalid`` for a day to come, and for more given back than was paid; ``SamePayment``.
         """
         with self._store.write("") as unit:
             row, amount = _place(unit, command.registration_id), _amount(unit, "amount", command.amount)
@@ -78,9 +79,12 @@ class TicketsService(ListActions):
             if command.is_refund and amount > row.paid:
                 said = N_("Only {amount} was paid: no more is given back.")
                 raise Invalid({"amount": Refusal(said, amount=money(row.paid, code))})
+            new = Money(-amount if command.is_refund else amount, command.paid_on, command.method, id=0)
+            if not command.is_another:
+                _refuse_same(row, new, command.paid, code)
             said = N_("{amount} given back to {name}") if command.is_refund else N_("{amount} received from {name}")
             unit.label(said, amount=money(amount, code), name=row.name)
-            unit.save(RegistrationPayment, None, command, amount=-amount if command.is_refund else amount)
+            unit.save(RegistrationPayment, None, command, amount=new.amount)
 
     def forget_payment(self, payment_id: int) -> None:
         """Take away what was noted by mistake. Raises ``NotFound``."""
@@ -124,6 +128,22 @@ class TicketsService(ListActions):
 def _place(unit: WriteUnit, registration_id: int) -> RegistrationRow:
     event = locked(unit, unit.get(Registration, registration_id).event_id)
     return next(row for row in reads.registration_rows(unit.session, event.id) if row.id == registration_id)
+
+
+def _refuse_same(row: RegistrationRow, new: Money, shown: Decimal | None, code: str) -> None:
+    """The same sum on the same day or beyond what is left, and any sum once the place is no longer as ``shown``."""
+    if paid_of((*row.moneys, new)) == row.paid:  # a line of the bank stands for it
+        return
+    is_beyond = not min(ZERO, row.left) <= new.amount <= max(ZERO, row.left)
+    for each in row.moneys:
+        if each.amount == new.amount and (each.on == new.on or is_beyond):
+            said = N_("{amount} from {name} are noted already, received on {date}.")
+            back = N_("{amount} were given back to {name} already, on {date}.")
+            raise SamePayment(said if new.amount > 0 else back, amount=money(abs(new.amount), code), name=row.name,
+                              date=short_date(each.on))  # fmt: skip
+    if shown not in (None, row.paid):
+        raise SamePayment(N_("What {name} has paid changed meanwhile: it is {amount} now."), name=row.name,
+                          amount=money(row.paid, code))  # fmt: skip
 
 
 def _amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:

@@ -13,11 +13,11 @@ from secretariat.base.i18n import N_, _
 from secretariat.objectives.records import Action
 from secretariat.store.units import WriteUnit
 from secretariat.subsidies import reads
-from secretariat.subsidies.changes import carry_key, check_amounts, named
+from secretariat.subsidies.changes import carry_key, check_amounts, named, refuse_same
 from secretariat.subsidies.commands import DateStep, RecordConvention, RecordDecision, SaveInstalment, SaveSubsidy
 from secretariat.subsidies.reads import sheets
 from secretariat.subsidies.records import Funder, Subsidy, SubsidyFile, SubsidyStep
-from secretariat.subsidies.rows import Deadline, Overview, SubsidyRow, SubsidySheet
+from secretariat.subsidies.rows import Deadline, Overview, StepRow, SubsidyRow, SubsidySheet
 from secretariat.subsidies.rules import AHEAD_DAYS, StepKind
 from secretariat.subsidies.rules.papers import QUESTIONS
 from secretariat.subsidies.service.dossiers import DossierActions
@@ -135,7 +135,10 @@ class SubsidiesService(DossierActions, ExpenseActions):
         return subsidy
 
     def save_instalment(self, command: SaveInstalment) -> int:
-        """Expect or note a payment; the id of its step. Raises ``Invalid``, ``Refusal`` before anything is granted."""
+        """Expect or note a payment; the id of its step.
+
+        Raises ``Invalid``, ``SamePayment``, and ``Refusal`` before anything is granted.
+        """
         with self._store.write("") as unit:
             subsidy = unit.get(Subsidy, command.subsidy_id)
             unit.touch(subsidy)  # who notes a payment at the same moment waits here
@@ -155,16 +158,21 @@ class SubsidiesService(DossierActions, ExpenseActions):
                 free = {each.id for each in reads.loose_lines(unit.session)} | {own.line_id if own else None}
                 if command.line_id not in free:
                     raise _wrong("line_id", N_("This line is no grant, or pays something else: choose another."))
-                amount, done_on = reads.grant_lines(unit.session)[command.line_id].amount, None
+                line = reads.grant_lines(unit.session)[command.line_id]
+                amount, done_on = line.amount, line.on
             assert amount is not None
             left = row.amount - sum(each.amount or 0 for each in others if each.done_on)
             if amount > left:
                 raise _wrong("amount" if command.line_id is None else "line_id",
                              N_("Only {left} are left to receive: correct this, or the amount granted."),
                              left=money(left, row.currency))  # fmt: skip
+            if not command.is_another:
+                refuse_same(row, StepRow(id=command.id, kind=command.kind, amount=amount, done_on=done_on,
+                                         line_id=command.line_id))  # fmt: skip
             unit.label(N_("“{title}”: payment of {amount} recorded"), title=row.title,
                        amount=money(amount, row.currency))  # fmt: skip
-            step = unit.save(SubsidyStep, command.id, command, amount=amount, done_on=done_on)
+            typed_on = None if command.line_id else done_on
+            step = unit.save(SubsidyStep, command.id, command, amount=amount, done_on=typed_on)
             unit.session.info["given_up"] = row.funding - self._row(unit, subsidy.id).funding, row.currency
             return step.id
 

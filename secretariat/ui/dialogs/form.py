@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 from PySide6.QtCore import QSize
 
-from secretariat.base.errors import Refusal, StaleRecord
+from secretariat.base.errors import Refusal, SamePayment, StaleRecord
 from secretariat.base.i18n import _
-from secretariat.ui.act import send
+from secretariat.ui.act import is_another, send
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.page import Page
 from secretariat.ui.widgets.editor import Problems, overtaken
@@ -59,8 +60,16 @@ class FormDialog(SheetDialog):
         )
         if command is not None:
             self.problems.show_points({})
-            send(self._context, self.form, command, self._send, on_done=self.finish, on_refused=self.show_refusal,
-                 owner=self)
+            self._record(command)
+
+    def _record(self, command: Any) -> None:
+        def refused(refusal: Refusal) -> None:
+            if isinstance(refusal, SamePayment) and is_another(self._context, self, refusal):
+                self._record(replace(command, is_another=True))
+            else:
+                self.show_refusal(refusal)
+
+        send(self._context, self.form, command, self._send, on_done=self.finish, on_refused=refused, owner=self)
 
     def show_refusal(self, refusal: Refusal) -> None:
         """Say why: beside the fields that are named, else in one sentence."""

@@ -8,12 +8,10 @@ from dataclasses import replace
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import _
+from secretariat.base.errors import Refusal, SamePayment
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.rows import PaymentDraft
-from secretariat.dues.service.doubles import SamePayment
-from secretariat.ui.act import act, send
+from secretariat.ui.act import act, is_another, send
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.payment import PaymentPanel
 from secretariat.ui.live import Live
@@ -65,7 +63,7 @@ class Paying(QObject):
                 self.panel.show_refusal(refusal)
                 if command.party_id is not None:
                     self.read(command.party_id)
-            elif self._context.ask(self._view, _("Is this another payment?"), str(refusal), verb=_("Record it too")):
+            elif is_another(self._context, self._view, refusal):
                 self._record(replace(command, is_another=True))
 
         def recorded(_payment_id: object) -> None:

@@ -11,11 +11,11 @@ from PySide6.QtGui import QGuiApplication, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 
 from secretariat.base.dates import Tense
-from secretariat.base.errors import Invalid, Refusal
+from secretariat.base.errors import Invalid, Refusal, SamePayment
 from secretariat.base.formats import money
 from secretariat.base.i18n import N_, _, pgettext
 from secretariat.dues.rules import ZERO, PaymentMethod
-from secretariat.dues.service.doubles import SameCheque, SamePayment
+from secretariat.dues.service.doubles import SameCheque
 from secretariat.events.phrases import place_left_text
 from secretariat.ui.dues.payment import MethodSegment
 from secretariat.ui.dues.pile_lines import TOP, LaterLine, OtherLine, below_titles

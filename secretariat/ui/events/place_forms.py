@@ -144,7 +144,7 @@ def note_payment(page: Page, sheet: EventSheet, row: RegistrationRow, *, is_refu
     FormDialog(
         page, form, title=title, subtitle=f"{sheet.row.title} · {stands}",
         verb=pgettext("place", "Note the refund") if is_refund else _("Note the payment"),
-        make=lambda values: NotePayment(registration_id=row.id, is_refund=is_refund, **values),
+        make=lambda values: NotePayment(registration_id=row.id, is_refund=is_refund, paid=row.paid, **values),
         send=context.opened.tickets.note_payment, size=QSize(640, 300), draft_name=f"place-paid:{row.id}:{is_refund}",
     ).begin({"amount": max(ZERO, -row.left if is_refund else row.left) or None, "paid_on": context.today()})
 

@@ -9,6 +9,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.base.text import Namesakes
+from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules import EXPECTED, TAKES_A_PLACE, RegistrationState
 from secretariat.events.rules.lists.known import may_be_one_firm
 from secretariat.events.rules.lists.lines import ListLine, Order, companion_name
@@ -133,7 +134,8 @@ class _Planner:
             note=line.note, channel=RegistrationChannel.FILE if line.number else RegistrationChannel.PASTED,
         )  # fmt: skip
         if before is not None:
-            seat = replace(seat, key=before.key, id=before.id, paid=before.paid, by_ticket=before.by_ticket)
+            seat = replace(seat, key=before.key, id=before.id, paid=before.paid, by_ticket=before.by_ticket,
+                           by_hand=before.by_hand)  # fmt: skip
         is_present = self.ground.is_over and line.came is not False
         step = replace(step, who=who, deed=Deed.PRESENT if is_present else Deed.REGISTER, before=before)
         step = replace(step, is_late=footing is Footing.LATE)
@@ -201,7 +203,10 @@ class _Planner:
 
 
 def _paying(step: Step, seat: Seat) -> Step:
-    """A step with the money that its line tells and that was not noted before: once for each ticket."""
+    """A step with the money that its line tells and that was not noted before: once for each ticket.
+
+    The same sum by the same means, noted by hand, is that money where both would be more than the price.
+    """
     line: ListLine = step.line
     said = seat.price if line.is_settled else line.paid
     money = (ZERO if line.ticket in seat.by_ticket else said) if line.ticket else max(ZERO, said - seat.paid)
@@ -210,6 +215,11 @@ def _paying(step: Step, seat: Seat) -> Step:
     by_ticket: Mapping[str, Decimal] = {**seat.by_ticket, line.ticket: money} if line.ticket else seat.by_ticket
     seen = min(money, seat.at_bank) if line.is_online else ZERO
     paid = replace(seat, paid=seat.paid + money - seen, at_bank=seat.at_bank - seen, by_ticket=by_ticket)
+    if line.ticket and paid.paid > seat.price:
+        for each in seat.by_hand:
+            if each.amount == money and len({each.method, line.method} - {PaymentMethod.UNKNOWN}) <= 1:
+                others = tuple(other for other in seat.by_hand if other is not each)
+                return replace(step, seat=replace(paid, paid=paid.paid - money, by_hand=others), money=money, same=each)
     return replace(step, seat=paid, money=money)
 
 

@@ -12,7 +12,7 @@ from secretariat.base.text import bare, words
 from secretariat.events.rules import CHARGED, RegistrationState
 from secretariat.events.rules.lists.lines import ListLine
 from secretariat.events.rules.lists.recognising import By, Recognised, Who
-from secretariat.events.rules.tickets import ZERO, Footing, Prices, RegistrationChannel
+from secretariat.events.rules.tickets import ZERO, Footing, Money, Prices, RegistrationChannel
 
 _USUAL = frozenset((
     "tarif", "billet", "place", "non", "e", "s", "adherent", "adherents", "membre", "membres", "invite", "invites",
@@ -46,7 +46,8 @@ class Seat:
     """Somebody on the list of an event: a registration (``id``), or one to be. ``key`` tells it from all others.
 
     ``by_ticket`` is the money that was noted for each ticket, ``at_bank`` what of ``paid`` only lines of a ticket site
-    have told so far. ``refunds`` are the sums that were given back before this list.
+    have told so far. ``refunds`` are the sums that were given back before this list, ``by_hand`` what was noted
+    without a ticket and may prove to be that of one.
     """
 
     key: object
@@ -60,6 +61,7 @@ class Seat:
     at_bank: Decimal = ZERO
     by_ticket: Mapping[str, Decimal] = field(default_factory=dict)
     refunds: tuple[Decimal, ...] = ()
+    by_hand: tuple[Money, ...] = ()
     ticket: str = ""
     tariff: str = ""
     options: Mapping[str, str] = field(default_factory=dict)
@@ -140,7 +142,8 @@ class Answers:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Step:
     """What is done for one line once it ``is_ticked``: the ``seat`` as it is then, as it was ``before``, and the
-    ``money`` that is noted. ``who`` is None while it is to be chosen among the ``choices``."""
+    ``money`` that is noted, in the place of the ``same`` that was noted by hand. ``who`` is None while it is to be
+    chosen among the ``choices``."""
 
     line: ListLine
     by: By
@@ -150,6 +153,7 @@ class Step:
     seat: Seat | None = None
     before: Seat | None = None
     money: Decimal = ZERO
+    same: Money | None = None
     is_late: bool = False
     is_twice: bool = False
     can_tick: bool = False

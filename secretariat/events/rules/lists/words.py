@@ -32,7 +32,7 @@ def deed_text(step: Step, currency: str) -> str:
         return pgettext("she", "Registered already") if is_she else pgettext("he", "Registered already")
     if step.deed is Deed.UPDATE:
         paying = _("Note the payment") if step.money > 0 else pgettext("place", "Note the refund")
-        verb = paying if step.money else _("Bring up to date")
+        verb = _("Payment noted already") if step.same else paying if step.money else _("Bring up to date")
     elif step.deed is Deed.PRESENT:
         verb = pgettext("she", "Note as present") if is_she else pgettext("he", "Note as present")
     else:
