@@ -33,6 +33,7 @@ class NumberAccounts:
     """Give these accounts their numbers. Raises ``Invalid``, each refusal under the usual number of its account."""
 
     numbers: Mapping[Account, str]
+    over: Mapping[Account, str] | None = None  # as they were shown
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)

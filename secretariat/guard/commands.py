@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, fields
 
 from secretariat.base.fields import FieldCheck
+from secretariat.guard.rules import Limits
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -16,9 +17,10 @@ class SetLimits:
     days: int | None
     sponsored: int | None
     proxies: int | None
+    over: Limits | None = None  # as they were shown
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
-        for each in fields(self):
+        for each in fields(Limits):
             check.between(each.name, 1, 730 if each.name == "days" else 100, is_required=True)
         check.finish()

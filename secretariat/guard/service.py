@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
-
 from sqlalchemy import select
 
 from secretariat.association import reads as association
@@ -19,6 +17,7 @@ from secretariat.guard.commands import SetLimits
 from secretariat.guard.records import GuardLimits
 from secretariat.guard.rows import Findings
 from secretariat.meetings.records import Meeting
+from secretariat.store.following import refuse_overtaken
 
 
 class NotAnAssembly(Refusal):
@@ -47,7 +46,8 @@ class GuardService(Actions):
     def set_limits(self, command: SetLimits) -> None:
         """Change from where on things are marked."""
         with self._store.write(N_("Limits of the ties between voters changed")) as unit:
+            refuse_overtaken(command.over, reads.limits(unit.session))
             row = unit.session.scalars(select(GuardLimits).order_by(GuardLimits.id)).first() or GuardLimits()
-            for name, value in asdict(command).items():
+            for name, value in GuardLimits.told_by(command).items():
                 setattr(row, name, value)
             unit.add(row)

@@ -47,6 +47,7 @@ class SaveYears:
     """For how many years people are kept, by what they were."""
 
     years: Mapping[Tie, int | None]
+    over: Mapping[Tie, int] | None = None  # as they were shown
 
     def __post_init__(self) -> None:
         refusal = Refusal(N_("Type a number between {low} and {high}."), low=1, high=MOST_YEARS)

@@ -59,6 +59,7 @@ class NameRapporteurs:
     project_id: int
     first_id: int | None
     second_id: int | None
+    over: frozenset[int | None] | None = None  # those who were shown
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
@@ -154,6 +155,7 @@ class SaveFollowUp:
     aid_on: date | None = None
     follow_up_id: int | None = None
     version: int | None = None
+    over: tuple[Decimal | None, date | None] | None = None  # the aid and its day, as they were shown
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)

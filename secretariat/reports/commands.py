@@ -16,6 +16,7 @@ class SaveSentence:
     year: int
     card: Card
     text: str
+    over: str | None = None  # the sentence that was shown
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)

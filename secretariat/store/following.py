@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -13,6 +13,14 @@ from secretariat.store.journal import journal_change, unpack
 
 if TYPE_CHECKING:
     from secretariat.store.base import Record
+
+T = TypeVar("T")
+
+
+def refuse_overtaken(over: T | None, now: T) -> None:
+    """For what has no one version: raise ``StaleRecord`` unless what a form was typed ``over`` still stands."""
+    if over is not None and over != now:
+        raise StaleRecord
 
 
 def changed_since(session: Session, row: Record, version: int, own: Container[int]) -> dict[str, Any]:

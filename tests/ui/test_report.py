@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QMenu
 
 from secretariat.directory.places import Home, OneMeeting, YearReport
 from secretariat.meetings.rules.subjects import Subject
+from secretariat.reports.commands import SaveSentence
 from secretariat.reports.rules import Card
 from secretariat.ui.events.page import EventsPage
 from secretariat.ui.mailing.desk import WritingPage
@@ -88,6 +89,16 @@ def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, 
     hands.click(page.cards.tiles["jobs"])
     assert page.sheet is not None
     assert page.sheet.report.sentences[Card.KINDS] == ("Oui !", True)
+    card.sentence.open()
+    hands.type("!")
+    theirs = SaveSentence(year=page.sheet.report.year, card=Card.KINDS, text="De Basile")
+    page.context.opened.reports.save_sentence(theirs)
+    hands.press("Return")
+    hands.click(page.cards.tiles["jobs"])
+    assert (card.sentence.words.text(), card.sentence.field.foot.isVisible()) == ("De Basile", True)
+    card.sentence.open()
+    hands.press("Return")
+    assert card.sentence.words.text() == "Oui !!"
     card.sentence.open()
     hands.press("Tab", "Space")
     assert card.sentence.words.text() == proposed

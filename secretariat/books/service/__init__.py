@@ -31,6 +31,7 @@ from secretariat.books.rows import Accounts, MadeFile, PaidPlace, Piece, Volunte
 from secretariat.books.rules.periods import Span
 from secretariat.books.service.locking import LockActions
 from secretariat.store.attachments import LARGEST, content_of, keep
+from secretariat.store.following import refuse_overtaken
 from secretariat.store.store import Store
 from secretariat.store.units import ReadUnit
 
@@ -67,6 +68,7 @@ class BooksService(LockActions):
     def number_accounts(self, command: NumberAccounts) -> None:
         """Give accounts the numbers that the accountant uses, in every period."""
         with self._store.write(N_("Numbers of the accounts changed")) as unit:
+            refuse_overtaken(command.over, reads.account_numbers(unit.session))
             rows = {row.account: row for row in unit.session.scalars(select(AccountNumber))}
             for account, number in command.numbers.items():
                 if account in rows:

@@ -113,6 +113,7 @@ class SetOffers:
     event_id: int
     offers: tuple[Offer, ...]
     late_pay_as_guests: bool
+    over: tuple[tuple[Offer, ...], bool] | None = None  # both, as they were shown
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)

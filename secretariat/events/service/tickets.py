@@ -28,6 +28,7 @@ from secretariat.events.service.lists import ListActions
 from secretariat.members.changes.names import call, renamed
 from secretariat.members.records import Party
 from secretariat.members.rules.names import split_full_name
+from secretariat.store.following import refuse_overtaken
 from secretariat.store.units import WriteUnit
 
 
@@ -107,6 +108,7 @@ class TicketsService(ListActions):
         """Give an event its tariffs and options; those who are registered keep their price. Raises ``Invalid``."""
         with self._store.write("") as unit:
             event = locked(unit, command.event_id)
+            refuse_overtaken(command.over, (prices_of(unit.session, event).offers, late_pay_as_guests(unit.session)))
             unit.label(N_("Tariffs and options of “{title}” changed"), title=event.title)
             offers = [
                 offer._replace(name=squeeze(offer.name), price=_amount(unit, f"price_{at}", offer.price))

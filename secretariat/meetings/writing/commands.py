@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, time
 
@@ -23,6 +24,7 @@ class WriteResolution:
     text: str
     presented_text: str = ""
     amended_by: str = ""
+    over: tuple[str, str, str] | None = None  # the three, as they were shown
 
     def __post_init__(self) -> None:
         check = FieldCheck(self)
@@ -125,6 +127,7 @@ class CorrectOpening:
     opened_at: datetime | None = None
     closed_at: datetime | None = None
     ends: time | None = None
+    over: Mapping[str, object] | None = None  # ``rows.opening_of``, as it was shown
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -20,3 +20,14 @@ class MinutesPage:
     known: Known
     speakers: Speakers
     sitting: SittingSheet
+
+
+def opening_of(facts: MeetingFacts, sheet: SittingSheet) -> dict[str, object]:
+    """Officers, place and hours, as they are offered to be corrected."""
+    officers = sheet.officers[0]
+    return {
+        "chaired_by": officers.chaired_by or (facts.chair.text if facts.chair else ""),
+        "secretary": officers.secretary or (facts.secretary.text if facts.secretary else ""),
+        "tellers": sheet.tellers, "room": sheet.meeting.room,
+        "opened_at": facts.opened_at, "closed_at": facts.closed_at,
+    }  # fmt: skip

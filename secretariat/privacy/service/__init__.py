@@ -20,6 +20,7 @@ from secretariat.privacy.reads.waiting import waiting
 from secretariat.privacy.records import DataRequest, Reprieve, Retention
 from secretariat.privacy.rows import Dossier, Erased, ErasurePlan, PersonRow, Waiting
 from secretariat.privacy.rules import years_after
+from secretariat.store.following import refuse_overtaken
 
 
 class PrivacyService(Actions):
@@ -108,6 +109,7 @@ class PrivacyService(Actions):
         """Choose for how long people are kept."""
         with self._store.write(N_("Times of keeping changed")) as unit:
             kept = reads.years_kept(unit.session)
+            refuse_overtaken(command.over, kept)
             rows = {row.tie: row for row in unit.session.scalars(select(Retention))}
             for tie, years in command.years.items():
                 if years is not None and years != kept[tie]:

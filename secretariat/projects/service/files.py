@@ -25,6 +25,7 @@ from secretariat.projects.rows import ProjectRow
 from secretariat.projects.rules import Opinion, Stage, Stop
 from secretariat.projects.rules.grid import Grid
 from secretariat.projects.service.base import ProjectStep, follow_file, in_hand, refuse_decided, row_of
+from secretariat.store.following import refuse_overtaken
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
 
@@ -101,6 +102,7 @@ class FileActions(Actions):
             refuse_decided(row)
             if row.admitted_on is None:
                 raise ProjectStep(N_("Say first whether the file of “{title}” is admissible."), title=row.title)
+            refuse_overtaken(command.over, frozenset(each.person_id for each in row.reviews))
             wanted = {"first_id": command.first_id or 0, "second_id": command.second_id or 0}
             tied = tied_people(unit.session, project, self._today(unit))
             wrong = {
@@ -148,6 +150,7 @@ class FileActions(Actions):
             days, today = {"noted_on": command.noted_on, "aid_on": command.aid_on}, self._today(unit)
             if wrong := {key: said for key, day in days.items() if day and not row.label.given_on <= day <= today}:
                 raise Invalid(wrong)
+            refuse_overtaken(command.over, (project.aid, project.aid_on))
             project.aid, project.aid_on = command.aid, command.aid_on
             return unit.save(FollowUp, command.follow_up_id, command).id
 

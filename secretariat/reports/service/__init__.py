@@ -8,7 +8,7 @@ from pathlib import Path
 from sqlalchemy import func, select
 
 from secretariat.association.actions import Actions
-from secretariat.base.errors import Refusal
+from secretariat.base.errors import Refusal, StaleRecord
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
 from secretariat.documents.target import Target
@@ -52,10 +52,12 @@ class ReportsService(Actions):
             return versions.year_in_hand(unit.session, self._today(unit))
 
     def save_sentence(self, command: SaveSentence) -> None:
-        """Correct the sentence of a card. Raises ``Frozen``."""
+        """Correct the sentence of a card. Raises ``Frozen``, and ``StaleRecord`` with the ``text`` of a colleague."""
         with self._store.write(N_("Sentence of the report of {year} corrected"), year=command.year) as unit:
             version = changes.draft(unit, command.year)
             row = changes.texts(unit, version).get(command.card) or ReportText(report_id=version.id, card=command.card)
+            if command.over is not None and row.text and row.text not in (command.over, command.text):
+                raise StaleRecord(N_("Recorded meanwhile: “{text}”"), text=row.text)
             row.text = command.text
             unit.add(row)
 

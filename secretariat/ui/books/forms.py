@@ -35,5 +35,6 @@ def open_numbers(page: Page, accounts: Accounts) -> None:
     FormDialog(
         page, form, title=_("Numbers of the accounts"), subtitle=_("Change them only if your accountant asks you to."),
         verb=_("Save"), send=page.context.opened.books.number_accounts, size=QSize(760, 600), draft_name="accounts",
-        make=lambda values: NumberAccounts(numbers={Account(key): number for key, number in values.items()}),
+        make=lambda values: NumberAccounts(numbers={Account(key): number for key, number in values.items()},
+                                           over=accounts.numbers),
     ).begin({account.value: number for account, number in accounts.numbers.items()})  # fmt: skip

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.base import formats
 from secretariat.base.dates import Tense
+from secretariat.base.errors import Invalid
 from secretariat.base.i18n import _, pgettext
 from secretariat.base.money import currency
 from secretariat.base.text import bare
@@ -29,7 +30,7 @@ from secretariat.ui.widgets.form import Form, write
 from secretariat.ui.widgets.values import MoneyEdit
 
 _AT_THE_DOOR = (*HANDED, PaymentMethod.TRANSFER)
-_EMPTY_LINES, _LEAST_LINES = 2, 3
+_EMPTY_LINES = 3
 _LONGEST_LABEL = 40
 _FRAME, _LINE = 190, 66
 
@@ -152,10 +153,12 @@ def note_payment(page: Page, sheet: EventSheet, row: RegistrationRow, *, is_refu
 def edit_offers(page: Page, sheet: EventSheet, late_pay_as_guests: bool) -> None:
     """The tariffs and the options of an event, with empty lines for new ones."""
     form, values = Form(), dict[str, Any](late=late_pay_as_guests)
-    count = max(_LEAST_LINES, len(sheet.offers) + _EMPTY_LINES)
-    for at, offer in enumerate((*sheet.offers, *[Offer("")] * (count - len(sheet.offers)))):
+    # Not by rank: a draft finds its line again when a colleague has added or removed another.
+    lines = {f"of_{bare(each.name)}": each for each in sheet.offers}
+    lines |= {str(at): Offer("") for at in range(_EMPTY_LINES)}
+    for at, offer in lines.items():
         name = QLineEdit()
-        name.setPlaceholderText(_("Lunch, Student…") if at == len(sheet.offers) else "")
+        name.setPlaceholderText(_("Lunch, Student…") if at == "0" else "")
         form.add(f"name_{at}", _("Name"), name, 4)
         kinds = ComboField([(False, _("Option, added to the price")), (True, _("Tariff, instead of the price"))])
         form.add(f"is_tariff_{at}", _("What it is"), kinds, 5)
@@ -164,10 +167,13 @@ def edit_offers(page: Page, sheet: EventSheet, late_pay_as_guests: bool) -> None
     form.add("late", _("For all events"), QCheckBox(_("Members who are late with their dues pay the guest price")))
 
     def make(typed: dict[str, Any]) -> SetOffers:
-        offers = (
-            Offer(typed[f"name_{at}"], typed[f"price_{at}"] or ZERO, typed[f"is_tariff_{at}"]) for at in range(count)
-        )
-        return SetOffers(event_id=sheet.row.id, offers=tuple(offers), late_pay_as_guests=typed["late"])
+        offers = (Offer(typed[f"name_{at}"], typed[f"price_{at}"] or ZERO, typed[f"is_tariff_{at}"]) for at in lines)
+        try:
+            return SetOffers(event_id=sheet.row.id, offers=tuple(offers), late_pay_as_guests=typed["late"],
+                             over=(sheet.offers, late_pay_as_guests))  # fmt: skip
+        except Invalid as wrong:
+            keys = {f"{part}_{rank}": f"{part}_{at}" for rank, at in enumerate(lines) for part in ("name", "price")}
+            raise Invalid({keys[key]: said for key, said in wrong.errors.items()}) from wrong
 
     FormDialog(
         page, form, title=_("Tariffs and options"), verb=_("Save"), make=make, size=_size(form, 3),

@@ -8,12 +8,13 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
-from secretariat.base.errors import Refusal
+from secretariat.base.errors import Refusal, StaleRecord
 from secretariat.base.i18n import _
 from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.widgets.basics import button, column
+from secretariat.ui.widgets.editor import overtaken
 from secretariat.ui.widgets.form import Form
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
@@ -80,4 +81,4 @@ class FactDialog(SheetDialog):
         if point_at(self.form, refusal):
             self.form.focus(self.form.wrong_keys()[0])
         else:
-            self.fault.set_result("bad", str(refusal))
+            self.fault.set_result("bad", overtaken() if isinstance(refusal, StaleRecord) else str(refusal))

@@ -28,7 +28,7 @@ from secretariat.meetings.writing.commands import (
     CorrectPause,
     TellConvocation,
 )
-from secretariat.meetings.writing.rows import MinutesPage
+from secretariat.meetings.writing.rows import MinutesPage, opening_of
 from secretariat.meetings.writing.rules.entries import Spot
 from secretariat.meetings.writing.rules.facts import AnnexFact
 from secretariat.meetings.writing.rules.opening import BY_MOUTH, CHANNELS
@@ -186,7 +186,7 @@ def ask_note(here: Here, note_id: int) -> FactDialog:
 def ask_opening(here: Here, first: str = "") -> FactDialog:
     """Officers, place and hours."""
     facts, sheet = here.page.facts, here.page.sitting
-    officers, is_closed = sheet.officers[0], sheet.closed_at is not None
+    shown, is_closed = opening_of(facts, sheet), sheet.closed_at is not None
     dialog = here.dialog(_("Officers, place and hours"), height=400)
     form = dialog.form
     form.add("chaired_by", _("Chair of the meeting"), here.person(), 6)
@@ -205,17 +205,11 @@ def ask_opening(here: Here, first: str = "") -> FactDialog:
             chaired_by=here.whole_name("chaired_by", values["chaired_by"]),
             secretary=here.whole_name("secretary", values["secretary"]), ends=values.get("closed_at"),
             opened_at=here.instant(values["opened_at"], sheet.opened_at) if is_closed else None,
-            closed_at=here.instant(values["closed_at"], sheet.closed_at) if is_closed else None,
+            closed_at=here.instant(values["closed_at"], sheet.closed_at) if is_closed else None, over=shown,
         )  # fmt: skip
 
-    values = {
-        "chaired_by": officers.chaired_by or (facts.chair.text if facts.chair else ""),
-        "secretary": officers.secretary or (facts.secretary.text if facts.secretary else ""),
-        "tellers": sheet.tellers, "room": sheet.meeting.room,
-        "opened_at": facts.opened_at, "closed_at": facts.closed_at,
-    }  # fmt: skip
     call = here.context.opened.writing.correct_opening
-    return dialog.ask(here.name("opening"), values, make, call, first if first in form.fields else "")
+    return dialog.ask(here.name("opening"), shown, make, call, first if first in form.fields else "")
 
 
 def ask_convocation(here: Here) -> FactDialog:

@@ -42,7 +42,8 @@ def ask_text(here: Here, fact: ResolutionFact, *, is_changed: bool = False) -> F
     def make(values: dict[str, Any]) -> WriteResolution:
         name = here.whole_name("amended_by", values.pop("amended_by", ""))
         calls = next((each.calls for each in here.page.speakers.all if each.name == name), name)
-        return WriteResolution(resolution_id=fact.id, amended_by=calls, **values)
+        return WriteResolution(resolution_id=fact.id, amended_by=calls, **values,
+                               over=(fact.text, fact.presented_text, fact.amended_by))  # fmt: skip
 
     values = {"presented_text": fact.presented_text or fact.text, "text": fact.text, "amended_by": fact.amended_by}
     name = here.name("amendment" if has_both else "text", fact.id)

@@ -65,7 +65,7 @@ class TiesDialog(SheetDialog):
     def ask_limits(self) -> None:
         if self.found is None:
             return
-        form = Form()
+        form, limits = Form(), self.found.limits
         for key, text in (
             ("group_percent", _("A group: percent of the votes")),
             ("proxies", _("Pouvoirs in one hand")),
@@ -76,9 +76,10 @@ class TiesDialog(SheetDialog):
             form.add(key, text, CountEdit(), 6, required=True)
         FormDialog(
             self._page, form, title=_("From where on a fact is marked"), verb=_("Record"), over=self,
-            subtitle=_("The same for every member and every assembly."), make=lambda values: SetLimits(**values),
+            subtitle=_("The same for every member and every assembly."),
+            make=lambda values: SetLimits(**values, over=limits),
             send=self._page.context.opened.guard.set_limits, draft_name="guard limits",
-        ).begin(asdict(self.found.limits))  # fmt: skip
+        ).begin(asdict(limits))  # fmt: skip
 
 
 def _card(chapter: Chapter) -> QWidget:

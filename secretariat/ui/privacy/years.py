@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from secretariat.base.i18n import N_, _
@@ -25,6 +26,7 @@ class YearsSection(FormSection):
             _("In years, from the last dealings with the person: departure, payment, event or call. Nothing is erased "
               "by itself: those whose time is over come on the list of the year."),
         )  # fmt: skip
+        self._years: Mapping[Tie, int] = {}
         for tie, years in YEARS.items():
             self.form.add(tie.value, _(tie.label), CountEdit(N_("Type a number of years."), figures=2), 6,
                           required=True, help=_("Usually {count}", count=years))  # fmt: skip
@@ -39,13 +41,17 @@ class YearsSection(FormSection):
         self.record.setEnabled(not self.app.store.is_read_only)
 
     def load(self) -> None:
-        self.read(lambda app: app.privacy.years(), lambda years: self.fill({str(tie): n for tie, n in years.items()}))
+        self.read(lambda app: app.privacy.years(), self._show_years)
+
+    def _show_years(self, years: Mapping[Tie, int]) -> None:
+        self._years = years
+        self.fill({str(tie): n for tie, n in years.items()})
 
     def step_back(self) -> bool:
         return False
 
     def command(self, values: dict[str, Any]) -> SaveYears:
-        return SaveYears(years={Tie(key): years for key, years in values.items()})
+        return SaveYears(years={Tie(key): years for key, years in values.items()}, over=self._years)
 
     def perform(self, app: Application, command: SaveYears) -> None:
         app.privacy.save_years(command)

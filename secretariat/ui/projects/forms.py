@@ -149,7 +149,8 @@ class Forms:
                               "small", wrap=True))  # fmt: skip
         self._page.edit(
             form, values,
-            lambda typed: NameRapporteurs(project_id=project.id, **{key: typed[key].person_id for key in named}),
+            lambda typed: NameRapporteurs(project_id=project.id, **{key: typed[key].person_id for key in named},
+                                          over=frozenset(each.person_id for each in project.reviews)),
             self._service.name_rapporteurs, title=_("Rapporteurs"), subtitle=project.title,
             draft=f"project-rapporteurs:{project.id}",
         )  # fmt: skip
@@ -253,9 +254,11 @@ class Forms:
         }  # fmt: skip
         self._page.edit(
             form, values,
-            lambda typed: SaveFollowUp(project_id=project.id, **naming("follow_up_id", known), **typed),
+            lambda typed: SaveFollowUp(project_id=project.id, **naming("follow_up_id", known), **typed,
+                                       over=(project.aid, project.aid_on)),
             self._service.save_follow_up, title=_("News of the project"), subtitle=project.title,
-            draft=f"project-news:{known.id}" if known else f"project-news:new:{project.id}",
+            # Not the draft of something new, which keeps every field: the aid goes on following the project.
+            draft=f"project-news:{known.id}" if known else f"project-news:of:{project.id}",
         )  # fmt: skip
 
     def stop(self, project: ProjectRow) -> None:

@@ -8,7 +8,7 @@ from PySide6.QtCore import QEvent, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent, QTextCursor
 from PySide6.QtWidgets import QApplication, QPlainTextEdit, QSizePolicy, QWidget
 
-from secretariat.base.errors import Refusal
+from secretariat.base.errors import Refusal, StaleRecord
 from secretariat.base.i18n import _
 from secretariat.base.text import squeeze
 from secretariat.reports.commands import SaveSentence
@@ -77,6 +77,7 @@ class SentenceBox(QWidget):
         super().__init__()
         self._context, self._card = context, card
         self._year, self._said, self.is_open, self.is_frozen = 0, Sentence(""), False, False
+        self._over = self._seen = ""  # what stood there when the typing began, and what was told since
         self.words = label("", wrap=True)
         self.words.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.pencil = icon_button("edit", _("Correct the sentence"), on=self.open, key="F2")
@@ -97,7 +98,7 @@ class SentenceBox(QWidget):
                 QWidget.setTabOrder(after, each)
                 after = each
         made.kept.connect(self.record)
-        made.left.connect(self.record)
+        made.left.connect(self._leave)
         made.given_up.connect(self._end)
         made.proposal_asked.connect(self._propose)
         made.text.textChanged.connect(self._keep)
@@ -137,15 +138,25 @@ class SentenceBox(QWidget):
             self._end()
             return
         try:
-            command = SaveSentence(year=self._year, card=self._card, text=field.text.toPlainText())
+            command = SaveSentence(year=self._year, card=self._card, text=field.text.toPlainText(), over=self._seen)
         except Refusal as refusal:
             field.refuse(str(refusal))
             return
         name = self._name()
         send(
             self._context, field, command, service.save_sentence, owner=self,
-            on_done=lambda _nothing: self._recorded(name, command), on_refused=lambda said: field.refuse(str(said)),
+            on_done=lambda _nothing: self._recorded(name, command), on_refused=self._refused,
         )  # fmt: skip
+
+    def _leave(self) -> None:
+        if self._seen == self._over:  # going elsewhere does not replace a colleague's sentence
+            self.record()
+
+    def _refused(self, refusal: Refusal) -> None:
+        said = str(refusal)
+        if isinstance(refusal, StaleRecord) and "text" in refusal.values:
+            self._seen, said = str(refusal.values["text"]), _("{told}. Save again to replace it.", told=said)
+        self.field.refuse(said)
 
     def _recorded(self, name: str, command: SaveSentence) -> None:
         self._context.drafts.forget(name)
@@ -165,6 +176,7 @@ class SentenceBox(QWidget):
 
     def _begin(self) -> None:
         draft = self._context.drafts.get(self._name()) or {}
+        self._over = self._seen = str(draft.get("over", self._said.text))
         self.field.text.setPlainText(str(draft.get("text", self._said.text)))
         self.field.text.moveCursor(QTextCursor.MoveOperation.End)
         self.field.refuse("")
@@ -177,7 +189,7 @@ class SentenceBox(QWidget):
 
     def _keep(self) -> None:
         if self.is_open:
-            self._context.drafts.keep(self._name(), {"text": self.field.text.toPlainText()})
+            self._context.drafts.keep(self._name(), {"text": self.field.text.toPlainText(), "over": self._over})
 
     def _end(self) -> None:
         self._context.drafts.forget(self._name())

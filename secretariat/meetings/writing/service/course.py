@@ -23,9 +23,12 @@ from secretariat.meetings.sitting.service.closing import draw_attendance
 from secretariat.meetings.sitting.service.door import NotExpected, NotInRoom
 from secretariat.meetings.voting.service.course import vote_instants
 from secretariat.meetings.writing.commands import CorrectMovement, CorrectOpening, CorrectPause
+from secretariat.meetings.writing.reads import meeting_facts
+from secretariat.meetings.writing.rows import opening_of
 from secretariat.meetings.writing.rules.entries import Told, key_of
 from secretariat.meetings.writing.service.restating import restate
 from secretariat.meetings.writing.service.text import TextActions, draft_of, minutes_of
+from secretariat.store.following import refuse_overtaken
 from secretariat.store.units import WriteUnit
 
 
@@ -142,6 +145,9 @@ class CourseActions(TextActions):
         with self._store.write("") as unit:
             meeting = draft_of(unit, command.meeting_id)
             unit.label(N_("Officers of the sitting of “{title}” recorded"), title=meeting.title)
+            if command.over is not None:
+                facts = meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
+                refuse_overtaken(command.over, opening_of(facts, self._read(unit, meeting)))
             chair, secretary = squeeze(command.chaired_by), squeeze(command.secretary)
             sitting, minutes = reads.sitting_record(unit.session, meeting.id), minutes_of(unit, meeting)
             if sitting is None or not reads.officers_changes(unit.session, meeting.id):  # else who took over signs

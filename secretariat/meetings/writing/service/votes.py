@@ -25,6 +25,7 @@ from secretariat.meetings.writing.rules.entries import Told, key_of
 from secretariat.meetings.writing.service.course import outside_sitting
 from secretariat.meetings.writing.service.restating import figures_at, keep_result, refuse_uneven
 from secretariat.meetings.writing.service.text import TextActions, draft_of
+from secretariat.store.following import refuse_overtaken
 from secretariat.store.units import WriteUnit
 
 _UNDECIDED = (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
@@ -39,6 +40,7 @@ class VoteActions(TextActions):
             resolution = unit.get(Resolution, command.resolution_id)
             meeting = draft_of(unit, resolution.meeting_id)
             unit.label(N_("Text of resolution {number} recorded"), number=resolution.number)
+            refuse_overtaken(command.over, (resolution.text, resolution.presented_text, resolution.amended_by))
             resolution.text, resolution.presented_text = command.text.strip(), command.presented_text.strip()
             resolution.amended_by = squeeze(command.amended_by) if resolution.presented_text else ""
             self._told(unit, meeting)
