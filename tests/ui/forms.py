@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
+import ast
+import re
 from collections.abc import Callable
+from dataclasses import fields, is_dataclass
+from functools import cache
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -113,3 +118,40 @@ def close_dialogs(window: MainWindow) -> None:
 def _has_keyboard(form: Form) -> bool:
     focused = form.window().focusWidget()
     return focused is not None and form.isAncestorOf(focused)
+
+
+# What the sources hold
+
+
+@cache
+def functions() -> dict[str, ast.FunctionDef]:
+    """Every function and method of the window, as ``file:name``; what builds an object bears the name of its class."""
+    found = {}
+    for file, text in sources().items():
+        for node in ast.parse(text).body:
+            prefix, parts = (f"{node.name}.", node.body) if isinstance(node, ast.ClassDef) else ("", [node])
+            found |= {f"{file}:{prefix}{each.name}".removesuffix(".__init__"): each
+                      for each in parts if isinstance(each, ast.FunctionDef)}  # fmt: skip
+    return found
+
+
+@cache
+def calls() -> list[tuple[str, str, ast.Call]]:
+    """Every call of a plain name, also through ``partial``: in which function, and of which name."""
+    found = []
+    for place, function in functions().items():
+        for node in ast.walk(function):
+            if isinstance(node, ast.Call) and isinstance(node.func, ast.Name):
+                found.append((place, ast.unparse(node.args[0]) if node.func.id == "partial" else node.func.id, node))
+    return found
+
+
+@cache
+def commands() -> dict[str, set[str]]:
+    """The commands that the window imports, with their fields."""
+    found = {}
+    for module, names in re.findall(r"from (\S+\.commands\S*) import (\([^)]+|.+)", "".join(sources().values())):
+        for name in re.findall(r"\w+", names):
+            if is_dataclass(kind := getattr(import_module(module), name, None)):
+                found[name] = {each.name for each in fields(kind)}
+    return found

@@ -15,7 +15,7 @@ from tests.ui.forms import open_form
 from tests.ui.windows import settle
 
 
-def _a_place(window: MainWindow) -> tuple[PeopleActions, EventSheet, RegistrationRow]:
+def a_place(window: MainWindow) -> tuple[PeopleActions, EventSheet, RegistrationRow]:
     with window.context.opened.store.read() as unit:
         found = unit.session.query(Registration.id, Registration.event_id).filter(Registration.price > 0)
         id_, event_id = found.order_by(Registration.id.desc())[0]
@@ -34,7 +34,7 @@ def _typed(window: MainWindow, key: str, text: str) -> None:
 
 
 def edit_registration(window: MainWindow) -> int:
-    actions, sheet, row = _a_place(window)
+    actions, sheet, row = a_place(window)
     actions.edit(sheet, row)
     return row.id
 
@@ -45,21 +45,21 @@ def a_correction(window: MainWindow) -> None:
 
 
 def a_payment(window: MainWindow) -> None:
-    actions, sheet, row = _a_place(window)
+    actions, sheet, row = a_place(window)
     actions.note_payment(sheet, row)
 
 
 def an_option(window: MainWindow) -> None:
-    actions, sheet, _row = _a_place(window)
+    actions, sheet, _row = a_place(window)
     actions.edit_offers(sheet)
     _typed(window, "name_0", "Déjeuner")
 
 
 def a_pasted_list(window: MainWindow) -> None:
-    actions, sheet, row = _a_place(window)
+    actions, sheet, row = a_place(window)
     actions.take(sheet, f"{row.name}\nPaul Martin, Atelier du Marais")
 
 
 def which_event(window: MainWindow) -> None:
-    _actions, sheet, _row = _a_place(window)
+    _actions, sheet, _row = a_place(window)
     WhichEventDialog(window, window.context, Path("billets.csv"), [sheet.row]).open()

@@ -34,11 +34,11 @@ def _asking(begins: str, ask: Ask) -> Callable[[MainWindow], None]:
     return lambda window: project(window, begins).ask(ask)
 
 
-FORMS = (
-    lambda window: window.new_record(), _asking("Réemploi", Ask.OPINION), _asking("Jumeau", Ask.NEWS),
-    lambda window: project(window, "Données").end(),
-)  # fmt: skip
-"""Those that take anything; marks, rapporteurs, meetings and rules are typed in ``test_projects_page``."""
+FORMS: dict[str, Callable[[MainWindow], None]] = {
+    "file": lambda window: window.new_record(), "opinion": _asking("Réemploi", Ask.OPINION),
+    "news": _asking("Jumeau", Ask.NEWS), "stop": lambda window: project(window, "Données").end(),
+}  # fmt: skip
+"""Those that take anything; the others are in ``rare_ways``."""
 
 
 def an_objective(window: MainWindow) -> None:

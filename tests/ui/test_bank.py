@@ -125,6 +125,12 @@ def test_a_doubled_key_or_click_decides_nothing_that_was_not_seen(
     hands.wait(READ_MS)
     hands.double_click(view.line.match)
     assert len(an_app(opened).bank.waiting()) == 4
+    hands.wait(view._seen.interval())
+    press(hands, "R")
+    assert view.line.sharing is not None
+    last = an_app(opened).history(limit=1)[0].id
+    hands.double_click(view.line.sharing.save)
+    assert (len(an_app(opened).bank.waiting()), an_app(opened).history(limit=2)[1].id) == (3, last)
 
 
 def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
@@ -224,7 +230,11 @@ def test_what_a_file_does_not_tell_is_asked_and_its_balance_is_typed(
     assert view.bringing.question.isVisible()
     press(hands, "Return")
     hands.type("112", into=view.left.balance)
-    press(hands, "Return")
+    last = an_app(opened).history(limit=1)[0].id
+    with hands.slow_computer():
+        hands.press("Return", "Return")
+    hands.wait(READ_MS)
+    assert an_app(opened).history(limit=2)[1].id == last
     assert [each.balance for each in an_app(opened).bank.accounts()] == [112]
     assert not view.left.balance.isVisible()
 

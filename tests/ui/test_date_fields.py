@@ -6,6 +6,7 @@ The places are found in the source, so that a new field is looked at without bei
 from __future__ import annotations
 
 import ast
+import re
 from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 from pathlib import Path
@@ -22,7 +23,8 @@ from secretariat.members.transfer.fields import FIELDS
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.form import Form
-from tests.ui.test_every_form import WAYS
+from tests.ui.rare_ways import RARE
+from tests.ui.test_every_form import ALL_WAYS
 from tests.ui.test_forms_in_hand import open_form, put_away
 
 pytestmark = pytest.mark.leaves_home
@@ -39,7 +41,7 @@ MEANING = {
     **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), Tense.PAST),
     **dict.fromkeys(("embargo_on",), Tense.COMING),
     "noted_on": Tense.PAST, "aid_on": Tense.PAST, "voted_on": Tense.PAST, "closes_on": Tense.COMING,
-    "done_on": Tense.PAST, "died_on": Tense.PAST,
+    "done_on": Tense.PAST, "died_on": Tense.PAST, "withdrawn_on": Tense.PAST,
     **dict.fromkeys(("born_on", "founded_on", "admitted_on"), Tense.ORIGIN),
     **dict.fromkeys(
         ("held_on", "ends_on", "due_on", "answer_by", "promised_on", "planned_end_on", "proxies_due_on", "roll_on",
@@ -48,12 +50,13 @@ MEANING = {
     ),
     **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), Tense.EITHER),
     **dict.fromkeys(("joined_on", "effective_on"), Tense.ENTRY),
+    "dues/side.py:cancel_payment_form ended_on": Tense.PAST,
 }  # fmt: skip
 
 
-def _calls(name: str) -> Iterator[tuple[str, ast.Call, Tense | None]]:
+def _calls(name: str, within: str = "*.py") -> Iterator[tuple[str, ast.Call, Tense | None]]:
     """Each call of a reader of days: its place, and the tense that it names."""
-    for file in sorted(_SOURCES.rglob("*.py")):
+    for file in sorted(_SOURCES.rglob(within)):
         source = file.read_text(encoding="utf-8")
         for node in ast.walk(ast.parse(source if name in source else "")):
             if isinstance(node, ast.Call) and ast.unparse(node.func).rpartition(".")[2] == name:
@@ -65,15 +68,21 @@ def _calls(name: str) -> Iterator[tuple[str, ast.Call, Tense | None]]:
                 yield f"{file.relative_to(_SOURCES).as_posix()}:{node.lineno}", node, next(iter(tenses), None)
 
 
-# A field kept beside the columns names its tense where it is declared; it is looked at in its form, below.
-FIELDS_OF_THE_WINDOW = [
-    (place, tense)
-    for place, node, tense in _calls("DateEdit")
-    if ast.unparse(node.args[0]) not in ("field.tense", "tense")
-]
+def _fields(maker: str = "DateEdit", within: str = "*.py") -> Iterator[tuple[str, Tense | None]]:
+    """Each date field; one whose tense is handed to a function is found where that is called.
+
+    A field kept beside the columns names its tense where it is declared; it is looked at in its form, below.
+    """
+    for place, node, tense in _calls(maker, within):
+        file, given = place.partition(":")[0], [ast.unparse(each) for each in node.args]
+        if "tense" in given:
+            before = (_SOURCES / file).read_text(encoding="utf-8").splitlines()[: node.lineno]
+            yield from list(_fields(re.findall(r"def (\w+)", "\n".join(before))[-1], file)) or [(place, None)]
+        elif "field.tense" not in given:
+            yield place, tense
 
 
-@pytest.mark.parametrize(("place", "tense"), FIELDS_OF_THE_WINDOW)
+@pytest.mark.parametrize(("place", "tense"), list(_fields()))
 def test_every_field_given_the_fifteenth_of_january_in_december_means_the_near_one(
     qtbot: QtBot, place: str, tense: Tense | None
 ) -> None:
@@ -85,24 +94,26 @@ def test_every_field_given_the_fifteenth_of_january_in_december_means_the_near_o
     assert field.value() == date(2026 if tense.is_past else 2027, 1, 15)
 
 
-@pytest.mark.parametrize("tab", WAYS)
+@pytest.mark.parametrize("tab", ALL_WAYS)
 def test_every_form_reads_the_day_by_what_its_field_means(opened: MainWindow, tab: str) -> None:
     """EVENTS-05, DUES-18: each date field of each form, on 18 December by the program's own clock."""
     app = opened.context.app
     assert app is not None
-    app.store.clock = FixedClock(datetime(DECEMBER.year, 12, 18, 10, tzinfo=ZoneInfo("Europe/Paris")))
-    for made_in, open_it in WAYS[tab]:
+    this_year = app.today.year if tab in RARE else DECEMBER.year  # those record money: not in a year that is locked
+    app.store.clock = FixedClock(datetime(this_year, 12, 18, 10, tzinfo=ZoneInfo("Europe/Paris")))
+    for made_in, open_it in ALL_WAYS[tab]:
         form = open_form(opened, tab, open_it)
         for key, field in form.fields.items():
             for edit in (field.control, *field.control.findChildren(QLineEdit)):
                 if not isinstance(edit, DateEdit):
                     continue
                 assert key in MEANING, f"{made_in}: say below what « {field.title.text()} » ({key}) speaks of"
+                meaning = MEANING.get(f"{made_in} {key}", MEANING[key])
                 edit.setText("15/01")
-                year = DECEMBER.year if MEANING[key].is_past else DECEMBER.year + 1
+                year = this_year if meaning.is_past else this_year + 1
                 assert edit.value() == date(year, 1, 15), f"{made_in} {key}"
                 edit.setText("15/01/1926")
-                may_be_old = MEANING[key] in (Tense.ORIGIN, Tense.ENTRY)
+                may_be_old = meaning in (Tense.ORIGIN, Tense.ENTRY)
                 assert (edit.value() is not None) == may_be_old, f"{made_in} {key}: a century too early"
                 edit.setText("15/01/2062")
                 assert edit.value() is None, f"{made_in} {key}: nobody knows that yet"

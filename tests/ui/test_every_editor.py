@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import ast
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, timedelta
+from decimal import Decimal
+from functools import partial
 from typing import Any
 
 import pytest
@@ -14,9 +18,12 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.association.records import Association, Signatory
+from secretariat.base.errors import Refusal
 from secretariat.bodies.records import Body, HoursGiven, Mandate
-from secretariat.directory.places import WeeklyLetter
+from secretariat.directory.places import DataRequests, WeeklyLetter
 from secretariat.dues.records import Scale
+from secretariat.dues.rules import PaymentMethod
+from secretariat.events.commands.tickets import NotePayment
 from secretariat.events.records import Event, Registration
 from secretariat.meetings.commands import SaveDocument
 from secretariat.meetings.decisions.records import Decision
@@ -29,21 +36,42 @@ from secretariat.newsletter.records import Tender
 from secretariat.objectives.records import Action
 from secretariat.pledges.records import Signature
 from secretariat.press.records import PressContact
+from secretariat.privacy.rules import YEARS
 from secretariat.projects.records import Project
 from secretariat.store.base import Record
+from secretariat.store.units import WriteUnit
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.candidates import CandidatesDialog
+from secretariat.ui.meetings.minutes_facts import Here, ask_opening
+from secretariat.ui.meetings.minutes_votes import ask_text
 from secretariat.ui.members.contact import open_contact
+from secretariat.ui.privacy.dialog import open_privacy
 from secretariat.ui.settings.dialog import open_settings
-from secretariat.ui.widgets.form import BEFORE, Form
+from secretariat.ui.subsidies.answers import open_answers
+from secretariat.ui.widgets.form import BEFORE, Form, write
 from secretariat.ui.widgets.recording import recorded_command
 from tests.helpers.seats import elsewhere
-from tests.ui import project_ways
-from tests.ui.forms import close_dialogs, in_bodies, meetings, members, on_agenda, open_form, pledges, press, sources
+from tests.ui import project_ways, rare_ways
+from tests.ui.forms import (
+    Way,
+    calls,
+    close_dialogs,
+    commands,
+    in_bodies,
+    meetings,
+    members,
+    on_agenda,
+    open_form,
+    pledges,
+    press,
+    sources,
+)
 from tests.ui.hands import Hands
-from tests.ui.places import edit_registration
+from tests.ui.places import a_place, edit_registration
+from tests.ui.rare_ways import granted
+from tests.ui.test_every_form import minutes, the_limits
 from tests.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
@@ -367,6 +395,113 @@ def test_what_is_typed_stays_and_overwrites_nothing(opened: MainWindow, hands: H
         close_dialogs(opened)
 
 
+def _years(window: MainWindow) -> None:
+    open_privacy(window, window.context, DataRequests()).choose("years")
+
+
+def _a_fact(ask: Callable[[Here], object]) -> Way:
+    def open_it(window: MainWindow) -> None:
+        window.show_tab("meetings")
+        settle(window)
+        minutes("CA-04", lambda _course: meetings(window).minutes.actions_._add(ask))(window)
+
+    return open_it
+
+
+def _an_amendment(here: Here) -> None:
+    ask_text(here, next(each for item in here.page.facts.all_items for each in item.resolutions), is_changed=True)
+
+
+def _an_expense(window: MainWindow) -> None:
+    view = granted(window)
+    view.edit_expense(min(view.dossier.sheet.costs, key=lambda each: each.id))
+
+
+def _an_advance(window: MainWindow) -> None:
+    view = granted(window)
+    view._open_instalment(view.row.advances[0])
+
+
+def _offers(window: MainWindow) -> None:
+    actions, sheet, _row = a_place(window)
+    actions.edit_offers(sheet)
+
+
+# The file, the way, what is typed, and what a colleague records in the same form meanwhile; a number is a person.
+OVERTAKEN: tuple[tuple[str, Way, dict[str, Any], dict[str, Any]], ...] = (
+    ("events/place_forms.py", _offers, {"name_0": "Dîner"}, {"name_0": "Étudiant", "late": False}),
+    ("subsidies/forms.py", lambda window: granted(window).edit_record(), {"funder": "État"}, {"asked": "130000"}),
+    ("subsidies/forms.py", rare_ways.a_step("decision"), {"due_on": "demain"}, {"granted": "110000"}),
+    ("subsidies/forms.py", rare_ways.a_step("convention"), {"reference": "C-1"}, {"gap_percent": "33"}),
+    ("subsidies/forms.py", _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
+    ("subsidies/expense.py", _an_expense, {"label": "Paies"}, {"planned": "1234"}),
+    ("subsidies/answers.py", lambda window: open_answers(view := granted(window), view.dossier),
+     {"places": "Niort"}, {"reached": "Trente élus"}),
+    ("books/forms.py", rare_ways.numbers, {"512000": "512100"}, {"530000": "531000"}),
+    ("meetings/ties.py", the_limits, {"days": "33"}, {"sponsored": "9"}),
+    ("privacy/years.py", _years, {list(YEARS)[1]: "7"}, {list(YEARS)[2]: "8"}),
+    ("projects/forms.py", rare_ways.rapporteurs, {"first_id": 0}, {"second_id": 1}),
+    ("projects/forms.py", project_ways.FORMS["news"], {"text": "Va bien"}, {"aid": "1234", "aid_on": "hier"}),
+    ("meetings/minutes_facts.py", _a_fact(ask_opening), {"room": "Salle B"}, {"secretary": "Zoé Lenoir"}),
+    ("meetings/minutes_votes.py", _a_fact(_an_amendment), {"text": "Voté."}, {"presented_text": "Présenté."}),
+)  # fmt: skip
+
+
+def _type(window: MainWindow, form: Form, values: dict[str, Any]) -> None:
+    for key, value in values.items():
+        if type(value) is int:
+            write(form.fields[key].control, rare_ways.strangers(window)[value])
+        else:
+            form.set_typed({key: value})
+        form.focus(key)
+        form.changed.emit(key)
+
+
+@contextmanager
+def _written_by(colleague: Application, message: str, **values: Any) -> Iterator[WriteUnit]:
+    """What a form sends is recorded as from another seat, and the form stays open as it was."""
+    with colleague.store.write(message, **values) as unit:
+        yield unit
+    raise Refusal("Refusé")
+
+
+def test_a_small_form_that_was_overtaken_is_refused_and_then_keeps_both(
+    opened: MainWindow, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    app = an_application(opened)
+
+    def begin(open_it: Way) -> Form:
+        close_dialogs(opened)
+        open_it(opened)
+        settle(opened)
+        return open_form(opened)
+
+    def is_recorded(form: Form) -> bool:
+        last = app.history(limit=1)
+        form.submitted.emit()
+        settle(opened)
+        return app.history(limit=1) != last
+
+    for made_in, open_it, mine, theirs in OVERTAKEN:
+        form = begin(open_it)
+        shown = form.typed()
+        _type(opened, form, theirs)
+        kept = [form.value(key) for key in theirs]
+        with elsewhere(app) as colleague, monkeypatch.context() as patch:
+            patch.setattr(app.store, "write", partial(_written_by, colleague))
+            assert is_recorded(form), made_in
+        form.set_typed(shown)
+        _type(opened, form, mine)
+        typed = [form.value(key) for key in mine]
+        app.store.poll()
+        settle(opened)
+        assert not is_recorded(form), f"{made_in}: {theirs} was overwritten"
+        form = begin(open_it)
+        assert [form.value(key) for key in mine] == typed, made_in
+        assert not [each for each in kept if each not in form.values().values()], made_in
+        assert is_recorded(form), (made_in, [form.fields[key].message for key in form.wrong_keys()])
+
+
 ELSEWHERE = {
     "dues/campaign_year.py": "steps, nothing typed",
     "dues/due_menu.py": "a step, nothing typed",
@@ -383,14 +518,56 @@ ELSEWHERE = {
     "members/firms.py": "read again while it is open: refused when the contact is no longer the same",
     "privacy/request_form.py": "one line of the register, refused when it is no longer the same",
     "sitting/proxies.py": "steps, nothing typed",
-    **{f"subsidies/{name}.py": "refused when a colleague changed it since: services/test_subsidies.py"
-       for name in ("answers", "expense", "forms")},
 }
 
 
 def test_every_editor_is_walked() -> None:
     files = {name for name, text in sources().items() if re.search(r"\bversion=|\*\*naming\(", text)}
-    assert files == {each.made_in for each in EDITORS} | ELSEWHERE.keys()
+    assert files == {each.made_in for each in EDITORS} | ELSEWHERE.keys() | (files & {each[0] for each in OVERTAKEN})
+
+
+# What the window sends without saying what it had shown, and why that takes nothing away unseen.
+BLIND = {
+    "adds, and replaces nothing": """AddAnnex AddBlock AddConsent AddContact AddMember AddNote BecomeContact CreateEvent
+        NewAddress NewConsent NewContact NoteApproach NoteExchange RecordProxy Register Repeat SignTogether
+        TellConvocation notes/composer.py:SaveTask meetings/candidates.py:SaveCandidate sitting/actions.py:TakeNote
+        sitting/adding.py:SaveResolution members/lists.py:SaveList privacy/request_form.py:SaveRequest""",
+    "a step, judged by what stands then": """AdmitMembers CallDues CallMissing CallSecond CheckIn CheckOut CorrectCalls
+        CreditInvoice IssueInvoices MarkVoted MatchLine OpenSitting Readmit Schedule StopProject TakeList TakeOffers
+        TakeOnlineVotes Unlock members/moves.py:ChangeState bodies/view.py:EndMandate mailing/wordings.py:SetWording""",
+    "says it under another name": "NotePayment RecordPayment SaveHalfDay sitting/vote_actions.py:RecordCounts",
+    "sends only what was typed or chosen": """AnswerQuestion BulkChange CorrectCall CorrectRoll NoteHeadcounts
+        RecordDeclaration RecordNamedVotes RecordPresence SetHeadcount SetHourRate SetStatute TieScale
+        newsletter/parts.py:SetBlock meetings/minutes_actions.py:WriteResolution""",
+    "one fact of a sitting, told whole: the last to tell it is believed": """CorrectEarlierRound CorrectMovement
+        CorrectPause CorrectVote meetings/minutes_counts.py:RecordRound sitting/election.py:RecordRound""",
+    "records nothing": "ListFile TryScale",
+}
+
+
+def test_every_command_of_the_window_says_what_it_was_typed_over() -> None:
+    """An editor that sends no version is not found by its version."""
+    told = {"version": r"\bversion=|\*\*naming\(", "versions": r"\bversions=", "over": r"\bover="}
+    blind = {name for name, fields in commands().items() if not fields & told.keys()}
+    blind |= {
+        f"{place.partition(':')[0]}:{name}" for place, name, call in calls()
+        for field in commands().get(name, set()) & told.keys() if not re.search(told[field], ast.unparse(call))
+    }  # fmt: skip
+    assert blind == set(" ".join(BLIND.values()).split())
+
+
+def test_money_that_a_colleague_noted_meanwhile_is_asked_about(opened: MainWindow) -> None:
+    app, answers = an_application(opened), [False, True]
+    opened.context.ask = lambda *_given, **_more: answers.pop(0)
+    actions, sheet, row = a_place(opened)
+    actions.note_payment(sheet, row)
+    form, cheque = open_form(opened), PaymentMethod.CHEQUE
+    _type(opened, form, {"amount": "20", "method": cheque})
+    app.tickets.note_payment(NotePayment(registration_id=row.id, amount=Decimal(5), paid_on=app.today, method=cheque))
+    for more in (5, 25):
+        form.submitted.emit()
+        settle(opened)
+        assert {each.id: each.paid for each in app.events.registrations(row.event_id)}[row.id] == row.paid + more
 
 
 def test_a_draft_stops_once_at_what_somebody_recorded_since(qtbot: QtBot) -> None:

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import ast
 import re
+import sys
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, time
 from decimal import Decimal
+from functools import cache
+from itertools import product
 from pathlib import Path
 from typing import Any
 from unittest.mock import Mock
@@ -52,6 +57,7 @@ from secretariat.members.rules import Channel, State
 from secretariat.store.store import Store
 from secretariat.ui.bodies.person_field import PersonField
 from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.dues.payer import PayerEdit
 from secretariat.ui.home.assistant import NewAssociation
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.mailing.redo import RedoLine
@@ -70,7 +76,6 @@ from secretariat.ui.members.lists import open_list
 from secretariat.ui.notes.forms import open_note
 from secretariat.ui.notes.tasks import ask_task
 from secretariat.ui.privacy.dialog import open_privacy
-from secretariat.ui.projects.forms import CarrierEdit
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
@@ -79,8 +84,11 @@ from secretariat.ui.widgets.values import CountEdit, MoneyEdit
 from tests.ui import places
 from tests.ui import project_ways as projects
 from tests.ui.forms import (
+    SCREENS,
     Way,
+    calls,
     close_dialogs,
+    functions,
     in_bodies,
     meetings,
     members,
@@ -93,6 +101,7 @@ from tests.ui.forms import (
 )
 from tests.ui.hands import Hands
 from tests.ui.interview import open_statutes
+from tests.ui.rare_ways import RARE
 from tests.ui.signing import header_of
 from tests.ui.test_mail_page import SENDER, write_to
 from tests.ui.test_subsidies import subsidies
@@ -349,61 +358,68 @@ def in_personal_data(step: Callable[[Any], object], place: Callable[[MainWindow]
     return open_it
 
 
-# By tab, what opens each form; the file that makes the form.
+# By tab, what opens each form; the file that makes the form and, where it makes several, the function.
 WAYS: dict[str, list[tuple[str, Way]]] = {
     "members": [
         ("members/editor_form.py", lambda window: window.new_record()),
         ("members/contact.py", lambda window: open_contact(members(window), company(window).id, "", None)),
-        ("members/moves.py", lambda window: moves.open_headcount(members(window), company(window))),
+        ("members/moves.py:open_headcount", lambda window: moves.open_headcount(members(window), company(window))),
         ("members/admission.py", admission),
         ("members/bulk.py", of_many),
     ],
     "members, notes": [
-        ("notes/forms.py", lambda window: ask_task(members(window), party=(company(window).id, ""))),
-        ("notes/forms.py", a_note),
+        ("notes/forms.py:open_task", lambda window: ask_task(members(window), party=(company(window).id, ""))),
+        ("notes/forms.py:open_note", a_note),
     ],
-    "members, lives": [("members/firms.py", a_change_of_firm), ("members/lists.py", a_list)],
-    "members, death": [("members/firms.py", a_death)],
+    "members, lives": [("members/firms.py:_change", a_change_of_firm), ("members/lists.py", a_list)],
+    "members, death": [("members/firms.py:_death", a_death)],
     "dues": [
         ("dues/payment.py", lambda window: window.current_page().debts.collect()),
     ],
     "dues, campaign": [
         ("dues/payment.py", in_campaign(lambda page: page.new_record())),
-        ("dues/side.py", in_campaign(lambda page: page.edit_record())),
+        ("dues/side.py:adjust_form", in_campaign(lambda page: page.edit_record())),
     ],
     "dues, subsidies": [
-        ("subsidies/forms.py", lambda window: subsidies(window).new_record()),
-        ("subsidies/forms.py", lambda window: subsidies(window, 5).say_sent()),
+        ("subsidies/forms.py:open_subsidy", lambda window: subsidies(window).new_record()),
+        ("subsidies/forms.py:open_step", lambda window: subsidies(window, 5).say_sent()),
         ("subsidies/expense.py", lambda window: subsidies(window, 5).edit_expense(None)),
-        ("subsidies/answers.py", lambda window: subsidies(window, 5).papers.entries.lines()[0].click()),
+        ("subsidies/answers.py:open_answers", lambda window: subsidies(window, 5).papers.entries.lines()[0].click()),
     ],
-    "dues, instalments": [("dues/side.py", instalments)],
-    "dues, exchange": [("dues/side.py", an_exchange)],
-    "dues, invoice": [("dues/invoices.py", an_invoice)],
+    "dues, instalments": [("dues/side.py:instalments_form", instalments)],
+    "dues, exchange": [("dues/side.py:exchange_form", an_exchange)],
+    "dues, invoice": [("dues/invoices.py:issue_form", an_invoice)],
     "dues, call": [("dues/calling.py", lambda window: window.go_to(DuesCall()))],
     "dues, headcounts": [("dues/headcounts_entry.py", in_headcounts)],
     "dues, scale": [("dues/scale.py", in_scales)],
-    "dues, unlocking": [("books/forms.py", unlocking)],
+    "dues, unlocking": [("books/forms.py:open_unlocking", unlocking)],
     "events": [("events/editor.py", lambda window: window.new_record())],
     "events, half-day": [("events/half_days.py", a_half_day)],
     "events, places": [
-        ("events/place_forms.py", way) for way in (places.a_correction, places.a_payment, places.an_option)
+        ("events/place_forms.py:_Registration", places.a_correction),
+        ("events/place_forms.py:note_payment", places.a_payment),
+        ("events/place_forms.py:edit_offers", places.an_option),
     ],
     "meetings": [
-        ("meetings/editors.py", lambda window: window.new_record()),
-        ("meetings/editors.py", lambda window: on_agenda(window, lambda page, _item: page.editing.edit_item(None))),
-        ("meetings/editors.py", lambda window: on_agenda(window, lambda page, _item: page.editing.edit_document(None))),
+        ("meetings/editors.py:MeetingForm", lambda window: window.new_record()),
+        ("meetings/editors.py:ItemEditor",
+         lambda window: on_agenda(window, lambda page, _item: page.editing.edit_item(None))),
+        ("meetings/editors.py:DocumentEditor",
+         lambda window: on_agenda(window, lambda page, _item: page.editing.edit_document(None))),
         ("meetings/resolution_editor.py", lambda window: on_agenda(
             window, lambda page, item: page.actions_of.edit_resolution(item))),
-        ("meetings/decision_editors.py", in_decisions),
-        ("bodies/editors.py", lambda window: in_bodies(window, lambda view: view._open_body(None))),
-        ("bodies/editors.py", lambda window: in_bodies(window, lambda view: view.new_mandate())),
+        ("meetings/decision_editors.py:DecisionEditor", in_decisions),
+        ("bodies/editors.py:BodyEditor", lambda window: in_bodies(window, lambda view: view._open_body(None))),
+        ("bodies/editors.py:MandateEditor", lambda window: in_bodies(window, lambda view: view.new_mandate())),
         ("bodies/hours.py", lambda window: in_bodies(window, lambda view: view._open_hours(None))),
     ],
     "meetings, rate": [("bodies/hours_actions.py", lambda window: in_bodies(window, lambda view: view._open_rate()))],
     "meetings, ties": [("meetings/ties.py", the_limits)],
-    "projects": [("projects/forms.py", way) for way in projects.FORMS],
-    "objectives": [("objectives/forms.py", way) for way in (projects.an_objective, lambda window: window.new_record())],
+    "projects": [(f"projects/forms.py:Forms.{name}", way) for name, way in projects.FORMS.items()],
+    "objectives": [
+        ("objectives/forms.py:edit_objective", projects.an_objective),
+        ("objectives/forms.py:edit_action", lambda window: window.new_record()),
+    ],
     "meetings, election": [("meetings/candidates.py", an_election)],
     "meetings, minutes": [
         ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.SIGNED))),
@@ -422,13 +438,13 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     ],
     "mail": [("mailing/redo.py", a_refused_address)],
     "pledges": [
-        ("pledges/forms.py", lambda window: pledges(window).new_text()),
-        ("pledges/forms.py", lambda window: (page := pledges(window)).sign(page.sheet.to_ask[0])),
-        ("pledges/forms.py", lambda window: pledges(window, 2).note_approach()),
+        ("pledges/forms.py:open_text", lambda window: pledges(window).new_text()),
+        ("pledges/forms.py:signature_form", lambda window: (page := pledges(window)).sign(page.sheet.to_ask[0])),
+        ("pledges/forms.py:approach_form", lambda window: pledges(window, 2).note_approach()),
     ],
     "mail, press": [
-        ("press/forms.py", lambda window, part=part: press(window, part).new_record())
-        for part in ("releases", "contacts", "coverage")
+        (f"press/forms.py:{name}", lambda window, part=part: press(window, part).new_record())
+        for part, name in (("releases", "open_release"), ("contacts", "contact_form"), ("coverage", "coverage_form"))
     ],
     "mail, letter": [("newsletter/tenders.py", a_tender)],
     "home": [
@@ -439,15 +455,59 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("settings/statutes.py", lambda window: open_settings(window, window.context, "statutes")),
     ],
 }  # fmt: skip
+ALL_WAYS = WAYS | RARE
 ELSEWHERE = {
     "books/periods.py": "test_accountant.py: chooses what is shown, and records nothing",
-    "home/assistant_steps.py": "below: there is no association yet",
+    **{f"home/assistant_steps.py:{name}Step": "below: there is no association yet"
+       for name in ("Identity", "Year", "File")},
     "mailing/account.py": "test_mail_account.py: kept by this computer, in no association",
     "mailing/account_drafts.py": "test_desk_drafts.py: kept by this computer, in no association",
     "meetings/meeting_papers.py": "below: gives a paper, and records nothing",
     "members/sheets_dialog.py": "below: gives a paper, and records nothing",
     "settings/seat.py": "no button: each field holds as soon as it is chosen",
 }
+MONEY_ELSEWHERE = {
+    "bank/account.py:AccountPane": "test_bank.py: the balance, with a doubled key",
+    "bank/sharing.py:_Part": "test_bank.py: shares, with a double click",
+    "dues/brackets.py:BracketRow": "sent with the form of dues/scale.py",
+    "dues/payment.py:PaymentPanel": "in the form of that file",
+    "dues/pile_lines.py:OtherLine": "sent with the row of the pile",
+    "dues/pile_row.py:PileRow": "test_pile.py: double clicks and doubled keys",
+    "dues/pile_total.py:PileTotal": "compared with the pile",
+    "projects/forms.py:Forms._money": "in the forms of that file",
+}
+
+
+@cache
+def makers() -> dict[str, str]:
+    """The function that makes each form, by the name that it has above."""
+    found = {place for place, name, _call in calls() if name == "Form"}
+    found |= {f"{file}:{name}" for file, text in sources().items() for name in re.findall(r"(\w+)\(Form\):", text)}
+    count = Counter(place.partition(":")[0] for place in found)
+    return {file if count[file := place.partition(":")[0]] == 1 else place: place for place in found}
+
+
+@pytest.fixture
+def signed_forms(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each form tells its ``maker``: a way that leads to another one than it says proves nothing."""
+    build = Form.__init__
+
+    def signing(form: Form, parent: QWidget | None = None) -> None:
+        build(form, parent)
+        code = sys._getframe(1).f_code
+        file = Path(code.co_filename).relative_to(SCREENS).as_posix()
+        form.setProperty("maker", f"{file}:{code.co_qualname}".removesuffix(".__init__"))
+
+    monkeypatch.setattr(Form, "__init__", signing)
+
+
+def money_fields(tab: str) -> set[tuple[str, str]]:
+    """Those that the sources give, in whichever branch, to the forms that this tab is the last to walk."""
+    last = {made_in: each for each, ways in ALL_WAYS.items() for made_in, _way in ways}
+    return {
+        (made_in, key) for made_in in last if last[made_in] == tab
+        for key in re.findall(r"\.add\('(\w+)'.*(?:MoneyEdit|_money)\(", ast.unparse(functions()[makers()[made_in]]))
+    }  # fmt: skip
 
 
 def fill(control: QWidget, today: date, member: int) -> None:
@@ -462,7 +522,7 @@ def fill(control: QWidget, today: date, member: int) -> None:
         control.set_value(12)
     elif isinstance(control, PersonField):
         control.setText(next(iter(control._choices)))
-    elif isinstance(control, MemberField | CarrierEdit):
+    elif isinstance(control, MemberField | PayerEdit):
         control.set_value(member)
     elif isinstance(control, QComboBox):
         control.setCurrentIndex(next(at for at in range(control.count()) if control.itemData(at) is not None))
@@ -483,21 +543,25 @@ def press_again_and_again(hands: Hands, form: Form) -> None:
         hands.press("Ctrl+Return", "Ctrl+Return")
 
 
-@pytest.mark.parametrize("gesture", [click_twice, press_again_and_again])
-@pytest.mark.parametrize("tab", WAYS)
+@pytest.mark.usefixtures("signed_forms")
+@pytest.mark.parametrize(
+    ("tab", "gesture"), [*product(ALL_WAYS, [click_twice]), *product(WAYS, [press_again_and_again])]
+)
 def test_a_form_that_is_sent_twice_records_once(
     opened: MainWindow, hands: Hands, tab: str, gesture: Callable[[Hands, Form], None]
 ) -> None:
     app = opened.context.app
     assert app is not None
-    today = app.clock.today(str(app.zone))
-    for made_in, open_it in WAYS[tab]:
+    today, unseen = app.clock.today(str(app.zone)), money_fields(tab)
+    for made_in, open_it in ALL_WAYS[tab]:
         opened.show_tab(tab.partition(",")[0])
         settle(opened)
         open_it(opened)
         settle(opened)
         QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)  # the form that was there before
         form = open_form(opened)
+        assert form.property("maker") == makers()[made_in]
+        unseen -= set(product([made_in], form.fields))
         last = app.history(limit=1)[0].id
         done: list[str] = []
         for _try in range(5):
@@ -512,6 +576,7 @@ def test_a_form_that_is_sent_twice_records_once(
                 break
         assert len(done) == 1, f"{made_in}: {done} {form.wrong_keys()}"
         close_dialogs(opened)
+    assert not unseen
 
 
 def typing_in(form: Form) -> QWidget:
@@ -620,9 +685,9 @@ def test_what_is_recorded_once_its_form_was_left_is_no_draft(opened: MainWindow,
 
 
 def test_every_form_is_walked() -> None:
-    making = re.compile(r"= Form\(\)|\(Form\):")
-    files = {name for name, text in sources().items() if making.search(text)}
-    assert files == {made_in for ways in WAYS.values() for made_in, _way in ways} | ELSEWHERE.keys()
+    assert makers().keys() == {made_in for ways in ALL_WAYS.values() for made_in, _way in ways} | ELSEWHERE.keys()
+    with_money = {place for place, name, _call in calls() if name == "MoneyEdit"}
+    assert with_money - set(makers().values()) == MONEY_ELSEWHERE.keys()
 
 
 def test_the_assistant_whose_button_is_clicked_twice_makes_one_association(
