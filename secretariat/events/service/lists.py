@@ -178,7 +178,7 @@ def _write_money(unit: WriteUnit, found: Ground, steps: Sequence[Step], ids: dic
             rows.append(told)
         else:
             noted = unit.get(RegistrationPayment, step.same.id or 0)
-            for name in ("ticket", "reference", "is_online", "payer_email"):
+            for name in told.keys() - {"paid_on", "method"}:  # a file may tell neither
                 setattr(noted, name, told[name])
     unit.insert_rows(RegistrationPayment, rows)
 
