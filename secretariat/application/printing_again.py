@@ -14,7 +14,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
 from secretariat.documents.letter import write_letters
 from secretariat.documents.letter_parts import Letter, Words
-from secretariat.documents.merging import bound, is_pdf, written_with
+from secretariat.documents.merging import bound, is_pdf, readable, written_with
 from secretariat.documents.target import Target
 from secretariat.mailing.rows import MessageRow, OutgoingMessage, mention_of
 from secretariat.mailing.rules import MessageState
@@ -79,7 +79,8 @@ def print_letters(app: Application, mailing_id: int, target: Path, progress: Pro
         pages.append(again.getvalue())
     for count, row in enumerate(letters, start=1):
         if not row.replaces_id:
-            pages += [file.content for file in app.outbox.content(row.id).files if is_pdf(file.content)]
+            files = app.outbox.content(row.id).files
+            pages += [readable(file.name, file.content) for file in files if is_pdf(file.content)]
         progress.update(count, len(letters))
     if not pages:
         raise Refusal(N_("No copy of these letters was kept: write them again."))

@@ -1,7 +1,8 @@
 """Work on what comes from outside, in a process of its own with limits: whatever a damaged file does ends there.
 
 ``python -m secretariat --apart`` (the installed program: ``secretariat --apart``) is that process. It imports what the
-work needs and nothing else. A question is a line of JSON and the bytes of the file; each part of an answer is a line.
+work needs and nothing else. A question is a line of JSON and the bytes of the file; each part of an answer is a line,
+or bytes behind a line that counts them.
 """
 
 from __future__ import annotations
@@ -9,7 +10,6 @@ from __future__ import annotations
 import json
 import os
 import sys
-from base64 import b64decode
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -55,6 +55,10 @@ class Apart:
     def __exit__(self, *_error: object) -> None:
         self.close()
 
+    @property
+    def is_alive(self) -> bool:
+        return self._process.poll() is None
+
     def close(self) -> None:
         """End the process, whatever it does."""
         self._process.kill()
@@ -82,8 +86,11 @@ class Apart:
                 questions.write(json.dumps(question).encode() + b"\n")
                 questions.write(data)
                 questions.flush()
-                while (told := json.loads(answers.readline()))[0] == "part":
-                    yield told[1]
+                while (told := json.loads(answers.readline()))[0] in ("part", "bytes"):
+                    part = told[1] if told[0] == "part" else answers.read(told[1])
+                    if told[0] == "bytes" and len(part) < told[1]:
+                        raise BrokenPipeError
+                    yield part
             except (OSError, ValueError) as error:
                 if progress is not None and progress.is_cancelled:
                     raise Cancelled from None
@@ -108,22 +115,30 @@ class Apart:
             timer.cancel()
 
 
-def ask(work: str, data: bytes, *, progress: Progress | None = None, **how: Any) -> Iterator[Any]:
-    """One question to a process of its own; see :meth:`Apart.ask`."""
-    process = _kept.pop() if _kept else Apart()
+def ask(work: str, data: bytes, *, progress: Progress | None = None, stays: bool = False, **how: Any) -> Iterator[Any]:
+    """One question to a process; one that ``stays`` takes the next too. See :meth:`Apart.ask`."""
+    process = _free()
     try:
         yield from process.ask(work, data, progress=progress, **how)
     finally:
-        if _keeps and process.is_free:
+        if (_keeps or stays) and process.is_free and not (progress and progress.is_cancelled):
             _kept.append(process)
         else:
             process.close()
 
 
-def remade(work: str, data: bytes) -> bytes:
-    """What ``work`` writes anew from the bytes, and gives in base 64. Raises :class:`Perished` if it cannot."""
-    (told,) = ask(work, data)
-    return b64decode(told)
+def _free() -> Apart:
+    with suppress(IndexError):
+        while not (process := _kept.pop()).is_alive:
+            process.close()
+        return process
+    return Apart()
+
+
+def remade(work: str, data: bytes, **how: Any) -> bytes:
+    """What ``work`` writes anew from the bytes. Raises :class:`Perished` if it cannot."""
+    (told,) = ask(work, data, **how)
+    return bytes(told)
 
 
 _kept: list[Apart] = []
@@ -182,13 +197,19 @@ def serve() -> int:
             module, _colon, name = question["work"].partition(":")
             try:
                 for part in getattr(importlib.import_module(module), name)(data, **question["how"]):
-                    say("part", part)
+                    if isinstance(part, bytes):
+                        say("bytes", len(part))
+                        answers.write(part)
+                    else:
+                        say("part", part)
                 say("end")
             except SecretariatError as refusal:
                 say("refused", refusal.message, refusal.values)
             except BaseException as error:  # a panic of a library in Rust is no Exception
                 say("failed", _place(error))
             faulthandler.cancel_dump_traceback_later()
+            data = part = b""  # one that stays holds on to nothing
+            gc.collect(0)
     return 0
 
 

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import shutil
-from base64 import b64encode
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 from io import BytesIO
+from itertools import chain
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Lock
-from typing import Any
 
 from secretariat.base.apart import Perished, ask, remade
 from secretariat.base.errors import Refusal
@@ -19,7 +18,7 @@ from secretariat.documents.target import Target, whole_file
 
 A4 = (595.276, 841.89)
 _MOST_PAGES, _MOST_LETTERS = 100, 20_000
-_REWRITTEN = "secretariat.documents.merging:rewritten"
+_SECONDS, _MOST_GROWTH = 30, 50_000_000
 pdfium = Lock()
 """Held by whoever uses PDFium, which serves one thread at a time."""
 
@@ -73,13 +72,15 @@ def put_behind(
     import pypdfium2
 
     whole = file.with_suffix(".joined")
+    anew = {content: readable(title, content) for title, content in dict.fromkeys(chain(*behind))}
     with pdfium, pypdfium2.PdfDocument.new() as source:
         with pypdfium2.PdfDocument(file) as printed:
             source.import_pages(printed)
         places: dict[bytes, range] = {}
-        for title, content in dict.fromkeys(each for documents in behind for each in documents):
+        for content, pages in anew.items():
             first = len(source)
-            _import(source, title, content)
+            with pypdfium2.PdfDocument(pages) as document:
+                source.import_pages(document)
             places[content] = range(first, len(source))
         blank = len(source)
         source.new_page(*A4).close()
@@ -97,7 +98,7 @@ def put_behind(
 
 
 def bound(target: Target, letters: Sequence[bytes], *, on_recto: bool = False) -> None:
-    """Finished letters of our own, one behind the other; ``on_recto`` begins each on a right-hand page."""
+    """PDFs of our own or written anew, one behind the other; ``on_recto`` begins each on a right-hand page."""
     import pypdfium2
 
     with pdfium, pypdfium2.PdfDocument.new() as whole, whole_file(target) as file:
@@ -111,23 +112,28 @@ def bound(target: Target, letters: Sequence[bytes], *, on_recto: bool = False) -
 
 @lru_cache(maxsize=8)  # the same for all readers of a text
 def shown(content: bytes) -> bytes:
-    """The pages of a PDF from outside, written anew, so that this process may show them; nothing when it is none."""
+    """The pages of a PDF from outside, written anew, so that this process may bind them; nothing when it is none."""
     try:
-        return remade(_REWRITTEN, content)
+        return remade(f"{__name__}:rewritten", content, seconds=_SECONDS, stays=True)
     except Perished:
         return b""
 
 
-def _import(source: Any, title: str, content: bytes) -> None:
+def readable(title: str, content: bytes) -> bytes:
+    """The same, for what goes with letters. Raises :class:`UnreadableDocument`."""
+    if pages := shown(content):
+        return pages
+    raise UnreadableDocument(
+        N_("“{title}” cannot be put behind the letters: it is no readable PDF. Send it apart."), title=title
+    )
+
+
+def page_count(content: bytes) -> int:
+    """How many pages a PDF has that is our own, or written anew."""
     import pypdfium2
 
-    try:
-        with pypdfium2.PdfDocument(remade(_REWRITTEN, content)) as document:
-            source.import_pages(document)
-    except (Perished, pypdfium2.PdfiumError) as error:
-        raise UnreadableDocument(
-            N_("“{title}” cannot be put behind the letters: it is no readable PDF. Send it apart."), title=title
-        ) from error
+    with pdfium, pypdfium2.PdfDocument(content) as document:
+        return len(document)
 
 
 def page_texts(content: bytes, file_name: str) -> list[str]:
@@ -150,8 +156,8 @@ def texts(content: bytes) -> Iterator[str]:
             yield text[:_MOST_LETTERS].replace("\ufffe", "").replace("\0", "")  # the mark of a word cut in two
 
 
-def rewritten(content: bytes) -> Iterator[str]:
-    """In the process apart: the pages of a PDF from outside, in a file that is whole."""
+def rewritten(content: bytes) -> Iterator[bytes]:
+    """In the process apart: the pages of a PDF from outside, in a file that is whole; what they draw stays unread."""
     import pypdfium2
 
     made = BytesIO()
@@ -159,4 +165,8 @@ def rewritten(content: bytes) -> Iterator[str]:
         with pypdfium2.PdfDocument(content) as document:
             clean.import_pages(document)
         clean.save(made)
-    yield b64encode(made.getvalue()).decode()
+    if made.tell() > len(content) + _MOST_GROWTH:
+        raise MemoryError
+    with pypdfium2.PdfDocument.new() as trial, pypdfium2.PdfDocument(made.getvalue()) as document:
+        trial.import_pages(document)  # as the program will
+    yield made.getvalue()

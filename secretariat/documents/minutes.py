@@ -110,17 +110,6 @@ def _kept_with_signatures(block: Block) -> Block:
     return replace(block, strips=(*strips[:cut], *kept))
 
 
-def page_count(pdf: bytes) -> int:
-    """The number of pages of archived minutes."""
-    import pypdfium2
-
-    document = pypdfium2.PdfDocument(pdf)
-    try:
-        return len(document)
-    finally:
-        document.close()
-
-
 def _facts(facts: Sequence[tuple[str, str]]) -> list[Strip]:
     strips: list[Strip] = []
     begins = FIRST_ITEM

@@ -16,7 +16,7 @@ from secretariat.documents.ink import Ink, Part, PlacedPart
 from secretariat.documents.metadata import Held
 from secretariat.documents.structure import PageShape, Stamp, Whole
 from secretariat.documents.styles import MM, PAGE_HEIGHT, PAGE_WIDTH
-from secretariat.documents.target import Target, whole_file
+from secretariat.documents.target import Target, note_written, whole_file
 
 TOLD_IN_FULL = 20
 """A file of more letters goes to the printer: in the others only titles, pictures and links are told apart."""
@@ -155,6 +155,7 @@ class Paper:
         # Subsetting moves a reading head inside the font, which all documents share.
         with subsetting:
             data = self._document.finish(**about)
+        note_written(data)
         self._file.write(data)
 
     def files(self) -> list[bytes]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-from base64 import b64encode
 from collections.abc import Iterator
 
 from secretariat.base.apart import remade
@@ -17,7 +16,7 @@ def clean_picture(content: bytes) -> bytes:
     return remade("secretariat.documents.pictures:drawn", content)
 
 
-def drawn(content: bytes) -> Iterator[str]:
+def drawn(content: bytes) -> Iterator[bytes]:
     """In the process apart: every pixel is read, and written by the library that the program knows."""
     from PIL import Image, ImageOps
 
@@ -27,4 +26,4 @@ def drawn(content: bytes) -> Iterator[str]:
         picture.load()
         kind, made = picture.format, io.BytesIO()
         ImageOps.exif_transpose(picture).save(made, kind, quality=95)
-    yield b64encode(made.getvalue()).decode()
+    yield made.getvalue()

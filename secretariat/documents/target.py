@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import os
+from collections import deque
 from collections.abc import Iterator
 from contextlib import contextmanager
+from hashlib import sha256
 from pathlib import Path
 from typing import BinaryIO
 
@@ -12,10 +14,21 @@ from secretariat.base.errors import EnvironmentFault
 from secretariat.base.writing import replacing, writing_fault
 
 Target = str | os.PathLike[str] | BinaryIO
+_written: deque[bytes] = deque(maxlen=256)
 
 
 class CannotWrite(EnvironmentFault):
     """The document could not be put where the user wants it; what stood there before is untouched."""
+
+
+def note_written(content: bytes) -> None:
+    """Remember a paper whose every page this process has made."""
+    _written.append(sha256(content).digest())
+
+
+def is_written_here(content: bytes) -> bool:
+    """Whether it is one of the last such papers, to the byte: nothing that a file says of itself can tell."""
+    return sha256(content).digest() in _written
 
 
 @contextmanager

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
-from contextlib import closing
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-import pypdfium2
 from PySide6.QtCore import QObject, QRectF, QSize
 from PySide6.QtGui import QPainter
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo
@@ -20,12 +18,12 @@ from secretariat.base.i18n import N_, _, ngettext
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.base.writing import replacing
-from secretariat.documents.merging import pdfium
+from secretariat.documents.rendering import Rendered, rendered
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.jobs import Job
-from secretariat.ui.widgets.pdf_preview import PdfPreview, render_page
+from secretariat.ui.widgets.pdf_preview import PdfPreview, image_of
 from secretariat.ui.widgets.progress import JobBar
 
 _DPI = 300
@@ -50,7 +48,6 @@ class PrintPreview(SheetDialog):
         self.print_button = self.add_button(_("Print…"), "primary", icon="printer", on=self.print_pages,
                                             is_default=True)
         self.preview.page_changed.connect(lambda _page, count: self._say_count(count))
-        self.preview.show_pdf(content)
 
     def _say_count(self, count: int) -> None:
         self.set_subtitle(ngettext("{count} page", "{count} pages", count))
@@ -102,9 +99,12 @@ def open_pdf(context: UiContext, window: QWidget, path: Path) -> None:
     )  # fmt: skip
 
 
-def show_pdf(context: UiContext, window: QWidget, title: str, file_name: str, content: bytes) -> PrintPreview:
+def show_pdf(
+    context: UiContext, window: QWidget, title: str, file_name: str, content: bytes, page: int = 1
+) -> PrintPreview:
     """Open the preview over a window."""
     dialog = PrintPreview(window, context, title, safe_file_name(file_name), content)
+    dialog.preview.show_pdf(content, page)
     dialog.open()
     return dialog
 
@@ -159,27 +159,35 @@ def ask_printer(context: UiContext, parent: QWidget, page_count: int) -> QPrinte
 
 def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> int:
     """Print the pages of the printer's range at their true size; how many. Runs away from the GUI thread."""
-    with pdfium, closing(pypdfium2.PdfDocument(content)) as document:
-        first, last = printer.fromPage() or 1, min(printer.toPage() or len(document), len(document))
-        printer.setFullPage(True)
-        painter = QPainter()
-        if not painter.begin(printer):
-            raise EnvironmentFault(N_("The printer does not answer. Check that it is on, or choose another one."))
-        try:
-            for at, page in enumerate(range(first - 1, last)):
-                progress.update(at, last - first + 1)
-                if at:
-                    printer.newPage()
-                width, height = document[page].get_size()
-                scale = printer.resolution() / 72
-                image = render_page(document, page, _DPI / 72)
-                painter.drawImage(QRectF(0, 0, width * scale, height * scale), image)
-        except Cancelled:
-            printer.abort()
-            raise
-        finally:
-            painter.end()
-        return last - first + 1
+
+    def drawn(number: int) -> Rendered:
+        page = rendered(content, number - 1, _DPI / 72, progress)
+        if not page.pixels:
+            said = N_("Page {page} is damaged or too heavy: printing was stopped. Ask for another copy of this PDF.")
+            raise Refusal(said, page=number)
+        return page
+
+    first = printer.fromPage() or 1
+    page = drawn(first)
+    count = min(printer.toPage() or page.page_count, page.page_count) - first + 1
+    printer.setFullPage(True)
+    painter = QPainter()
+    if not painter.begin(printer):
+        raise EnvironmentFault(N_("The printer does not answer. Check that it is on, or choose another one."))
+    try:
+        for at in range(count):
+            progress.update(at, count)
+            if at:
+                page = drawn(first + at)
+                printer.newPage()
+            width, height = (side * printer.resolution() / 72 for side in page.points)
+            painter.drawImage(QRectF(0, 0, width, height), image_of(page))
+    except (Cancelled, Refusal):
+        printer.abort()
+        raise
+    finally:
+        painter.end()
+    return count
 
 
 def _keep(content: bytes, target: Path) -> None:

@@ -61,7 +61,7 @@ READING = re.compile(
     r"|message_from_|BytesParser|HTMLParser"
 )
 APART = {
-    "interchange/emails.py",
+    "interchange/emails.py", "documents/rendering.py",
     "documents/pictures.py", "interchange/delimited.py", "interchange/sheet_marks.py", "interchange/statements/camt.py",
     "interchange/spreadsheetml.py", "interchange/tables.py", "interchange/vcards.py", "interchange/workbooks.py",
     "interchange/announcements.py", "interchange/reports.py", "interchange/votes.py", "interchange/paper_texts.py",
@@ -70,8 +70,7 @@ OWN = {
     "base/spool.py": "values written here a moment ago, in a file without a name",
     "books/printing/__init__.py": "writes an archive, and reads none",
     "documents/fonts.py": "the program's own fonts",
-    "documents/merging.py": "PDFs written here, or anew by the process apart",
-    "documents/minutes.py": "PDFs written here",
+    "documents/merging.py": "counts and binds, unread, pages written here or anew by the process apart",
     "documents/page.py": "pictures drawn anew when they were chosen",
     "interchange/facturx.py": "writes XML, and reads none",
     "mailing/service/taking.py": "messages written here a moment ago, in a file without a name",
@@ -79,10 +78,7 @@ OWN = {
     "subsidies/printing/packing.py": "writes an archive, and reads none",
     "ui/theme.py": "the program's own fonts",
     "ui/home/help.py": "names libraries",
-    "ui/mailing/desk_compose.py": "PDFs written here, or anew by the process apart",
-    "ui/printing.py": "PDFs written here",
     "ui/settings/signatories.py": "pictures drawn anew when they were chosen",
-    "ui/widgets/pdf_preview.py": "PDFs written here",
 }
 
 

@@ -21,9 +21,9 @@ from tempfile import TemporaryDirectory
 from unittest.mock import patch
 from urllib.response import addinfourl
 
-import pypdfium2
 import pytest
 from PIL import Image
+from reportlab.pdfgen.canvas import Canvas
 from sqlalchemy import func, select
 
 import secretariat
@@ -31,7 +31,9 @@ from secretariat.application import Application
 from secretariat.base.apart import Apart
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import SecretariatError
+from secretariat.base.progress import Progress
 from secretariat.documents.merging import put_behind
+from secretariat.documents.rendering import rendered
 from secretariat.interchange import announcements
 from secretariat.interchange.foreign import open_votes
 from secretariat.interchange.paper_texts import all_words, open_documents
@@ -264,20 +266,32 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
     tried(kind, made.getvalue(), app.association.set_logo)
 
 
-@reads("merging:rewritten")
-def test_a_damaged_pdf_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
-    with pypdfium2.PdfDocument.new() as document:
-        for _page in range(3):
-            document.new_page(595, 842).close()
-        made = io.BytesIO()
-        document.save(made)
-    letters = tmp_path / "letters.pdf"
+@reads("merging:rewritten", "rendering:parts")
+def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
+    canvas = Canvas(made := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
+    canvas.beginForm("head")
+    canvas.drawInlineImage(Image.linear_gradient("L").resize((9, 9)), 60, 700, 90, 90)
+    canvas.endForm()
+    canvas.doForm("head")
+    for at in range(9):
+        canvas.drawString(60, 60 * at, "Comptes de l’année")
+        canvas.circle(300, 60 * at, 20, fill=1)
+    canvas.save()
+    letters, valid = tmp_path / "letters.pdf", made.getvalue()
+
+    def draw(data: bytes) -> bytes:
+        page = rendered(data, 1, (200, 300), Progress())
+        assert len(page.pixels) in (0, 4 * page.width * page.height)
+        return page.pixels
 
     def read(data: bytes) -> None:
-        letters.write_bytes(made.getvalue())
-        put_behind(letters, [(0, 3)], [[("Comptes", data)]])
+        draw(data)
+        letters.write_bytes(valid)
+        put_behind(letters, [(0, 1)], [[("Comptes", data)]])
+        draw(letters.read_bytes())
 
-    tried("pdf", made.getvalue(), read)
+    assert len(set(draw(valid))) > 2
+    tried("pdf", valid, read)
 
 
 MESSAGES = {

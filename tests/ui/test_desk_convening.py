@@ -200,7 +200,7 @@ def test_a_text_that_is_kept_for_the_next_ones_too_is_used_from_then_on(
     open_text(desk, hands)
     hands.type("Chers amis, ")
     hands.wait(600)
-    assert "Chers amis" in pages_of(desk.message.pages._opened())
+    assert "Chers amis" in pages_of(desk.message.pages._source)
     hands.click(desk.rewriting.editor.for_next)
     hands.press("Ctrl+Return")
     hands.wait(200)

@@ -10,9 +10,12 @@ import pypdfium2
 import pytest
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo
 from pytestqt.qtbot import QtBot
+from reportlab.pdfgen.canvas import Canvas
 
 from secretariat.base.errors import Cancelled, Refusal
 from secretariat.base.progress import Progress
+from secretariat.documents import rendering
+from secretariat.documents.page import Paper
 from secretariat.ui import printing, written
 from secretariat.ui.context import Notice
 from secretariat.ui.main_window import MainWindow
@@ -157,6 +160,53 @@ def test_printing_stops_when_asked(qapp: object, tmp_path: Path) -> None:
     progress.cancel()
     with pytest.raises(Cancelled):
         print_pdf(three_pages(), printer, progress)
+
+
+def heavy_pages() -> bytes:
+    """A sound page, one that is miles long, and one of forms in forms that draws a thousand million squares."""
+    canvas = Canvas(made := BytesIO())
+    for depth in range(10):
+        canvas.beginForm(f"f{depth}")
+        canvas.rect(0, 0, 9, 9)
+        for _time in range(10 if depth else 0):
+            canvas.doForm(f"f{depth - 1}")
+        canvas.endForm()
+    for form, height in (("f0", 842), ("f0", 99_999_999), ("f9", 842)):
+        canvas.setPageSize((595, height))
+        canvas.doForm(form)
+        canvas.showPage()
+    canvas.save()
+    return made.getvalue()
+
+
+def test_a_page_from_outside_is_never_read_in_the_window_and_a_heavy_one_is_told(
+    window: MainWindow, paper: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """IMPORT-05: two kilobytes of nested forms ended the program."""
+    monkeypatch.delattr(pypdfium2, "PdfDocument")
+    notices: list[Notice] = []
+    window.context.notices.posted.connect(notices.append)
+    dialog = show_pdf(window.context, window, "Devis", "Devis.pdf", heavy_pages(), 3)
+    preview, sheet = dialog.preview, dialog.preview._sheet
+    preview.show_pdf(heavy_pages())  # does not wait for the heavy one
+    assert window.context.runner.wait_idle(15_000)
+    assert (preview.page, sheet.image is None, sheet.fault.isVisible()) == (1, False, False)
+    dialog.print_pages()
+    settle(window)
+    assert notices[-1].text.startswith("La page 2 est abîmée")
+    monkeypatch.setattr(rendering, "_SECONDS", 1)
+    for page in (2, 3):
+        preview.go_to(page)
+        settle(window)
+        assert (preview.where.text(), sheet.image, sheet.fault.isVisible()) == (f"page {page} sur 3", None, True)
+    dialog.reject()
+
+
+def test_a_paper_just_written_needs_no_process_and_looks_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
+    Paper(made := BytesIO(), title="Liste", author="").save()
+    apart = rendering.rendered(made.getvalue() + b"\n", 0, 0.5, Progress())
+    monkeypatch.delattr(rendering, "ask")
+    assert rendering.rendered(made.getvalue(), 0, 0.5, Progress()).pixels == apart.pixels != b""
 
 
 def test_save_as_proposes_a_name_that_every_system_takes(

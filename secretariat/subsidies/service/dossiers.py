@@ -148,8 +148,7 @@ class DossierActions(SubsidyActions):
 
     def gather(self, dossier: Dossier, progress: Progress | None = None) -> tuple[Piece, ...]:
         """The files of all papers that are there, wanted or not: read, or written now. Raises ``Cancelled``."""
-        from secretariat.documents.merging import is_pdf, pdfium, shown
-        from secretariat.documents.minutes import page_count
+        from secretariat.documents.merging import is_pdf, page_count, shown
 
         found: list[tuple[Paper, str, bytes, bool]] = []
         with self._store.read() as unit:
@@ -166,8 +165,7 @@ class DossierActions(SubsidyActions):
             if progress is not None:
                 progress.update(at, len(found))
             safe = content if is_own else shown(content) if is_pdf(content) else b""
-            with pdfium:
-                pages = page_count(safe) if safe else 0
+            pages = page_count(safe) if safe else 0
             pieces.append(Piece(paper=paper, name=name, content=content, shown=safe, pages=pages))
         return tuple(pieces)
 

@@ -4,18 +4,15 @@ from __future__ import annotations
 
 import io
 from collections.abc import Collection, Sequence
-from contextlib import closing
 from dataclasses import dataclass
 from mimetypes import guess_type
 from pathlib import Path
-
-import pypdfium2
 
 from secretariat.base.databases import read_chosen
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.documents.letter_parts import Letter
-from secretariat.documents.merging import pdfium, shown
+from secretariat.documents.merging import page_count, shown
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rows import Addressee, Enclosure, File
 from secretariat.store.attachments import LARGEST, refuse_useless
@@ -114,12 +111,6 @@ def read_file(path: Path) -> File:
     if _is_pdf(file) and not shown(content):
         raise Refusal(N_("“{name}” cannot be opened: it is damaged, or no PDF. Choose another copy."), name=path.name)
     return file
-
-
-def page_count(content: bytes) -> int:
-    """How many pages a PDF has."""
-    with pdfium, closing(pypdfium2.PdfDocument(content)) as document:
-        return len(document)
 
 
 def _is_pdf(file: File) -> bool:

@@ -6,12 +6,12 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
-from secretariat.base.apart import Perished, remade
 from secretariat.base.i18n import _
 from secretariat.base.leftovers import passing, passing_folder
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.base.writing import replacing
+from secretariat.documents.merging import is_pdf, shown
 from secretariat.search.rows import Filed
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -20,16 +20,13 @@ from secretariat.ui.printing import show_pdf
 
 
 def open_document(context: UiContext, window: QWidget, file: Filed, title: str) -> None:
-    """The window shows only what was written anew in the process apart (decision 024)."""
+    """A PDF that cannot be opened here, locked by a password say, goes to another program too."""
     app = context.opened
 
     def work(_progress: Progress) -> bytes | Path:
         content = app.search.content(file.digest)
-        try:
-            if content[:1024].lstrip().startswith(b"%PDF-"):
-                return remade("secretariat.documents.merging:rewritten", content)
-        except Perished:
-            pass  # locked by a password, say: another program may ask for it
+        if is_pdf(content) and shown(content):
+            return content
         copy = passing(passing_folder("documents") / safe_file_name(file.name or title))
         with replacing(copy) as partial:
             partial.write_bytes(content)
@@ -37,7 +34,7 @@ def open_document(context: UiContext, window: QWidget, file: Filed, title: str) 
 
     def show(found: bytes | Path) -> None:
         if isinstance(found, bytes):
-            show_pdf(context, window, title, file.name, found).preview.show_pdf(found, max(1, file.page))
+            show_pdf(context, window, title, file.name, found, max(1, file.page))
             return
         if file.page > 1:
             context.notify(_("“{name}”: see page {number}.", name=title, number=file.page))

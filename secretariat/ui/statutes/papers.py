@@ -40,7 +40,7 @@ def open_page(context: UiContext, owner: QWidget, file_name: str, page: int) -> 
 
     def show(content: bytes) -> None:
         if content:
-            show_pdf(context, owner, _("Your statutes"), file_name, content).preview.show_pdf(content, page)
+            show_pdf(context, owner, _("Your statutes"), file_name, content, page)
 
     act(context, lambda _progress: app.statutes.pages(), on_done=show, owner=owner)
 

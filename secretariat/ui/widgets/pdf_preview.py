@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from contextlib import closing
-from pathlib import Path
 from typing import Any
 
-import pypdfium2
 from PySide6.QtCore import QRect, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QImage, QPainter, QPaintEvent, QWheelEvent
 from PySide6.QtWidgets import QScrollArea, QSizePolicy, QWidget
 
 from secretariat.base.i18n import _
 from secretariat.base.progress import Progress
-from secretariat.documents.merging import pdfium
+from secretariat.documents.rendering import Rendered, rendered
 from secretariat.ui import theme
-from secretariat.ui.jobs import JobRunner
+from secretariat.ui.jobs import Job, JobRunner
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import boxed, column, fill, icon_button, label, line, row
 
@@ -23,11 +20,9 @@ _PAPER = 1.15  # a screen stands a little further away than a sheet is held
 ZOOMS = (0.5, 0.75, 1.0, 1.25, 1.5, 2.0, 3.0)
 
 
-def render_page(document: Any, page: int, scale: float) -> QImage:
-    """One page as an image; ``scale`` is pixels per point."""
-    bitmap = document[page].render(scale=scale, rev_byteorder=True, prefer_bgrx=True)
-    image = QImage(bitmap.buffer, bitmap.width, bitmap.height, bitmap.stride, QImage.Format.Format_RGBX8888)
-    return image.copy()
+def image_of(page: Rendered) -> QImage:
+    """A page that could be drawn, as an image."""
+    return QImage(page.pixels, page.width, page.height, QImage.Format.Format_RGBX8888).copy()
 
 
 class _Sheet(QWidget):
@@ -35,6 +30,11 @@ class _Sheet(QWidget):
         super().__init__(parent)
         self.image: QImage | None = None
         self.shown = QSize(1, 1)
+        said = _("This page cannot be shown: it is damaged, locked or too heavy. Ask for another copy of this PDF.")
+        self.fault = label(said, wrap=True)
+        self.fault.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        self.setLayout(column(self.fault, margins=(24, 0, 24, 0)))
+        self.fault.hide()
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -59,10 +59,13 @@ class PdfPreview(QWidget):
     def __init__(self, runner: JobRunner, *, has_bar: bool = True, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._runner = runner
-        self._source: Path | bytes | None = None
+        self._source: bytes | None = None
+        self._job: Job | None = None
+        self._is_slow = False
+        self._failed: dict[int, Rendered] = {}  # pages that are not tried again
         self._page, self._count, self._zoom = 0, 0, 0.0
         self._whole = 0
-        self._ticket = 0
+        self._ticket = self._begun = 0
         self._page_size: tuple[float, float] = (595.0, 842.0)
         self._sheet = _Sheet()
         self._sheet.setAccessibleName(_("Preview"))
@@ -97,13 +100,14 @@ class PdfPreview(QWidget):
         """The page shown, from 1; 0 when there is none."""
         return self._page + 1 if self._count else 0
 
-    def show_pdf(self, source: Path | str | bytes, page: int = 1, *, whole: int = 0) -> None:
+    def show_pdf(self, source: bytes, page: int = 1, *, whole: int = 0) -> None:
         """Show another document, once it is rendered; the page shown stays until then.
 
         ``whole`` says how many pages there will be when these are only the first ones.
         """
         self._whole = whole
-        self._source = Path(source) if isinstance(source, str) else source
+        if source != self._source:
+            self._source, self._failed = source, {}
         self._page = page - 1
         self._render()
 
@@ -161,35 +165,53 @@ class PdfPreview(QWidget):
         width, height = self._page_size
         return max(0.2, min(room.width() / width, room.height() / height))
 
-    def _opened(self) -> bytes | str:
-        assert self._source is not None
-        return self._source if isinstance(self._source, bytes) else str(self._source)
-
     def _render(self) -> None:
         if self._source is None:
             return
         self._ticket += 1
-        ticket, page, ratio = self._ticket, self._page, self.devicePixelRatioF()
-        source = self._opened()
-        zoom, room = self._zoom, self._scroll.viewport().size() - QSize(24, 24)
-
-        def work(progress: Progress) -> tuple[int, int, int, QImage, tuple[float, float]]:
-            with pdfium, closing(pypdfium2.PdfDocument(source)) as document:
-                shown = max(0, min(page, len(document) - 1))
-                size = document.get_page_size(shown)
-                scale = zoom * 96 / 72 if zoom else max(0.2, min(room.width() / size[0], room.height() / size[1]))
-                return ticket, shown, len(document), render_page(document, shown, scale * ratio), size
-
-        self._runner.submit(work, lane="files", on_done=self._rendered)
-
-    def _rendered(self, result: tuple[int, int, int, QImage, tuple[float, float]]) -> None:
-        ticket, page, count, image, size = result
-        if ticket != self._ticket:
+        if self._job is not None:  # one at a time: a heavy page must not fill the lane
+            self._drop_stale()
             return
-        self._page, self._count, self._page_size = page, count, size
-        ratio = self.devicePixelRatioF()
+        self._begun = self._ticket
+        source, page, ratio, failed = self._source, self._page, self.devicePixelRatioF(), self._failed
+        room = self._scroll.viewport().size() - QSize(24, 24)
+        size = self._zoom * 96 / 72 * ratio or (room.width() * ratio, room.height() * ratio)
+
+        def work(progress: Progress) -> tuple[Rendered, QImage | None]:
+            made = failed.get(page) or rendered(source, page, size, progress)
+            if not made.pixels:
+                failed[made.page] = made
+            return made, image_of(made) if made.pixels else None
+
+        self._job = self._runner.submit(work, lane="files", title=_("Preview"), on_done=self._rendered)
+        for end in (self._job.finished, self._job.failed, self._job.cancelled):  # before the runner says it is idle
+            end.connect(self._ended)
+        self._job.slow.connect(self._slowed)
+        self.destroyed.connect(self._job.cancel)
+
+    def _slowed(self) -> None:
+        self._is_slow = True
+        self._drop_stale()
+
+    def _drop_stale(self) -> None:
+        """A quick page is waited for, since stopping it costs a new process."""
+        if self._job is not None and self._is_slow and self._begun != self._ticket:
+            self._job.cancel()
+
+    def _ended(self) -> None:
+        self._job, self._is_slow = None, False
+        if self._begun != self._ticket:
+            self._render()
+
+    def _rendered(self, result: tuple[Rendered, QImage | None]) -> None:
+        if self._begun != self._ticket:
+            return
+        made, image = result
+        page, count = made.page, made.page_count or 1
+        self._page, self._count, self._page_size = page, count, made.points
         self._sheet.image = image
-        self._sheet.shown = QSize(round(image.width() / ratio), round(image.height() / ratio))
+        self._sheet.fault.setVisible(image is None)
+        self._sheet.shown = QSize(made.width, made.height) / self.devicePixelRatioF()
         self._sheet.setMinimumSize(self._sheet.shown + QSize(24, 24) if self._zoom else QSize(1, 1))
         self._sheet.update()
         said = _("page {page} of {count}", page=page + 1, count=max(count, self._whole))

@@ -20,7 +20,8 @@ from secretariat.base.writing import replacing
 from secretariat.bodies.printing import officers_list
 from secretariat.bodies.reads.officers import empty_offices, left_in_bureau, officers_change
 from secretariat.bodies.rows import OfficersChange
-from secretariat.documents.minutes import Minutes, page_count, write_minutes
+from secretariat.documents.merging import page_count
+from secretariat.documents.minutes import Minutes, write_minutes
 from secretariat.documents.officers import write_officers
 from secretariat.documents.target import Target, whole_file
 from secretariat.mailing.reads import already
