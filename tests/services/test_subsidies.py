@@ -304,10 +304,12 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
     assert assert_undoable(app, lambda: app.subsidies.import_expenses(id_, file)) == 2
     found = [(each.label, each.nature, each.own.kept, each.own.planned) for each in app.subsidies.sheet(id_).costs]
     assert found == [("Salaires", "64", Decimal("600.30"), 7), ("Loyer", "61", 300, 0)]
+    assert "Salaires (payé : 1,00 € → 1 000,50 €)" in plain(" ".join(each.label for each in app.history(limit=3)))
     before = tables_of(app.store)
     for text, said in (("Nom;Ville\na;b", "colonne"), ("Libellé;Payé\nEau;1\nGaz;beaucoup", "Gaz"),
                        ("Libellé;Payé\nEau;1\neau;2", "deux fois"), ("Libellé;Payé\nEau;-1", "moins"),
                        ("Libellé;Payé;Année\nEau;1;2020", "Année"), ("Libellé;Payé\nTotal;1", "aucune"),
+                       ("Balance 2024\n\nCompte;Libellé;Payé\n606;Eau;1\n606;Gaz;2", "Balance 2024"),
                        ("Libellé;Payé" + "\nEau;1" * 1001, "lignes")):
         file.write_text(text, "utf-8")
         with pytest.raises(Refusal, match=said):
@@ -669,6 +671,9 @@ def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path
     for each, said in ((id_, "déjà là"), (fair, "Affiches")):
         with pytest.raises(Refusal, match=said):
             app.subsidies.import_expenses(each, file)
+    file.write_text("Libellé;Montant\nAffiches;5\nStand;9", "utf-8")
+    app.subsidies.import_expenses(fair, file)
+    assert app.subsidies.sheet(id_).kept == Decimal("1200.50"), "what is said to be left out is not changed"
 
 
 @pytest.mark.parametrize("is_cut", [False, True])

@@ -8,7 +8,8 @@ from pathlib import Path
 from sqlalchemy import select
 
 from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.i18n import N_
+from secretariat.base.formats import money
+from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
 from secretariat.base.text import bare
 from secretariat.objectives.records import Action
@@ -61,7 +62,8 @@ class ExpenseActions(SubsidyActions):
     def import_expenses(self, subsidy_id: int, file: Path, progress: Progress | None = None) -> int:
         """Take the expenses of a table, all or none; how many. Raises ``Refusal``, ``EnvironmentFault``, ``Cancelled``.
 
-        A known one keeps its shares and takes the amounts; this action gets of each what no other one has.
+        A known one keeps its shares and takes the amounts, which is told; this action gets of each what no other one
+        has, and one of which it gets nothing stays as it is.
         """
         from secretariat.interchange.foreign import open_table
         from secretariat.subsidies.transfer import listed_expenses
@@ -72,22 +74,27 @@ class ExpenseActions(SubsidyActions):
             self._keeping_accounts(unit, subsidy_id),
         ):
             row, session = self._open_row(unit, subsidy_id), unit.session
-            lines = listed_expenses(table.headers, [each.cells for each in table.rows], row)
+            lines = listed_expenses(table.headers, [each.cells for each in table.rows], row, table.title)
             known = {(bare(each.label), each.year): each for each in session.scalars(select(Expense))}
-            taken = []
+            taken, replaced = [], []
             for line in lines:
                 new = Expense(label=line.label, year=line.year, nature=line.nature or Nature.OTHER, paid=Decimal(0))
                 expense = known.get((bare(line.label), line.year)) or unit.add(new)
-                expense.paid = expense.paid if line.paid is None else line.paid
                 shares = session.scalars(select(ExpenseShare).filter_by(expense_id=expense.id)).all()
                 own = next((each for each in shares if each.action_id == row.action_id), None)
                 if own is None and (free := 100 - sum(each.percent for each in shares)) > 0:
                     own = unit.add(ExpenseShare(expense_id=expense.id, action_id=row.action_id, percent=free))
                 if own is None:
                     taken.append(expense.label)
-                elif line.planned is not None:
-                    own.planned = line.planned
-            _tell_left_out(unit, file, taken)
+                    continue
+                for said, old, amount in ((N_("{label} (paid: {old} → {new})"), expense.paid, line.paid),
+                                          (N_("{label} (planned: {old} → {new})"), own.planned, line.planned)):
+                    if old and amount not in (None, old):
+                        replaced.append(_(said, label=expense.label, old=money(old, row.currency),
+                                          new=money(amount, row.currency)))  # fmt: skip
+                expense.paid = expense.paid if line.paid is None else line.paid
+                own.planned = own.planned if line.planned is None else line.planned
+            _tell(unit, file, taken, replaced)
             return len(lines)
 
     def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
@@ -112,11 +119,16 @@ class ExpenseActions(SubsidyActions):
                 raise Refusal(N_("There is no expense of the year before left to take over."))
 
 
-def _tell_left_out(unit: WriteUnit, file: Path, taken: list[str]) -> None:
-    """An import names what other actions have ``taken`` in full; one that changes nothing is refused, with why."""
+def _tell(unit: WriteUnit, file: Path, taken: list[str], replaced: list[str]) -> None:
+    """An import names what it ``replaced``, and what others have ``taken``; one that changes nothing is refused."""
     unit.session.flush()
-    labels = ", ".join(taken[:_MOST_NAMED]) + "…" * (len(taken) > _MOST_NAMED)
-    if taken and unit.images:
+    labels, amounts = (", ".join(each[:_MOST_NAMED]) + "…" * (len(each) > _MOST_NAMED) for each in (taken, replaced))
+    if replaced and taken:
+        said = N_("Amounts replaced ({count}): {amounts}. Left out, as other actions have them in full: {labels}")
+        unit.label(said, count=len(replaced), amounts=amounts, labels=labels)
+    elif replaced:
+        unit.label(N_("Expenses taken, amounts replaced ({count}): {amounts}"), count=len(replaced), amounts=amounts)
+    elif taken and unit.images:
         unit.label(N_("Expenses taken, but for what other actions have in full: {labels}"), labels=labels)
     elif taken:
         raise Refusal(N_("Other actions have all of {labels}: take a share by “+ Expense”."), labels=labels)
