@@ -374,3 +374,8 @@ def test_who_withdrew_and_comes_after_all_has_paid_once(app: Application, way: s
     assert_undoable(app, lambda: getattr(app.events, way)(Register(event_id=event_id, name="Zoé Lenoir")))
     (row,) = app.events.sheet(event_id).registrations
     assert (row.paid, row.left, row.options) == (108, 0, before.options)
+
+
+def test_a_ticket_whose_day_is_none_is_read_all_the_same(app: Application) -> None:
+    command = of_file(workshop(app), "Nom;Date de la commande", "Luc Roy;0/05/2027 14:25")
+    assert len(planned(app, command).steps) == 1

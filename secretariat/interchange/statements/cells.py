@@ -79,7 +79,7 @@ def order_of(cells: Sequence[str], *, is_french: bool) -> str:
 def _span(days: Sequence[date]) -> int:
     """How many days lie between the first and the last one; no end of them when they go back and forth."""
     is_running = sorted(days) in (list(days), list(reversed(days)))
-    return abs((days[-1] - days[0]).days) if is_running else _ENDLESS
+    return abs((days[-1] - days[0]).days) if days and is_running else _ENDLESS
 
 
 def _whole(year: int) -> int:
