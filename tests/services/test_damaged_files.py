@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import date
 from email.message import EmailMessage, Message
+from functools import partial
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
@@ -23,6 +24,7 @@ from urllib.response import addinfourl
 
 import pytest
 from PIL import Image
+from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 from sqlalchemy import func, select
 
@@ -34,6 +36,8 @@ from secretariat.base.errors import SecretariatError
 from secretariat.base.progress import Progress
 from secretariat.documents.merging import put_behind
 from secretariat.documents.rendering import rendered
+from secretariat.dues.commands.scales import NoteHeadcounts
+from secretariat.events.commands.tickets import TakeList
 from secretariat.interchange import announcements
 from secretariat.interchange.foreign import open_votes
 from secretariat.interchange.paper_texts import all_words, open_documents
@@ -45,13 +49,16 @@ from secretariat.newsletter.service.letters import UnknownReader
 from tests.helpers import reports
 from tests.helpers.proofs import rounds
 from tests.helpers.statutes_pdf import statutes_pdf
+from tests.helpers.tables import tables_of
 from tests.interchange.shapes import HTML, SPREADSHEETML, XLS
 from tests.interchange.statement_samples import CFONB, HELLOASSO, OFX, camt
 from tests.interchange.statement_samples import LISTS as LISTS_OF_BANKS
+from tests.services import tickets_sample
 from tests.services.dues_sample import prepare
 from tests.services.import_files import found
 from tests.services.online_sample import FILES, online, sample
 from tests.services.online_sample import read as read_votes
+from tests.services.test_subsidies import granted
 
 COUNT = rounds(12, 2_000)
 pytestmark = pytest.mark.timeout(120 + COUNT)
@@ -218,8 +225,64 @@ def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Pat
     tried(kind, LISTS[kind](), read)
 
 
+Taker = tuple[str, Callable[[Path], object]]
+
+
+def _tickets(app: Application) -> Taker:
+    event_id = tickets_sample.workshop(app)
+
+    def take(file: Path) -> None:
+        app.tickets.events_for(file)
+        command = TakeList(event_id=event_id, file=app.tickets.open_list(file))
+        app.tickets.examine(command)
+        app.tickets.take_list(command)
+
+    return "\n".join((tickets_sample.HELLOASSO, *tickets_sample.TWELVE[:4])), take
+
+
+def _expenses(app: Application) -> Taker:
+    found(app)
+    table = ("Date;Compte;Libellé;Réalisé 2026;Prévu\n12/03/2026;641;Salaires;1 000,50;900\n"
+             "01/04/2026;6132;Loyer;300;\n;;;1 300,50;900\n;756;Cotisations;9;9\n")  # fmt: skip
+    return table, partial(app.subsidies.import_expenses, granted(app))
+
+
+def _headcounts(app: Application) -> Taker:
+    prepare(app)
+    table = "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Inconnue;5\n;Nacelle;6\n"
+    return table, lambda file: app.dues.note_headcounts(NoteHeadcounts(counts=app.dues.read_answers(file).counts))
+
+
+TAKERS = {"events/service/lists.py": _tickets, "subsidies/service/expenses.py": _expenses,
+          "dues/service/headcounts.py": _headcounts}  # fmt: skip
+
+
+def test_whatever_takes_a_table_is_given_damaged_ones() -> None:
+    root, door = Path(secretariat.__file__).parent, re.compile(r"foreign(?: import .*|\.)open_(?:table|file)")
+    takers = {file.relative_to(root).as_posix() for file in root.rglob("*.py") if door.search(file.read_text("utf-8"))}
+    assert takers == {*TAKERS, "members/transfer/service.py"}  # that one above, in every format
+
+
+@pytest.mark.parametrize("module", TAKERS)
+@reads("tables:parts")
+def test_a_damaged_table_is_taken_as_one_action_or_refused(app: Application, tmp_path: Path, module: str) -> None:
+    table, take = TAKERS[module](app)
+    file, before = tmp_path / "tableau.csv", tables_of(app.store)
+
+    def read(data: bytes) -> None:
+        file.write_bytes(data)
+        last = app.history(limit=1)
+        take(file)
+        if app.history(limit=1) != last:
+            app.undo()
+
+    tried(module, table.encode(), read)
+    assert tables_of(app.store) == before
+
+
 STATEMENTS = {
     "banque": LISTS_OF_BANKS["Crédit agricole"], "cfonb": CFONB, "ofx": OFX, "camt": camt(), "helloasso": HELLOASSO,
+    "qif": LISTS_OF_BANKS["QIF"],
 }  # fmt: skip
 
 
@@ -270,7 +333,7 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
 def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
     canvas = Canvas(made := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
     canvas.beginForm("head")
-    canvas.drawInlineImage(Image.linear_gradient("L").resize((9, 9)), 60, 700, 90, 90)
+    canvas.drawImage(ImageReader(Image.linear_gradient("L").resize((9, 9))), 60, 700, 90, 90)
     canvas.endForm()
     canvas.doForm("head")
     for at in range(9):
