@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence, Set
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from decimal import Decimal
 from itertools import accumulate
@@ -28,10 +28,10 @@ _PLAIN = _AMOUNT | frozenset(words(
     "en de des la l au eur euro euros f francs cfp fcfp xpf"
 ))  # fmt: skip
 # The first that fits a header wins: « Montant prévu » is a budget, « Libellé du compte » a label.
-_HEADERS: dict[str, Set[str]] = {
-    "day": {"date"}, "planned": _PLANNED, "paid": _PAID | _AMOUNT | _UNPAID,
-    "label": {"libelle", "intitule", "depense", "poste", "label", "expense"}, "account": {"compte", "account"},
-    "year": {"annee", "exercice", "year"},
+_HEADERS = {
+    words("date"): "day", _PLANNED: "planned", _PAID | _AMOUNT | _UNPAID: "paid",
+    words("libellé intitulé dépense poste label expense"): "label", words("compte account"): "account",
+    words("année exercice year"): "year",
 }  # fmt: skip
 _WHEN = re.compile(r"(?P<day>\d\d?[/.]\d\d?[/.]\d{2,4})|\b(?P<first>20\d\d)(?: ?[-/–] ?(?:20)?(?P<last>\d\d))?\b")
 _MOST_LINES, _LONGEST_LABEL = 1000, 200
@@ -98,7 +98,7 @@ def _keys(headers: Sequence[str]) -> list[str]:
     keys, worded = [], [set(words(_WHEN.sub("", each).replace("%", " percent "))) for each in headers]
     tells_paid = any(each & _PAID and each <= _PAID | _PLAIN for each in worded)
     for header, said in zip(headers, worded, strict=True):
-        key = next((key for key, known in _HEADERS.items() if said & known), "")
+        key = next((key for known, key in _HEADERS.items() if said.intersection(known)), "")
         if key == "paid" and said - _PAID == {"le"}:
             key = "day"
         elif tells_paid and said & _UNPAID:
