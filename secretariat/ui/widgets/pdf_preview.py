@@ -21,8 +21,8 @@ ZOOMS = (0.5, 0.75, 1.0, 1.25, 1.5, 2.0, 3.0)
 
 
 def image_of(page: Rendered) -> QImage:
-    """A page that could be drawn, as an image."""
-    return QImage(page.pixels, page.width, page.height, QImage.Format.Format_RGBX8888).copy()
+    """A page that could be drawn, as an image, which holds on to its bytes."""
+    return QImage(page.pixels, page.width, page.height, QImage.Format.Format_RGBX8888)
 
 
 class _Sheet(QWidget):
