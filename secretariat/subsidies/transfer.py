@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from secretariat.base.dates import Tense, parse_date
 from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_
+from secretariat.base.i18n import N_, _
 from secretariat.base.money import Currency, check_amount, parse_amount
 from secretariat.base.text import bare, squeeze, words
 from secretariat.base.totals import is_likely_total, is_total, speaks_of_total
@@ -133,7 +133,7 @@ def _year_holding(label: str, text: str, subsidy: SubsidyRow) -> int:
 def _own_year(label: str, line: dict[str, str], subsidy: SubsidyRow) -> list[tuple[str, int]]:
     """The year that a line names goes before its day: December's bill is paid in January."""
     if text := line.get("year"):
-        return [(text, year) for year in [*_years(text, subsidy)] or [0]]
+        return [(_("Year") + " " + text, year) for year in [*_years(text, subsidy)] or [0]]
     return [(text, _year_holding(label, text, subsidy))] if (text := line.get("day")) else []
 
 
