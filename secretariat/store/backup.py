@@ -27,6 +27,8 @@ from secretariat.store.plain import raw_connection
 
 DAYS, WEEKS, MONTHS = 7, 4, 12
 STAMP = "%Y-%m-%d_%H-%M-%S"
+BEFORE_RESTORING, BEFORE_REPAIR = "avant-restauration", "abîmé"
+_PUT_ASIDE = re.compile(rf"(.+)-(?:{BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*")
 _FORMER = re.compile(r"(.+)-[0-9a-f]{8}")  # named after the place of the file
 _ABOUT = "about.json"  # no backup bears this name
 
@@ -82,13 +84,17 @@ def is_backup(file: Path) -> bool:
 
 
 def original_of(file: Path, known: Collection[str]) -> Path | None:
-    """Which of the files known here a file is a copy of: it holds nothing that was not done there."""
+    """Which of the files known here a file is a copy of: it holds nothing that was not done there, or it was put
+    aside when that one was restored or repaired."""
     if str(file) in known:  # the usual start waits for no stick and no share
         return None
     there = [Path(each) for each in known if os.path.exists(each)]
     if not os.path.exists(file) or any(each.samefile(file) for each in there):
         return None
+    aside = _PUT_ASIDE.fullmatch(file.stem)
     for each in there:
+        if aside and each.stem == aside[1]:
+            return each
         with contextlib.suppress(sqlite3.Error):
             if is_earlier_copy(each, file):
                 return each

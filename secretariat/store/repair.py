@@ -13,7 +13,7 @@ from pathlib import Path
 from secretariat.base.errors import SecretariatError
 from secretariat.base.i18n import N_
 from secretariat.base.leftovers import passing
-from secretariat.store.backup import intact_backup
+from secretariat.store.backup import BEFORE_REPAIR, intact_backup
 from secretariat.store.copying import copy_database
 from secretariat.store.engine import APPLICATION_ID, check_file, make_private
 from secretariat.store.faults import DamagedFile, WrongFile
@@ -82,7 +82,7 @@ def repair_file(file: Path, *, now: datetime) -> Repaired:
             ready.unlink()
             copy_database(copy.path, ready)
             saving.take_copy(ready)
-        kept = exchange(ready, file, "abîmé", now)
+        kept = exchange(ready, file, BEFORE_REPAIR, now)
     finally:
         with contextlib.suppress(OSError):
             ready.unlink(missing_ok=True)

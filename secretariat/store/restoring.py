@@ -13,7 +13,7 @@ from secretariat.base.i18n import N_
 from secretariat.base.leftovers import passing
 from secretariat.base.paths import free_file
 from secretariat.base.writing import put_in_place, writing_fault
-from secretariat.store.backup import STAMP, noticing_damage
+from secretariat.store.backup import BEFORE_RESTORING, STAMP, noticing_damage
 from secretariat.store.copying import AlteredFile, copy_database, put_database, refuse_itself
 from secretariat.store.engine import check_file, refuse_open_file
 from secretariat.store.faults import WrongFile
@@ -32,7 +32,7 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
     ready = passing(target.with_name(f"{target.stem}.restored.partial"))
     try:
         take_out(source, ready)
-        return exchange(ready, target, "avant-restauration", now)
+        return exchange(ready, target, BEFORE_RESTORING, now)
     finally:
         with contextlib.suppress(OSError):
             ready.unlink(missing_ok=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 import sys
+from datetime import datetime
 from pathlib import Path
 
 import pytest
@@ -20,6 +21,7 @@ from secretariat.base.errors import EnvironmentFault
 from secretariat.base.settings import Settings, load_settings
 from secretariat.members.commands import SaveCollege
 from secretariat.store.faults import WrongPassword
+from secretariat.store.restoring import restore_backup
 from secretariat.ui.act import act
 from secretariat.ui.home.assistant import NewAssociation
 from secretariat.ui.home.rescue import say_gone
@@ -294,6 +296,19 @@ def test_a_copy_of_the_file_one_works_in_is_only_looked_at(opened: MainWindow, h
     qtbot.waitUntil(lambda: not opened.looks)
     settle(opened)
     assert opened.settings.last_file == opened.context.app.store.target == str(copy)  # type: ignore[union-attr]
+
+
+def test_the_file_that_a_restoring_put_aside_is_only_looked_at(
+    window: MainWindow, demonstration: Path, home: Path
+) -> None:
+    """It holds what the restored one lacks, and so was no copy: work went on in both."""
+    file = another_association(demonstration, home / "amis.secretariat")
+    aside = restore_backup(demonstration, file, now=datetime(2027, 6, 1))
+    for each in (file, aside):
+        window.open_target(str(each))
+        settle(window)
+    assert (window.settings.last_file, len(window.looks)) == (str(file), 1)
+    window.looks[0].close()
 
 
 def test_a_copy_opened_first_leaves_the_association_in_its_window(opened: MainWindow, home: Path) -> None:
