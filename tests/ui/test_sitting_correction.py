@@ -82,3 +82,9 @@ def test_who_is_there_without_a_vote_is_said_not_to_count(assembly: Held) -> Non
     rule(assembly, quorum=Fraction(1, 2), quorum_base="roll")
     come(assembly, "Abeille", "Perdue", "Brume")
     assert assembly.page.opening.strip.detail.text() == "2 sur 3 requis. 1 présent sans voix n’est pas compté."
+
+
+def test_the_door_says_that_its_reason_is_as_old_as_the_frozen_roll(assembly: Held) -> None:  # noqa: F811
+    come(assembly, "Abeille")
+    assembly.type("brum")
+    assert assembly.page.presence.door.correction.why.text().endswith("quand la liste a été figée")

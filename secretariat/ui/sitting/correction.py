@@ -21,6 +21,7 @@ class CorrectionPanel(QWidget):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._elector: Elector | None = None
+        self.is_frozen = False
         self.why = label("", "small", wrap=True)
         self.offer = button(_("Correct the roll…"), "link", icon="edit", compact=True, on=self.begin)
         self.reason = QLineEdit()
@@ -48,6 +49,8 @@ class CorrectionPanel(QWidget):
         self.setVisible(self._elector is not None)
         if self._elector is not None:
             text = no_vote_text(self._elector.reasons)
+            if self.is_frozen:  # a payment that was recorded since changes nothing by itself
+                text = _("{reason} when the roll was frozen", reason=text)
             self.why.setText(_("{name}: {reason}", name=self._elector.name, reason=text))
 
     def begin(self) -> None:

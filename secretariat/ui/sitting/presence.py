@@ -140,6 +140,7 @@ class DoorPanel(Panel):
             is_by_video = bool(meeting.video_link) and not meeting.place and live.sheet.statutes.remote_allowed
             self.mode.choose((Mode.REMOTE if is_by_video else Mode.ROOM).value)
         self._live, self._finder = live, finder
+        self.correction.is_frozen = meeting.roll_frozen_at is not None
         for picker in (self.arrival, self.leaver, self.holder):
             picker.finder = finder
             picker.describe = self._describe
