@@ -288,3 +288,15 @@ def test_the_same_cheque_under_another_member_is_asked_about_and_names_the_first
     with pytest.raises(SamePayment, match="Nacelle"):
         app.dues.record_payment(replace(cheque, party_id=members["Brume"]))
     app.dues.record_payment(replace(cheque, party_id=members["Brume"], amount=Decimal(50)))
+
+
+def test_a_transfer_typed_days_after_the_bank_told_it_is_asked_about(app: Application) -> None:
+    def record(day: int, reference: str = "") -> None:
+        app.dues.record_payment(RecordPayment(party_id=id_, paid_on=date(2027, 5, day), amount=Decimal(50),
+                                              method=PaymentMethod.TRANSFER, reference=reference))  # fmt: skip
+
+    id_ = called(app)["Caillou"]
+    record(9, "VIR CAILLOU")
+    with pytest.raises(SamePayment):
+        record(14)
+    record(30)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import timedelta
 
 from sqlalchemy import ColumnElement, func, select
 
@@ -15,9 +16,11 @@ from secretariat.dues.commands import RecordPayment
 from secretariat.dues.reads.ledger import is_kept
 from secretariat.dues.reads.payments import kept_parts
 from secretariat.dues.records import Allocation, Payment
-from secretariat.dues.rules import Allotment, Charge, after, allocate
+from secretariat.dues.rules import Allotment, Charge, PaymentMethod, after, allocate
 from secretariat.members.records import Party
 from secretariat.store.units import WriteUnit
+
+_NEAR = timedelta(days=10)  # between a transfer at the bank and the day it is typed; instalments are further apart
 
 
 class SameCheque(Refusal):
@@ -27,7 +30,11 @@ class SameCheque(Refusal):
 def refuse_same(unit: WriteUnit, command: RecordPayment, currency: Currency, but: int = 0) -> None:
     """Raise :class:`SameCheque` or :class:`SamePayment`, for any payment that stands ``but`` the one of this id."""
     standing = select(Payment).where(Payment.cancelled_on.is_(None), Payment.id != but).order_by(Payment.id)
-    same: ColumnElement[bool] = (Payment.paid_on == command.paid_on) & (Payment.amount == command.amount)
+    when: ColumnElement[bool] = Payment.paid_on == command.paid_on
+    if command.method is PaymentMethod.TRANSFER and not but:
+        near = Payment.paid_on.between(command.paid_on - _NEAR, command.paid_on + _NEAR)
+        when |= near & (Payment.method == command.method) & (Payment.reference != "")  # a line always gives one
+    same = when & (Payment.amount == command.amount)
     by_same = Payment.party_id == command.party_id if command.party_id else _by_stranger(unit, command.payer)
     if command.cheque_number:
         # Two cheques of one day are two payments; one cheque is one, whatever the day and the amount that were typed.
