@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection
 from datetime import date
 from decimal import Decimal
@@ -13,7 +14,7 @@ from secretariat.base.errors import Invalid, Refusal, SamePayment
 from secretariat.base.formats import money, short_date
 from secretariat.base.i18n import N_
 from secretariat.base.money import check_amount
-from secretariat.base.text import bare
+from secretariat.base.text import bare, fold, is_named_in
 from secretariat.objectives.records import Action
 from secretariat.store.units import WriteUnit
 from secretariat.subsidies import reads
@@ -24,6 +25,10 @@ from secretariat.subsidies.rules import StepKind
 Named = TypeVar("Named", Funder, Action)
 _SAME_DAYS = 15  # between a payment that was typed and its line
 _DOUBT_DAYS = 120  # the line may be that payment, typed with the day of its notice, or the next one: she says which
+_BODIES = tuple(re.compile(rf"\b(?:{each})\b") for each in (
+    "region(?:ale?)?", "departement(?:ale?)?|dept|conseil general", "ville|mairie|commune",
+    "agglo(?:meration)?|metropole|communaute", "etat|prefecture|ministere", "fondation", "caf",
+))  # fmt: skip
 
 
 def named(unit: WriteUnit, kind: type[Named], name: str) -> Named:
@@ -77,7 +82,9 @@ def tie_grants(unit: WriteUnit, line_ids: Collection[int], today: date) -> list[
     """Tie each of these lines that is a loose grant to the one payment of that very amount, where there is only one."""
     tied = []
     for line in (each for each in reads.loose_lines(unit.session) if each.id in line_ids):
-        fitting = [(row, step) for row in reads.subsidies(unit.session, today) if (step := _paid_by(row, line))]
+        rows = reads.subsidies(unit.session, today)
+        payers = _may_pay(line.text, {row.funder for row in rows})
+        fitting = [(row, step) for row in rows if row.funder in payers and (step := _paid_by(row, line))]
         if len(fitting) == 1:
             row, step = fitting[0]
             record = unit.get(SubsidyStep, step.id) if step.id else SubsidyStep(subsidy_id=row.id, kind=step.kind)
@@ -85,6 +92,14 @@ def tie_grants(unit: WriteUnit, line_ids: Collection[int], today: date) -> list[
             unit.add(record)
             tied.append((line, row))
     return tied
+
+
+def _may_pay(text: str, funders: set[str]) -> set[str]:
+    """The funders that a line names; else those of the kind of body that it names; all where it names none."""
+    if told := {each for each in funders if is_named_in(each, text)}:
+        return told
+    bodies = [body for body in _BODIES if body.search(fold(text))]
+    return {each for each in funders if not bodies or any(body.search(fold(each)) for body in bodies)}
 
 
 def _paid_by(row: SubsidyRow, line: GrantLine) -> StepRow | None:

@@ -68,6 +68,7 @@ class NoticeBoard(QObject):
     def __init__(self) -> None:
         super().__init__()
         self.quiet: set[str] = set()  # the operations of which nothing is said
+        self.has_entailed = False  # the notice of the last action told what follows from it: no other replaces it
 
 
 def _ask_open(*arguments: Any, **options: Any) -> Path | None:

@@ -75,6 +75,7 @@ class WindowChanges:
         if app is None or changes.seat != app.store.seat:
             return
         self._last_typed.forget()
+        self.context.notices.has_entailed = bool(changes.entailed)
         if changes.kind == "undo":
             self.context.notify(_("Undone: {label}", label=changes.label))
         elif changes.operation in self.context.notices.quiet and not changes.entailed:

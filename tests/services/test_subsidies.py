@@ -108,8 +108,8 @@ def cautions(app: Application, id_: int) -> str:
     return plain(" | ".join(" ".join(each[1:]) for each in phrases.cautions(app.subsidies.sheet(id_))))
 
 
-def classed(app: Application, amount: int, day: str = "2026-04-03") -> int:
-    app.bank.import_file(f"Date;Libellé;Débit;Crédit\n{day};VIR PAIERIE;;{amount}.00".encode(), file_name="r.csv")
+def classed(app: Application, amount: int, day: str = "2026-04-03", text: str = "PAIERIE") -> int:
+    app.bank.import_file(f"Date;Libellé;Débit;Crédit\n{day};VIR {text};;{amount}.00".encode(), file_name="r.csv")
     line_id = app.bank.waiting()[0].id
     share = Share(MatchKind.CLASSED, Decimal(amount), heading=Heading.GRANT)
     app.bank.match([MatchLine(line_id=line_id, shares=(share,))])
@@ -726,3 +726,11 @@ def test_a_payment_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: 
     pay(app, id_, 5000, id=awaited, due_on=PAID_ON)  # it was said once
     pay(app, id_, 5000, done_on=TODAY)
     assert row(app, id_).received == 15_000
+
+
+def test_a_line_that_names_another_funder_is_not_tied_by_its_amount(app: Application) -> None:
+    id_ = granted(app, 48_000)
+    asked(app, funder="Ademe")
+    for text, received in (("DEPARTEMENT DES DEUX-SEVRES", 0), ("ADEME", 0), ("PAIERIE REGIONALE", 48_000)):
+        classed(app, 48_000, f"2026-04-{len(text):02}", text)
+        assert row(app, id_).received == received

@@ -25,6 +25,7 @@ from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.seats import elsewhere
 from tests.services.bank_sample import arrive, take
+from tests.services.test_subsidies import granted
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.screens import an_app
@@ -359,3 +360,13 @@ def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindo
     assert page.bank.isAncestorOf(opened.focusWidget())
     hands.press("Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab", "Ctrl+Tab")
     assert page.tabs.current() == "debts"
+
+
+def test_the_subsidy_that_a_line_pays_is_told(opened: MainWindow, hands: Hands, tmp_path: Path) -> None:
+    app, file = an_app(opened), tmp_path / "mai.csv"
+    granted(app, 4321, funder="Ademe")
+    file.write_text(f"Date;Libellé;Débit;Crédit\n{app.today};VIR ADEME;;4321,00", encoding="utf-8")
+    opened.go_to(BankLines(file))
+    hands.wait(READ_MS)
+    press(hands, "N", "S")
+    assert "pour « Animation" in notice(opened)

@@ -314,10 +314,11 @@ class BankView(QWidget):
             else:
                 self._context.notify(str(refusal), kind="refused")
 
-        job = act(
-            self._context, lambda _progress: work(), on_done=lambda _done: self._context.notify(said, undo=True),
-            on_refused=refused, owner=self,
-        )  # fmt: skip
+        def done(_result: object) -> None:
+            if not self._context.notices.has_entailed:
+                self._context.notify(said, undo=True)
+
+        job = act(self._context, lambda _progress: work(), on_done=done, on_refused=refused, owner=self)
         job.ended.connect(read_again)
 
     # What the window asks
