@@ -211,6 +211,7 @@ class Application:
         )
         store.checks = (
             _later("books.entailed:refuse_locked"),
+            _later("events.entailed:refuse_locked_places"),
             _later("dues.entailed:refuse_called_twice"),
             _later("lives.entailed:refuse_absorbed"),
             _later("meetings.voting.entailed.undoing:refuse_left_open"),

@@ -6,7 +6,7 @@ they were: up to the locked day they must be the same. So no service has to reme
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import Any, NamedTuple
@@ -88,11 +88,15 @@ class _Past:
         said = (row.line_id, row.kind, row.amount, row.payment_id, row.slip_id, row.refund_id, row.heading)
         yield _Fact(row.counts_on or self._day(BankLine.booked_on, row.line_id), said)
 
+    def noted(self, row: Any) -> Iterator[_Fact]:
+        yield _Fact(row.paid_on, (row.amount, row.method), "paid_on")
+
     def _day(self, column: Any, row_id: int | None) -> date | None:
         return None if row_id is None else self._session.scalar(select(column).where(column.class_.id == row_id))
 
 
-FROZEN: dict[type[Record], Callable[[_Past, Any], Iterator[_Fact]]] = {
+_Tables = Mapping[type[Record], Callable[[_Past, Any], Iterator[_Fact]]]
+FROZEN: _Tables = {
     Slip: _Past.slip, Payment: _Past.payment, Campaign: _Past.campaign, Due: _Past.due, DueLine: _Past.due_line,
     Instalment: _Past.instalment, Invoice: _Past.invoice, Refund: _Past.refund, Allocation: _Past.allocation,
     BankLine: _Past.bank_line, BankMatch: _Past.bank_match,
@@ -100,10 +104,15 @@ FROZEN: dict[type[Record], Callable[[_Past, Any], Iterator[_Fact]]] = {
 """The tables that a lock holds, and what their rows tell; those whose day is typed come before what follows it."""
 
 
-def refuse_locked(unit: WriteUnit) -> None:
+def refuse_noted(unit: WriteUnit, kind: type[Record]) -> None:
+    """Hold a table of payments that stands above the accounts: it makes no entry, but their file prints it."""
+    refuse_locked(unit, {kind: _Past.noted})
+
+
+def refuse_locked(unit: WriteUnit, held: _Tables = FROZEN) -> None:
     """Raise :class:`Locked` when what a unit wrote changes a fact of a locked day."""
     written = {image.table for image in unit.images}
-    kinds = [kind for kind in FROZEN if kind.__tablename__ in written]
+    kinds = [kind for kind in held if kind.__tablename__ in written]
     if not kinds:
         return
     session = unit.session
@@ -113,7 +122,7 @@ def refuse_locked(unit: WriteUnit) -> None:
     for kind in kinds:
         for before, after in _written(unit, kind, last_line_id if kind is BankLine else None):
             was, now = (
-                {fact for fact in (FROZEN[kind](past, row) if row else ()) if fact.on and fact.on <= past.until}
+                {fact for fact in (held[kind](past, row) if row else ()) if fact.on and fact.on <= past.until}
                 for row in (before, after)
             )
             if was != now:

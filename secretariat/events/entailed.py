@@ -11,14 +11,20 @@ from sqlalchemy import func, or_, select, tuple_
 from secretariat.association import reads as association_reads
 from secretariat.association.phrases import doubt_of_day
 from secretariat.base.i18n import ngettext
+from secretariat.books.entailed import refuse_noted
 from secretariat.events import reads
-from secretariat.events.records import Event, Registration
+from secretariat.events.records import Event, Registration, RegistrationPayment
 from secretariat.events.rules import EXPECTED, TAKES_A_PLACE, EventState, RegistrationState, instant
 from secretariat.members.entailed import who_leaves
 from secretariat.store.units import WriteUnit
 
 _GIVEN_UP = frozenset({EventState.CANCELLED, EventState.POSTPONED})
 _TO_TELL = EXPECTED | {RegistrationState.WAITING}
+
+
+def refuse_locked_places(unit: WriteUnit) -> None:
+    """Raise ``Locked`` when a unit changes what was paid for places on a locked day."""
+    refuse_noted(unit, RegistrationPayment)
 
 
 def events_entailed(unit: WriteUnit) -> Iterator[str]:

@@ -9,12 +9,15 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
+from secretariat.bank.commands import MatchLine
 from secretariat.bank.rules.proposals import Proof
 from secretariat.base.errors import Invalid, SamePayment
+from secretariat.books.rules import Locked
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.commands import Register
 from secretariat.events.commands.tickets import EditRegistration, NotePayment, Renaming, SetOffers, TakeList
 from secretariat.events.phrases import REGISTRATION, REMINDER
+from secretariat.events.reads.places import paid_places
 from secretariat.events.rows import RegistrationRow
 from secretariat.events.rules.tickets import Offer
 from secretariat.events.service.tickets import NothingToKeep
@@ -210,3 +213,25 @@ def test_a_payment_noted_by_hand_is_that_of_its_ticket(app: Application) -> None
     assert [each.left for each in rows] == [each.left for each in steps] == [0, -90, 0]
     assert [(each.ticket, each.is_online) for each in rows[0].moneys] == [("450", True)]
     assert not app.tickets.take_list(command).plan.ticked
+
+
+def test_the_places_of_a_locked_period_do_not_move(app: Application) -> None:
+    def printed() -> object:
+        with app.store.read() as unit:
+            return paid_places(unit.session, date.min, last_on)
+
+    last_on, (event_id, row) = date(2027, 5, 31), listed(app, "Paul Martin")
+    (noted,) = pay(app, row, 90, "transfer", paid_on=last_on).moneys
+    entry, before = app.history()[0].id, printed()
+    app.books.lock(last_on)
+    for change in (lambda: app.tickets.forget_payment(noted.id or 0), lambda: app.undo(entry),
+                   lambda: pay(app, row, 5, paid_on=last_on)):  # fmt: skip
+        with pytest.raises(Locked):
+            change()
+    app.bank.import_file("Date;Libellé;Débit;Crédit\n2027-06-01;VIR PAUL MARTIN;;90.00".encode(), file_name="r.csv")
+    (line,) = app.bank.waiting()
+    app.bank.match([MatchLine(line_id=line.id, shares=line.proposals[0].shares)])
+    assert any(each.is_at_bank for each in again(app, row).moneys)
+    app.tickets.take_list(of_file(event_id, HELLOASSO, *TWELVE))
+    assert sum(each.paid for each in people(app, event_id).values()) > 90
+    assert printed() == before

@@ -20,7 +20,7 @@ from secretariat.events.rules import CHARGED, EventState
 from secretariat.events.rules.tickets import ZERO, counted, left_of, paid_of, unbanked
 
 
-def place_rows(session: Session, *which: ColumnElement[bool]) -> list[PlaceRow]:
+def place_rows(session: Session, *which: ColumnElement[bool], last_on: date | None = None) -> list[PlaceRow]:
     """Of the registrations that ``which`` keeps, those that cost or received something; the latest event first."""
     has_money = (Registration.id.in_(select(each.registration_id)) for each in (RegistrationPayment, BankMatch))
     query = select(
@@ -30,7 +30,7 @@ def place_rows(session: Session, *which: ColumnElement[bool]) -> list[PlaceRow]:
     ).join(Event).where(or_(Registration.price > ZERO, *has_money), *which)  # fmt: skip
     if not (rows := session.execute(query.order_by(Event.starts_at.desc(), Event.id, Registration.id)).all()):
         return []
-    paid, code = moneys(session, *which), currency_of(session).code
+    paid, code = moneys(session, *which, last_on=last_on), currency_of(session).code
     return [
         PlaceRow(
             id=row.id, name=row.name, organisation_name=row.organisation_name, event_id=row.event_id, title=row.title,
@@ -81,7 +81,7 @@ def paid_places(session: Session, first_on: date, last_on: date) -> tuple[PaidPl
     return tuple(
         PaidPlace(on=each.on, title=place.title, held_on=place.held_on, name=place.organisation_name or place.name,
                   method=each.method, amount=each.amount, is_at_bank=each.is_at_bank)
-        for place in sorted(place_rows(session), key=lambda place: place.held_on)
+        for place in sorted(place_rows(session, last_on=last_on), key=lambda place: place.held_on)
         for each in place.moneys
         if first_on <= each.on <= last_on
     )  # fmt: skip

@@ -8,9 +8,10 @@ from datetime import date
 from decimal import Decimal
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, select, true
 from sqlalchemy.orm import Session
 
+from secretariat.association.reads import standing_locks
 from secretariat.association.records import Association
 from secretariat.bank.records import BankAccount, BankLine, BankMatch
 from secretariat.bank.rules.kinds import Heading
@@ -59,7 +60,17 @@ def footing_of(session: Session, row: Registration, event: Event, prices: Prices
     return max(footings(session, (row.organisation_id, row.person_id), on, prices).values(), default=Footing.GUEST)
 
 
-def moneys(session: Session, *which: ColumnElement[bool]) -> defaultdict[int, list[Money]]:
+def _known(session: Session, last_on: date | None) -> ColumnElement[bool]:
+    """The matches that count for a period: once it is locked, not those that came after its lock."""
+    locks = [each for each in standing_locks(session) if each.until >= last_on] if last_on else []
+    if not locks:
+        return true()
+    lock = locks[0]
+    in_time = BankMatch.counts_on.is_(None) | (BankMatch.counts_on <= lock.until)
+    return in_time & (BankLine.id <= lock.last_line_id) & (BankMatch.matched_on <= lock.locked_on)
+
+
+def moneys(session: Session, *which: ColumnElement[bool], last_on: date | None = None) -> defaultdict[int, list[Money]]:
     """By registration, for those that ``which`` keeps: what was noted, then what lines of the bank show."""
     found: defaultdict[int, list[Money]] = defaultdict(list)
     noted = select(RegistrationPayment).join(Registration).where(*which).order_by(RegistrationPayment.id)
@@ -70,6 +81,7 @@ def moneys(session: Session, *which: ColumnElement[bool]) -> defaultdict[int, li
         .join(BankMatch, BankMatch.registration_id == Registration.id)
         .join(BankLine, BankLine.id == BankMatch.line_id)
         .join(BankAccount, BankAccount.id == BankLine.account_id)
+        .where(_known(session, last_on))
     )
     for id_, amount, on, text, is_online in session.execute(lines.where(*which).order_by(BankMatch.id)):
         found[id_].append(Money(amount, on, PaymentMethod.CARD if is_online else means_in(text), is_online))
@@ -83,14 +95,14 @@ def in_no_account(session: Session, first_on: date, last_on: date) -> Decimal:
     """
     of_days = select(RegistrationPayment.registration_id).where(RegistrationPayment.paid_on.between(first_on, last_on))
     boxed = sent = ZERO
-    for of_place in moneys(session, Registration.id.in_(of_days.correlate(None))).values():
+    for of_place in moneys(session, Registration.id.in_(of_days.correlate(None)), last_on=last_on).values():
         waiting = [each for each in unbanked(of_place) if first_on <= each.on <= last_on]
         boxed += sum(each.amount for each in waiting if each.method in _IN_THE_BOX)
         sent += max(ZERO, sum((each.amount for each in waiting if each.method not in _IN_THE_BOX), ZERO))
     by_hand = select(BankMatch.amount, BankLine.text, BankAccount.is_online).select_from(BankMatch).join(BankLine)
     by_hand = by_hand.join(BankAccount, BankAccount.id == BankLine.account_id).where(
         BankMatch.heading == Heading.EVENT, BankMatch.registration_id.is_(None), BankMatch.amount > ZERO,
-        BankLine.booked_on.between(first_on, last_on),
+        BankLine.booked_on.between(first_on, last_on), _known(session, last_on),
     )  # fmt: skip
     for amount, text, is_online in session.execute(by_hand):
         if is_online or means_in(text) is PaymentMethod.TRANSFER:

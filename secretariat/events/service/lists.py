@@ -10,6 +10,7 @@ from typing import Any
 from sqlalchemy import func, select
 
 from secretariat.association.actions import Actions
+from secretariat.association.reads import first_open_day
 from secretariat.base.collector import collector_paused
 from secretariat.base.i18n import N_
 from secretariat.base.progress import Progress
@@ -165,13 +166,13 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[Step], today: date) -> dict
 
 
 def _write_money(unit: WriteUnit, found: Ground, steps: Sequence[Step], ids: dict[object, int]) -> None:
-    rows = []
+    rows, open_on = [], first_open_day(unit.session)
     for step in steps:
         if step.seat is None or not step.money:
             continue
         told = RegistrationPayment.told_by(step.line) | {
             "registration_id": ids[step.seat.key], "amount": step.money,
-            "paid_on": found.day(step.line) if step.money > 0 else found.today,
+            "paid_on": max(open_on, found.day(step.line) if step.money > 0 else found.today),
             "payer_email": step.line.payer_email if step.line.is_online else "",
         }  # fmt: skip
         if step.same is None:

@@ -248,8 +248,8 @@ class LockCard(Card):
         first = standing_text(accounts) if locking else ""
         if not locking and until is not None and until >= accounts.span.first_on:
             first = _("The accounts are locked already, until {date}.", date=short_date(until))
-        said = (_("Nothing changes any more until {date}.", date=short_date(locking.until)) if locking
-                else _("Afterwards, nothing changes any more until {date}.", date=short_date(last_on)))  # fmt: skip
+        said = (_("The accounts no longer change until {date}.", date=short_date(locking.until)) if locking
+                else _("Afterwards, the accounts no longer change until {date}.", date=short_date(last_on)))
         later = _("An unpaid cheque or a mistake is noted on the day it is found, and the accountant’s figures stay "
                   "true.")  # fmt: skip
         self.text.setText(f"{first} {said} {later}".strip())
