@@ -63,7 +63,7 @@ class RegistrationDesk(Actions):
         with self._store.write(N_("{name} registered")) as unit:
             event = locked(unit, command.event_id)
             _refuse_closed(event)
-            row = _only_line(unit, event, _registration(unit, event, command))
+            row = _only_line(unit, event, command)
             if _put_on_list(unit, event, row) is RegistrationState.WAITING:
                 unit.label(N_("{name} put on the waiting list of “{title}”"), name=row.name, title=event.title)
             else:
@@ -75,7 +75,7 @@ class RegistrationDesk(Actions):
         with self._store.write(N_("{name} added at the door")) as unit:
             event = locked(unit, command.event_id)
             _refuse_cancelled(event)
-            row = _only_line(unit, event, _registration(unit, event, command))
+            row = _only_line(unit, event, command)
             half_day = signing(unit, event, at)
             row.is_walk_in = True
             row.state = RegistrationState.PRESENT
@@ -244,8 +244,9 @@ def _put_on_list(unit: WriteUnit, event: Event, row: Registration) -> Registrati
     return unit.add(row).state
 
 
-def _only_line(unit: WriteUnit, event: Event, row: Registration) -> Registration:
+def _only_line(unit: WriteUnit, event: Event, command: Register) -> Registration:
     """The new line, or the withdrawn one that still holds the person's money. Raises :class:`AlreadyRegistered`."""
+    row = _registration(unit, event, command)
     same = list(_lines_of(unit, event, row))
     if any(each.state is not RegistrationState.CANCELLED for each in same):
         raise AlreadyRegistered(N_("{name} is already on the list of “{title}”."), name=row.name, title=event.title)
@@ -253,7 +254,7 @@ def _only_line(unit: WriteUnit, event: Event, row: Registration) -> Registration
     if former is None:
         return row
     former.registered_at, former.is_walk_in = unit.now, False
-    for name in ("person_id", "organisation_id", "organisation_name", "email", "note"):
+    for name in Registration.told_by(command).keys() - {"name"}:
         setattr(former, name, getattr(row, name) or getattr(former, name))
     return former
 
