@@ -154,7 +154,8 @@ class WebServer(socketserver.ThreadingTCPServer):
 
     def finish_request(self, request: Any, client_address: Any) -> None:
         try:
-            answer = self._answer(_Request(request, self._limits))
+            incoming = _Incoming(request, self._limits, is_cut=lambda: not self.is_open or request not in self._served)
+            answer = self._answer(_Request(request, incoming))
         except _Refused as refused:
             answer = Answer(refused.status)
         except OSError:
@@ -189,8 +190,8 @@ class WebServer(socketserver.ThreadingTCPServer):
 class _Request(BaseHTTPRequestHandler):
     """The head of one request, as the standard library reads it, within our limits; it answers nothing by itself."""
 
-    def __init__(self, connection: socket.socket, limits: Limits) -> None:
-        self.request, self._incoming = connection, _Incoming(connection, limits)
+    def __init__(self, connection: socket.socket, incoming: _Incoming) -> None:
+        self.request, self._incoming = connection, incoming
         self.rfile = io.BufferedReader(self._incoming)
         self.raw_requestline = self.rfile.readline()
         if not self.parse_request():
@@ -212,8 +213,9 @@ class _Request(BaseHTTPRequestHandler):
 class _Incoming(io.RawIOBase):
     """The bytes of one request, which has one time for all of them: dripping them holds no connection longer."""
 
-    def __init__(self, connection: socket.socket, limits: Limits) -> None:
-        self._connection, self.allowed = connection, limits.head
+    def __init__(self, connection: socket.socket, limits: Limits, *, is_cut: Callable[[], bool]) -> None:
+        self._connection, self.allowed, self._is_cut = connection, limits.head, is_cut
+        connection.settimeout(_TURN_S)  # not every system wakes who waits on a connection that is shut down
         self._until = monotonic() + limits.seconds
 
     def readable(self) -> bool:
@@ -222,13 +224,13 @@ class _Incoming(io.RawIOBase):
     def readinto(self, buffer: Any) -> int:
         if self.allowed <= 0:
             raise _Refused(HTTPStatus.NOT_FOUND)
-        if (left := self._until - monotonic()) <= 0:
-            raise TimeoutError
-        self._connection.settimeout(left)
-        if not (count := self._connection.recv_into(buffer, min(len(buffer), self.allowed))):
-            raise ConnectionAbortedError
-        self.allowed -= count
-        return count
+        while monotonic() < self._until and not self._is_cut():
+            with suppress(TimeoutError):
+                if not (count := self._connection.recv_into(buffer, min(len(buffer), self.allowed))):
+                    raise ConnectionAbortedError
+                self.allowed -= count
+                return count
+        raise TimeoutError
 
 
 def _listening(host: str, port: int, backlog: int) -> socket.socket:
