@@ -1,5 +1,6 @@
 # One folder with the program, its resources, its migrations and only the languages it speaks: the same file for
 # Windows, for Wine and for Linux. packaging/README.md tells how it is used.
+import ast
 import os
 import re
 import sys
@@ -67,7 +68,7 @@ analysis = Analysis(
         "reportlab.graphics", "lxml.objectify", "lxml.html", "lxml.isoschematron", "lxml.sax",
         "rapidfuzz.fuzz_cpp_avx2", "rapidfuzz.distance.metrics_cpp_avx2",  # the same for newer processors
         "_hashlib",  # Python's own sums do
-        "charset_normalizer", "multiprocessing", "xmlrpc", "pdb", "unittest",
+        "charset_normalizer", "multiprocessing", "xmlrpc", "pdb", "unittest", "pydoc_data",
     ],
     # schwifty lists the files of its checksums to find them.
     module_collection_mode={**{name: "pyc" for name in replaceable}, "schwifty.checksum": "pyz+py"},
@@ -99,6 +100,8 @@ BANKS = re.compile(r"(generated|manual)_(fr|mc|be|lu|ch|es|it|ad|pt|nl)(\.v2)?\.
 REPLACED = {
     "holidays.countries": root / "packaging" / "replaced" / "holidays" / "countries" / "__init__.py",
 }
+# Libraries whose manuals stand in their docstrings, which nobody reads here.
+WORDY = {"sqlalchemy", "alembic", "odfdo", "icalendar", "dns", "xlsxwriter", "jinja2", "babel", "more_itertools"}
 LEFT_OUT = re.compile(r"holidays\.(countries\.(?!france$)|financial\.)\w+|PIL\.(?!(Bmp|Gif|Jpeg|Png|Ppm)I)\w+ImagePlugin")
 
 
@@ -140,7 +143,19 @@ def with_other_sources(entries, sources):
     return changed
 
 
+def without_docstrings(source):
+    """The code of a file as ``python -OO`` makes it, but with its assertions."""
+    tree = ast.parse(Path(source).read_bytes())
+    for node in ast.walk(tree):
+        if isinstance(node, (ast.Module, ast.ClassDef, ast.FunctionDef)) and ast.get_docstring(node, clean=False):
+            node.body = node.body[1:] or [ast.copy_location(ast.Pass(), node.body[0])]
+    return compile(tree, source, "exec", dont_inherit=True)
+
+
 analysis.pure[:] = [entry for entry in analysis.pure if not LEFT_OUT.fullmatch(entry[0])]
+CONF["code_cache"].setdefault(id(analysis.pure), {}).update(
+    (name, without_docstrings(source)) for name, source, _kind in analysis.pure if name.partition(".")[0] in WORDY
+)
 modules = with_other_sources(analysis.pure, REPLACED)
 # What is shipped says under which licence, in « À propos » too: its metadata comes along.
 report = bundled.Report(analysis, root, __version__)
