@@ -100,8 +100,11 @@ BANKS = re.compile(r"(generated|manual)_(fr|mc|be|lu|ch|es|it|ad|pt|nl)(\.v2)?\.
 REPLACED = {
     "holidays.countries": root / "packaging" / "replaced" / "holidays" / "countries" / "__init__.py",
 }
-# Libraries whose manuals stand in their docstrings, which nobody reads here.
-WORDY = {"sqlalchemy", "alembic", "odfdo", "icalendar", "dns", "xlsxwriter", "jinja2", "babel", "more_itertools"}
+# Packages with many docstrings, which nobody reads here.
+WORDY = {
+    "secretariat", "sqlalchemy", "alembic", "odfdo", "icalendar", "dns", "xlsxwriter", "jinja2", "babel", "more_itertools",
+    "PIL", "phonenumbers", "holidays", "dateutil", "asyncio", "email",
+}  # fmt: skip
 LEFT_OUT = re.compile(r"holidays\.(countries\.(?!france$)|financial\.)\w+|PIL\.(?!(Bmp|Gif|Jpeg|Png|Ppm)I)\w+ImagePlugin")
 
 
@@ -147,6 +150,8 @@ def without_docstrings(source):
     """The code of a file as ``python -OO`` makes it, but with its assertions."""
     tree = ast.parse(Path(source).read_bytes())
     for node in ast.walk(tree):
+        if isinstance(node, ast.ClassDef) and node.decorator_list:
+            continue  # a dataclass without one would write its own at each start
         if isinstance(node, (ast.Module, ast.ClassDef, ast.FunctionDef)) and ast.get_docstring(node, clean=False):
             node.body = node.body[1:] or [ast.copy_location(ast.Pass(), node.body[0])]
     return compile(tree, source, "exec", dont_inherit=True)
@@ -154,7 +159,9 @@ def without_docstrings(source):
 
 analysis.pure[:] = [entry for entry in analysis.pure if not LEFT_OUT.fullmatch(entry[0])]
 CONF["code_cache"].setdefault(id(analysis.pure), {}).update(
-    (name, without_docstrings(source)) for name, source, _kind in analysis.pure if name.partition(".")[0] in WORDY
+    (name, without_docstrings(source))
+    for name, source, _kind in analysis.pure
+    if name.partition(".")[0] in WORDY and str(source).endswith(".py")
 )
 modules = with_other_sources(analysis.pure, REPLACED)
 # What is shipped says under which licence, in « À propos » too: its metadata comes along.
