@@ -322,7 +322,8 @@ def _doubt(found: Reading, ground: Ground, answers: Answers) -> None:
 def _may_be_roll(found: Reading, ground: Ground) -> bool:
     """Whether a list names most of the electors, without a choice, a tick, an hour or totals to bear it out."""
     has_hours = any(line.at and line.at.time() != time.min for line in found.lines)
-    is_bare = found.takes_totals and not (has_hours or found.columns.of(Role.VOTED) or found.result)
+    has_totals = found.result is not None or any(box.whole for box in found.boxes)
+    is_bare = found.takes_totals and not (has_hours or has_totals or found.columns.of(Role.VOTED))
     named = {line.party_id for line in found.lines if line.party_id and line.standing is not Standing.ABSENT}
     return is_bare and 2 * len(named) > len(ground.moment.electors)
 
