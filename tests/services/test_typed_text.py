@@ -115,7 +115,8 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
     ):
         assert words in minutes, words
     closing, _heading, names = minutes.partition("Décisions N°")[2].partition("Présents (")
-    assert (closing.count(typed), names.count(typed)) == (3, 1)
+    assert (closing.count(typed), names.count(typed)) == (2, 1)
+    assert minutes.index("quitte la séance") < minutes.rindex("n’étant plus atteint") < minutes.index("Décisions N°")
     assert f"Première résolution : {typed} Texte." in printed(found["extract"])
 
 
