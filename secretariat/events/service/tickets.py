@@ -176,9 +176,7 @@ def _identify(unit: WriteUnit, row: Registration, command: EditRegistration) -> 
         organisation_name = command.organisation_name
         if is_renamed:
             _rename(unit, row, command.name)
-    after = Registration(
-        id=row.id, person_id=person_id, folded_name=bare(command.name), organisation_name=organisation_name
-    )
+    after = Registration(id=row.id, person_id=person_id, name=command.name, organisation_name=organisation_name)
     event = unit.get(Event, row.event_id)
     if twin(unit, event, after) is not None:
         said = N_("{name} is already on the list of “{title}”.")
