@@ -27,12 +27,12 @@ def test_somebody_without_a_vote_is_offered_a_correction_with_its_reason(assembl
     assert "cotisation" in door.arrival.answers.lines()[0].detail.lower()
     door.correction.offer.click()
     assert assembly.page.focusWidget() is door.correction.reason
+    assert "paiement se saisit à part" in door.correction.why.text()
     assert_accessible(assembly.page)
     assert_no_cut_text(assembly.page, allow_elided=True)
     assembly.key(Qt.Key.Key_Return)
     assert vote_of(assembly, "Brume")
     assert "Cotisation payée à l’entrée" in door.said.detail.text()
-    assert "se saisit dans" in door.said.detail.text()
     assert "Cotisation payée à l’entrée" in assembly.app.history(limit=2)[1].label
     assert assembly.page.live is not None
     assert assembly.people["Brume"] in assembly.page.live.moment.present

@@ -86,10 +86,7 @@ class SittingActions(VoteActions):
 
         def done(_none: object) -> None:
             door.begin_arrival()
-            said = _("{votes}; {reason}", votes=votes_text(votes), reason=reason)
-            if reason == _("Dues paid at the door"):
-                said = _("{said}. The payment is typed under “Dues”.", said=said)
-            door.say("ok", name, said, undoes=page.heard)
+            door.say("ok", name, _("{votes}; {reason}", votes=votes_text(votes), reason=reason), undoes=page.heard)
 
         act(self._context, work, on_done=done, on_refused=lambda refusal: door.say("warn", str(refusal)), owner=page)
 

@@ -55,6 +55,8 @@ class CorrectionPanel(QWidget):
 
     def begin(self) -> None:
         """Ask for the reason."""
+        if self._elector is not None:
+            self.why.setText(_("{name}: a payment is typed apart, under “Dues”.", name=self._elector.name))
         self.offer.hide()
         self._asked.show()
         self.reason.setText(_("Dues paid at the door"))
