@@ -379,3 +379,17 @@ def test_who_withdrew_and_comes_after_all_has_paid_once(app: Application, way: s
 def test_a_ticket_whose_day_is_none_is_read_all_the_same(app: Application) -> None:
     command = of_file(workshop(app), "Nom;Date de la commande", "Luc Roy;0/05/2027 14:25")
     assert len(planned(app, command).steps) == 1
+
+
+@pytest.mark.parametrize("target", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("has_withdrawn", [False, True])
+def test_refunds_are_noted_as_they_were_made_in_any_order_of_rows(app: Application, has_withdrawn: bool) -> None:
+    event_id = workshop(app)
+    sale, first, second = (ticket(1, "Zoé Lenoir", "", each) for each in ("90,00", "-15,00", "-20,00"))
+    app.tickets.take_list(of_file(event_id, HELLOASSO, sale))
+    if has_withdrawn:
+        app.events.cancel_registration(people(app, event_id)["Zoé Lenoir"].id)
+    for lines in ((first, sale), (second, first, sale), (second,), (first, second, first, sale)):
+        app.tickets.take_list(of_file(event_id, HELLOASSO, *lines))
+    (row,) = app.events.sheet(event_id).registrations
+    assert ([each.amount for each in row.moneys], row.price) == ([90, -15, -20, -15], 90 if has_withdrawn else 40)

@@ -43,6 +43,7 @@ class _Planner:
     by_name: Namesakes[object] = field(default_factory=Namesakes)
     named: set[object] = field(default_factory=set)  # by a line that stands
     tickets: set[str] = field(default_factory=set)  # of those lines
+    refunds: Counter[tuple[object, Decimal]] = field(default_factory=Counter)  # negative lines, by seat and amount
     companions: Counter[str] = field(default_factory=Counter)
 
     def __post_init__(self) -> None:
@@ -85,7 +86,7 @@ class _Planner:
             return step
         back = seat.by_ticket.get(line.ticket, ZERO) if line.ticket and line.order is Order.REFUNDED else ZERO
         back = max(ZERO, min(back, seat.paid))
-        if line.is_given_back and back and (part := _part_given_back(line, seat, back)) < back:
+        if line.is_given_back and back and (part := self._given_back(line, seat, back)) < back:
             return self._done(_reduced(step, seat, part))
         after = replace(seat, paid=seat.paid - back, by_ticket={**seat.by_ticket, line.ticket: ZERO})
         step = replace(step, seat=seat)
@@ -96,6 +97,13 @@ class _Planner:
             leaving = replace(step, deed=Deed.WITHDRAW, seat=replace(after, state=_GONE), before=seat, money=-back)
             return self._done(leaving, is_wanted=is_wanted)
         return self._done(replace(step, deed=Deed.UPDATE, seat=after, before=seat, money=-back)) if back else step
+
+    def _given_back(self, line: ListLine, seat: Seat, held: Decimal) -> Decimal:
+        """What a negative line takes of the money ``held`` for its ticket; each noted refund stands for one line."""
+        amount = line.with_options
+        self.refunds[seat.key, amount] += 1
+        is_noted = self.refunds[seat.key, amount] <= seat.refunds.count(amount)
+        return ZERO if is_noted else max(ZERO, min(amount, held - line.kept))
 
     def _who(self, found: Recognised) -> tuple[Step, Seat | None]:
         """Whom a line names, if that is known, and their seat if they have one."""
@@ -223,16 +231,9 @@ def _paying(step: Step, seat: Seat) -> Step:
     return replace(step, seat=paid, money=money)
 
 
-def _part_given_back(line: ListLine, seat: Seat, held: Decimal) -> Decimal:
-    """What a negative line takes of the money ``held`` for its ticket; nothing once that is noted."""
-    if line.kept:
-        return max(ZERO, min(line.with_options, held - line.kept))
-    return ZERO if line.with_options in seat.refunds else line.with_options
-
-
 def _reduced(step: Step, seat: Seat, back: Decimal) -> Step:
-    """The place stays; what is given back comes off its price, unless it was paid too much."""
-    ticket, too_much = step.line.ticket, max(ZERO, seat.paid - seat.price)
+    """The place stays; what is given back comes off its price, unless it was due back anyway."""
+    ticket, too_much = step.line.ticket, seat.paid if seat.state is _GONE else max(ZERO, seat.paid - seat.price)
     after = replace(
         seat, paid=seat.paid - back, price=seat.price - max(ZERO, back - too_much),
         by_ticket={**seat.by_ticket, ticket: seat.by_ticket[ticket] - back},

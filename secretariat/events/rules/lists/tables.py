@@ -219,7 +219,7 @@ def _denies(cell: str, beginnings: tuple[str, ...]) -> bool:
 def _netted(lines: Sequence[ListLine]) -> list[ListLine]:
     """A negative line takes back the place that another line sold, or a part of its price."""
     sold: defaultdict[tuple[str, str], list[int]] = defaultdict(list)
-    found, kept = dict(enumerate(lines)), dict[int, Decimal]()
+    found, kept, parts = dict(enumerate(lines)), dict[int, Decimal](), dict[int, int]()
     for at, line in found.items():
         if line.order is Order.STANDS and line.paid:
             sold[line.ticket, bare(line.name)].append(at)
@@ -231,9 +231,10 @@ def _netted(lines: Sequence[ListLine]) -> list[ListLine]:
             if kept[sale] <= ZERO:
                 found[same.pop()] = replace(line, order=Order.REFUNDED)
             elif line.ticket:
-                found[at] = replace(back, kept=kept[sale])
+                parts[at] = sale
             else:  # without a ticket, a list only tells what was paid in all
                 found[sale] = replace(line, discount=line.discount + amount)
+    found |= {at: replace(lines[at], kept=kept[sale]) for at, sale in parts.items() if kept[sale] > ZERO}
     return list(found.values())
 
 
