@@ -694,8 +694,9 @@ def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Appli
     told: list[str] = []
     app.changes.subscribe(lambda changes: told.extend(changes.entailed))
     pay(app, id_, 4000)
-    pay(app, id_, 3000, kind=StepKind.BALANCE)
-    assert [plain(each).partition(".")[0] for each in told] == ["2 000,00 € accordés ne sont plus attendus"]
+    balance = pay(app, id_, 3000, kind=StepKind.BALANCE)
+    pay(app, id_, 2500, kind=StepKind.BALANCE, id=balance)
+    assert [plain(each).partition(" accordés ne sont plus")[0] for each in told] == ["2 000,00 €", "2 500,00 €"]
 
 
 def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Application) -> None:

@@ -173,7 +173,8 @@ class SubsidiesService(DossierActions, ExpenseActions):
                        amount=money(amount, row.currency))  # fmt: skip
             typed_on = None if command.line_id else done_on
             step = unit.save(SubsidyStep, command.id, command, amount=amount, done_on=typed_on)
-            unit.session.info["given_up"] = row.funding - self._row(unit, subsidy.id).funding, row.currency
+            if command.kind is StepKind.BALANCE:
+                unit.session.info["given_up"] = row.amount - self._row(unit, subsidy.id).funding, row.currency
             return step.id
 
     def remove_instalment(self, step_id: int) -> None:
