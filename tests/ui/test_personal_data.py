@@ -98,3 +98,14 @@ def test_the_list_of_the_year_erases_who_is_ticked_once_and_never_by_entree(open
     assert [each.id for each in dialog.section("lapsed").model.rows] == [spared.id]
     assert not opened.context.drafts.names()
     dialog.reject()
+
+
+def test_each_section_takes_the_keys_when_it_is_clicked(opened: MainWindow, hands: Hands) -> None:
+    opened.go_to(PersonalData())
+    dialog = front(opened)
+    for key, entry in dialog._buttons.items():
+        hands.click(entry)
+        assert dialog.stack.currentWidget() is dialog.section(key)
+    assert dialog.section("years").isAncestorOf(dialog.focusWidget())
+    hands.press("Esc")
+    assert QApplication.activeModalWidget() is None

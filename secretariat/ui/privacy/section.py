@@ -58,9 +58,6 @@ class DataSection(Section):
         self.strip.set_result("info", text)
         self.strip.show()
 
-    def take_focus(self) -> None:
-        """Put the cursor where one begins."""
-
     def step_back(self) -> bool:
         """Échap: whether there was something to leave before the dialog itself."""
         return False

@@ -16,6 +16,7 @@ from secretariat.ui.act import act, send
 from secretariat.ui.context import UiContext
 from secretariat.ui.jobs import Job
 from secretariat.ui.live import Live
+from secretariat.ui.overlay import focus_into
 from secretariat.ui.widgets.basics import button, column, fill, label, line, row
 from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.form import Form
@@ -57,6 +58,10 @@ class Section(QWidget):
 
     def load(self) -> None:
         """Read what the section shows."""
+
+    def take_focus(self) -> None:
+        """Go to its first control."""
+        focus_into(self.body)
 
     def read(self, work: Callable[[Application], Any], then: Callable[[Any], Any]) -> None:
         """Read away from the window, then show; again when it changes, unless somebody is typing here."""
