@@ -146,8 +146,10 @@ def with_other_sources(entries, sources):
     return changed
 
 
-def without_docstrings(source):
-    """The code of a file as ``python -OO`` makes it, but with its assertions."""
+def without_docstrings(name, source):
+    """The code of a module as ``python -OO`` makes it, which libraries expect; ours keeps its assertions."""
+    if not name.startswith("secretariat"):
+        return compile(Path(source).read_bytes(), source, "exec", dont_inherit=True, optimize=2)
     tree = ast.parse(Path(source).read_bytes())
     for node in ast.walk(tree):
         if isinstance(node, ast.ClassDef) and node.decorator_list:
@@ -159,7 +161,7 @@ def without_docstrings(source):
 
 analysis.pure[:] = [entry for entry in analysis.pure if not LEFT_OUT.fullmatch(entry[0])]
 CONF["code_cache"].setdefault(id(analysis.pure), {}).update(
-    (name, without_docstrings(source))
+    (name, without_docstrings(name, source))
     for name, source, _kind in analysis.pure
     if name.partition(".")[0] in WORDY and str(source).endswith(".py")
 )
