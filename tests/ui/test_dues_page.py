@@ -38,6 +38,7 @@ from secretariat.ui.dues.side import SideForm
 from secretariat.ui.shown_list import list_of
 from secretariat.ui.theme import Theme
 from tests.services.dues_sample import add_member, called, prepare, save_scale, terms
+from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.windows import preview_shown
 
@@ -152,6 +153,21 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
     assert (row.name, row.balance) == ("Caillou & Fils", Decimal("200.00"))
     assert (view.payment.payer.value(), view.payment.amount.value()) == (None, None), "ready for the next cheque"
     assert view.payment.method.value() is PaymentMethod.CHEQUE
+
+
+@pytest.mark.parametrize("is_asked", [False, True])
+def test_a_payment_begun_before_the_panel_has_followed_the_list_is_that_of_the_chosen_member(
+    screen: Screen, members: dict[str, int], hands: Hands, is_asked: bool
+) -> None:
+    view = screen.page.campaign
+    view._follow.setInterval(60_000)
+    view.list.table.setFocus()
+    with hands.slow_computer():
+        view.list.table.select_id(next(row.id for row in view.list.model.rows if row.name == "Nacelle"))
+        hands.wait(60_000 if is_asked else 0)
+        screen.page.new_record()
+        assert screen.page.focusWidget() is not view.payment.amount, "it is still that of the member before"
+    assert (view.payment.party_id, screen.page.focusWidget()) == (members["Nacelle"], view.payment.amount)
 
 
 @pytest.mark.parametrize("shown", ["all", "open"])

@@ -28,6 +28,7 @@ from secretariat.ui.dues.list import ListCard
 from secretariat.ui.dues.paying import Paying
 from secretariat.ui.dues.payment import WIDTH
 from secretariat.ui.dues.side import LOW, ListWithSide, SideForm, adjust_form, cancel_due_form
+from secretariat.ui.jobs import Job
 from secretariat.ui.live import Live
 from secretariat.ui.pause import pause
 from secretariat.ui.widgets.basics import button, column
@@ -73,6 +74,7 @@ class CampaignView(QWidget):
         self.payment = self._paying.panel
         self.year = YearActions(context, self)
         self._follow = pause(self, _FOLLOW_MS, self._follow_current)
+        self._following: Job | None = None
         self.live = Live(self, context)
         self.live.shorter = self._after_payment
         self._invoices: InvoiceBook | None = None
@@ -205,7 +207,7 @@ class CampaignView(QWidget):
             self.list.clear_filters()
             self.list.table.select_id(row.id)
         self._split.show_record()
-        self._paying.read(party_id)
+        self._following = self._paying.read(party_id)
 
     def new_record(self) -> None:
         """Type a payment, of the chosen member if there is one."""
@@ -214,7 +216,8 @@ class CampaignView(QWidget):
             self._context.go_to(NewPayment())
             return
         self._split.show_record()
-        if was_shown:
+        is_behind = self._follow.isActive() or self._following in self._context.runner.jobs()  # at the member before
+        if was_shown and not is_behind:
             self.payment.begin_entry()
         else:
             self._enter(row.party_id)
@@ -255,7 +258,7 @@ class CampaignView(QWidget):
             return
         if self._split.form() is not None:
             self._split.show_record()
-        self._paying.read(row.party_id)
+        self._following = self._paying.read(row.party_id)
 
     def _enter(self, party_id: int) -> None:
         self._split.show_record()

@@ -14,6 +14,7 @@ from secretariat.dues.rows import PaymentDraft
 from secretariat.ui.act import act, is_another, send
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.payment import PaymentPanel
+from secretariat.ui.jobs import Job
 from secretariat.ui.live import Live
 
 
@@ -32,11 +33,11 @@ class Paying(QObject):
         if view.isVisible():
             payers.freshen()
 
-    def read(self, party_id: int, show: Callable[[PaymentDraft], None] | None = None) -> None:
+    def read(self, party_id: int, show: Callable[[PaymentDraft], None] | None = None) -> Job:
         """Show what a member owes."""
         app = self._app
-        act(self._context, lambda _progress: app.dues.payment_draft(party_id),
-            on_done=show or self.panel.set_draft, owner=self._view)  # fmt: skip
+        return act(self._context, lambda _progress: app.dues.payment_draft(party_id),
+                   on_done=show or self.panel.set_draft, owner=self._view)  # fmt: skip
 
     def begin(self, party_id: int) -> None:
         """The same, with the cursor where one types first."""
