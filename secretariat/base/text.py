@@ -128,6 +128,11 @@ def is_same_name(typed: str, name: str) -> bool:
     return bool(one and other) and (one[0] in other or other[0] in one)
 
 
+def has_same_words(one: str, other: str) -> bool:
+    """Whether two names differ at most by the order of their words: a hint, as « Anne-Marie » is not « Marie-Anne »."""
+    return is_named_in(one, other) and is_named_in(other, one)
+
+
 class Namesakes(Generic[T]):
     """A list for each name of a person, however it is spelt; empty when it is first asked for.
 

@@ -149,6 +149,21 @@ def test_guests_of_one_name_are_two_when_their_addresses_are(app: Application) -
     assert sorted(len(each.registration_ids) for each in app.privacy.people()) == [1, 2, 3]
 
 
+@on_a_file
+@pytest.mark.parametrize(("names", "email", "count"), [
+    (("Anne Martin Durand", "Anne DURAND-MARTIN"), "a@example.org", 1),
+    (("Anne Martin", "Anne Martin Durand"), "accueil@example.org", 2),
+    (("Anne-Marie Roy", "Marie-Anne Roy"), "", 2),
+])  # fmt: skip
+def test_the_same_words_in_another_order_are_one_guest_where_the_address_bears_it_out(
+    app: Application, names: tuple[str, str], email: str, count: int
+) -> None:
+    dues_sample.prepare(app)
+    for day, name in enumerate(names, start=1):
+        app.events.register(Register(event_id=an_event(app, date(2027, 3, day)), name=name, email=email))
+    assert len(app.privacy.people()) == count
+
+
 def test_a_request_is_due_in_one_month_or_in_three(app: Application) -> None:
     dues_sample.prepare(app)
     asked = SaveRequest(name="Inconnu", kind=Right.OBJECTION, received_on=date(2027, 1, 31))

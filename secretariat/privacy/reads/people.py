@@ -17,7 +17,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.reads import time_zone
 from secretariat.base.i18n import N_, Reason
-from secretariat.base.text import Namesakes, fold
+from secretariat.base.text import Namesakes, fold, has_same_words
 from secretariat.bodies.records import Body, HoursGiven, Mandate
 from secretariat.bodies.rules import BodyKind, last_day
 from secretariat.dues.reads.debts import debts
@@ -99,6 +99,7 @@ class _People:
         self._session, self._today, self._zone = session, today, ZoneInfo(time_zone(session))
         self._by_party: dict[int, _Known] = {}
         self._by_name = Namesakes[_Known]()
+        self._by_email: dict[str, list[_Known]] = {}
         self._firms: dict[int, str] = {}
         erased = session.execute(select(Erasure.party_id, func.max(Erasure.erased_on)).group_by(Erasure.party_id))
         self._erased = {party_id: on for party_id, on in erased if party_id}
@@ -136,7 +137,7 @@ class _People:
             is_person = row.kind is PartyKind.PERSON or is_sole_trader(row.legal_form)
             if is_person and row.id not in kept and row.id not in self._erased:
                 known = _Known(id=row.id, name=row.name, sort_key=row.sort_key, party_ids={row.id})
-                known.emails += filter(None, [row.email.casefold()])
+                self._add_email(known, row.email)
                 self._by_party[row.id] = known
                 self._by_name[row.name].append(known)
         for absorbed_id, kept_id in kept.items():
@@ -160,7 +161,7 @@ class _People:
         held = {(known.id, row.email.casefold()) for known, row in posts if (row.until or date.max) >= self._today}
         for known, row in posts:
             firm, name = periods.get(row.organisation_id), self._firms[row.organisation_id]
-            known.emails += filter(None, [row.email.casefold()])
+            self._add_email(known, row.email)
             known.organisation = known.organisation if known.is_still else name
             if row.until is not None and row.until < self._today:
                 known.was(Tie.CONTACT, row.until)
@@ -260,8 +261,7 @@ class _People:
 
     def _reprieves(self) -> None:
         for row in self._session.scalars(select(Reprieve).order_by(Reprieve.until)):
-            same = self._by_name[row.name] if row.party_id is None else []
-            known = self._by_party.get(row.party_id or 0) or _chosen(same, row.email)
+            known = self._found(row.name, row.email) if row.party_id is None else self._by_party.get(row.party_id)
             if known is not None:
                 known.reprieve = row
 
@@ -287,15 +287,23 @@ class _People:
 
     def _same(self, key: int, name: str, email: str) -> _Known:
         """Who bears this name and address, or a new person."""
-        same, email = self._by_name[name], email.casefold()
-        known = _chosen(same, email)
+        known = self._found(name, email.casefold())
         if known is None:
             parts = split_full_name(name)
             known = _Known(id=key, name=name, sort_key=fold(f"{parts.last_name} {parts.first_name}"))
-            same.append(known)
-        if email and email not in known.emails:
-            known.emails.append(email)
+            self._by_name[name].append(known)
+        self._add_email(known, email)
         return known
+
+    def _found(self, name: str, email: str) -> _Known | None:
+        """A namesake; else who has this address, and the two halves of a double name the other way round."""
+        alike = (each for each in self._by_email.get(email, ()) if has_same_words(name, each.name))
+        return _chosen(self._by_name[name], email) or next(alike, None)
+
+    def _add_email(self, known: _Known, written: str) -> None:
+        if (email := written.casefold()) and email not in known.emails:
+            known.emails.append(email)
+            self._by_email.setdefault(email, []).append(known)
 
 
 def _chosen(same: list[_Known], email: str) -> _Known | None:
