@@ -110,18 +110,22 @@ def bound(target: Target, letters: Sequence[bytes], *, on_recto: bool = False) -
         whole.save(file)
 
 
-@lru_cache(maxsize=8)  # the same for all readers of a text
-def shown(content: bytes) -> bytes:
+@lru_cache(maxsize=8)  # the same for all readers of a text; a failure is not kept, as the computer may have been busy
+def _rewritten_apart(content: bytes) -> bytes:
+    return remade(f"{__name__}:rewritten", content, seconds=_SECONDS, stays=True)
+
+
+def safe_pdf(content: bytes) -> bytes:
     """The pages of a PDF from outside, written anew, so that this process may bind them; nothing when it is none."""
     try:
-        return remade(f"{__name__}:rewritten", content, seconds=_SECONDS, stays=True)
+        return _rewritten_apart(content)
     except Perished:
         return b""
 
 
 def readable(title: str, content: bytes) -> bytes:
     """The same, for what goes with letters. Raises :class:`UnreadableDocument`."""
-    if pages := shown(content):
+    if pages := safe_pdf(content):
         return pages
     raise UnreadableDocument(
         N_("“{title}” cannot be put behind the letters: it is no readable PDF. Send it apart."), title=title

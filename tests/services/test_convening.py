@@ -6,6 +6,7 @@ import random
 from datetime import date, time
 from io import BytesIO
 from pathlib import Path
+from unittest.mock import Mock
 
 import pypdfium2
 import pytest
@@ -13,9 +14,11 @@ import pytest
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
+from secretariat.base.apart import Perished
 from secretariat.base.i18n import set_language
 from secretariat.bodies.commands import SaveBody, SaveMandate
 from secretariat.bodies.rules import BodyKind
+from secretariat.documents import merging
 from secretariat.documents.merging import UnreadableDocument
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.meetings.printing import LetterOptions, Letters
@@ -160,6 +163,18 @@ def test_a_document_that_is_no_readable_pdf_is_named(app: Application, tmp_path:
     with pytest.raises(UnreadableDocument, match="Budget"):
         both(app, sample, tmp_path)
     assert [path.name for path in tmp_path.glob("*.pdf")] == ["a.pdf"]
+
+
+def test_a_document_that_once_took_too_long_is_read_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    file = BytesIO()
+    with pypdfium2.PdfDocument.new() as document:
+        document.new_page(123, 456).close()
+        document.save(file)
+    with monkeypatch.context() as busy:
+        busy.setattr(merging, "remade", Mock(side_effect=Perished))
+        with pytest.raises(UnreadableDocument):
+            merging.readable("Budget", file.getvalue())
+    assert merging.page_count(merging.readable("Budget", file.getvalue())) == 1
 
 
 def test_a_bounced_convocation_is_sent_again_as_a_corrected_one(app: Application, tmp_path: Path) -> None:

@@ -19,7 +19,7 @@ from secretariat.base.i18n import N_, _
 from secretariat.bodies.reads import body_by_name
 from secretariat.bodies.records import Body
 from secretariat.bodies.rules import BodyKind
-from secretariat.documents.merging import page_texts, shown
+from secretariat.documents.merging import page_texts, safe_pdf
 from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.reads.ruling import statutes_of_part
 from secretariat.meetings.statutes import reads
@@ -48,7 +48,7 @@ class StatutesService(Actions):
         """The pages of the latest PDF, written anew so that they may be shown; nothing where there is none."""
         with self._store.read() as unit:
             found = association_reads.statutes_file(unit.session, date.max)
-        return shown(found[1]) if found else b""
+        return safe_pdf(found[1]) if found else b""
 
     def interview(self) -> Interview:
         """Every question with its answers."""

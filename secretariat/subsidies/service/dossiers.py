@@ -82,11 +82,11 @@ class DossierActions(SubsidyActions):
         progress: Progress | None = None,
     ) -> None:  # fmt: skip
         """Keep files as a paper of a step, all or none. Raises ``Refusal``, ``EnvironmentFault``, ``Cancelled``."""
-        from secretariat.documents.merging import is_pdf, shown
+        from secretariat.documents.merging import is_pdf, safe_pdf
 
         files = [(path.name, read_attached(path, progress)) for path in paths]
         for name, content in files:
-            if (is_pdf(content) or name.lower().endswith(".pdf")) and not shown(content):
+            if (is_pdf(content) or name.lower().endswith(".pdf")) and not safe_pdf(content):
                 raise Refusal(N_("“{name}” is no readable PDF: save it again as a PDF, without a password."), name=name)
         self.keep(subsidy_id, step, paper, files, expense_id)
 
@@ -148,7 +148,7 @@ class DossierActions(SubsidyActions):
 
     def gather(self, dossier: Dossier, progress: Progress | None = None) -> tuple[Piece, ...]:
         """The files of all papers that are there, wanted or not: read, or written now. Raises ``Cancelled``."""
-        from secretariat.documents.merging import is_pdf, page_count, shown
+        from secretariat.documents.merging import is_pdf, page_count, safe_pdf
 
         found: list[tuple[Paper, str, bytes, bool]] = []
         with self._store.read() as unit:
@@ -164,7 +164,7 @@ class DossierActions(SubsidyActions):
         for at, (paper, name, content, is_own) in enumerate(found):
             if progress is not None:
                 progress.update(at, len(found))
-            safe = content if is_own else shown(content) if is_pdf(content) else b""
+            safe = content if is_own else safe_pdf(content) if is_pdf(content) else b""
             pages = page_count(safe) if safe else 0
             pieces.append(Piece(paper=paper, name=name, content=content, shown=safe, pages=pages))
         return tuple(pieces)

@@ -12,7 +12,7 @@ from secretariat.base.databases import read_chosen
 from secretariat.base.errors import Refusal
 from secretariat.base.i18n import N_
 from secretariat.documents.letter_parts import Letter
-from secretariat.documents.merging import page_count, shown
+from secretariat.documents.merging import page_count, safe_pdf
 from secretariat.mailing.printing import Correspondence
 from secretariat.mailing.rows import Addressee, Enclosure, File
 from secretariat.store.attachments import LARGEST, refuse_useless
@@ -87,7 +87,7 @@ def joined(wanted: Wanted) -> tuple[Joined, ...]:
     for enclosure in enclosures(wanted.text):
         if enclosure.key in wanted.keys:
             for file in wanted.text.files(wanted.addressee, (enclosure.key,)):
-                pages = b"" if not _is_pdf(file) else file.content if enclosure.is_own else shown(file.content)
+                pages = b"" if not _is_pdf(file) else file.content if enclosure.is_own else safe_pdf(file.content)
                 found.append(Joined(label=enclosure.label, is_own=enclosure.is_own, name=file.name, pages=pages,
                                     page_count=page_count(pages) if pages else 0))
     return tuple(found)
@@ -108,7 +108,7 @@ def read_file(path: Path) -> File:
         raise Refusal(N_("“{name}” cannot be read: {reason}"), name=path.name, reason=error.strerror) from error
     refuse_useless(content, path.name)
     file = File(name=path.name, content=content, media_type=guess_type(path.name)[0] or "application/octet-stream")
-    if _is_pdf(file) and not shown(content):
+    if _is_pdf(file) and not safe_pdf(content):
         raise Refusal(N_("“{name}” cannot be opened: it is damaged, or no PDF. Choose another copy."), name=path.name)
     return file
 

@@ -11,7 +11,7 @@ from secretariat.base.leftovers import passing, passing_folder
 from secretariat.base.paths import safe_file_name
 from secretariat.base.progress import Progress
 from secretariat.base.writing import replacing
-from secretariat.documents.merging import is_pdf, shown
+from secretariat.documents.merging import is_pdf, safe_pdf
 from secretariat.search.rows import Filed
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -25,7 +25,7 @@ def open_document(context: UiContext, window: QWidget, file: Filed, title: str) 
 
     def work(_progress: Progress) -> bytes | Path:
         content = app.search.content(file.digest)
-        if is_pdf(content) and shown(content):
+        if is_pdf(content) and safe_pdf(content):
             return content
         copy = passing(passing_folder("documents") / safe_file_name(file.name or title))
         with replacing(copy) as partial:
